@@ -84,7 +84,7 @@ nav:
       - decisions/virtual-actors.md
       - decisions/public-apis.md
       - Only closing decides: decisions/lifecycle.md
-      - Provisional verdicts: decisions/provisional-verdicts.md
+      - Provisional results: decisions/provisional-results.md
       - decisions/voting.md
       - decisions/solver.md
       - decisions/retrieval.md

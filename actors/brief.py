@@ -273,18 +273,18 @@ class Comparison:
     unrelated: frozenset[str] = frozenset()
 
 
-class DraftSide(Value):
+class SideOutput(Value):
     """One position."""
 
     cites: tuple[int, ...]
     view: str
 
 
-class DraftPoint(Value):
+class PointOutput(Value):
     """One subject."""
 
     subject: str
-    sides: tuple[DraftSide, ...]
+    sides: tuple[SideOutput, ...]
     question: str = ""
     settled_by: int | None = None
 
@@ -292,7 +292,7 @@ class DraftPoint(Value):
 class ComparedViews(Value):
     """Where the members agree and differ."""
 
-    points: tuple[DraftPoint, ...]
+    points: tuple[PointOutput, ...]
     unrelated: tuple[int, ...] = ()
 
 
@@ -313,12 +313,12 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
 
 
 def _read_views(
-    quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision], draft: ComparedViews
+    quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision], output: ComparedViews
 ) -> Comparison:
-    require_numbers(draft.unrelated, quotes, "statement")
-    require_numbers((each.settled_by for each in draft.points if each.settled_by), decisions, "decision")
-    points = [_resolve_point(each, quotes, decisions) for each in draft.points]
-    unrelated = frozenset(quotes[number].text for number in draft.unrelated)
+    require_numbers(output.unrelated, quotes, "statement")
+    require_numbers((each.settled_by for each in output.points if each.settled_by), decisions, "decision")
+    points = [_resolve_point(each, quotes, decisions) for each in output.points]
+    unrelated = frozenset(quotes[number].text for number in output.unrelated)
     return Comparison(list(filter(_has_several_voices, points)), unrelated)
 
 
@@ -333,7 +333,7 @@ def _list_quotes(member: MemberBrief) -> list[PublicQuote]:
 
 
 def _resolve_point(
-    point: DraftPoint, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
+    point: PointOutput, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
 ) -> BriefPoint:
     sides = []
     for side in point.sides:

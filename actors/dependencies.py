@@ -12,10 +12,10 @@ from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.events.twin import Explained
 from parley.extraction import PreferenceExtractor
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.matching import OptionMatcher
 from parley.people import Person, Project
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
@@ -51,25 +51,25 @@ async def _open_no_workspace() -> Workspace:
 class ChatJournal(Journal, Protocol):
     """A journal that can also be queried by chat session and by event ID."""
 
-    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+    async def append_batched(self, new: NewEvent, fence: Fence) -> None:
         """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
 
-    async def find_by_id(self, id: str) -> Episode | None:
+    async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this ID, or None if there is none."""
 
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
 
-    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return at least the events in which a twin used or took back these entries and posts, oldest first."""
 
-    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
+    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[StoredEvent[Explained]]:
         """Return a twin's explanations for the room with the ID `subject`, oldest first."""
 
-    async def read_trail(self, id: str) -> list[Episode]:
+    async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
 
 
@@ -106,7 +106,7 @@ class TwinDependencies:
     journal: ChatJournal
     leases: Leases
     snapshots: Snapshots
-    recall: Recall
+    memory_store: MemoryStore
     graph: FactGraph
     embedder: Embedder
     people: PeopleLookup

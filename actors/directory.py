@@ -57,11 +57,11 @@ class Directory:
         """Return a handle to a person's twin, without activating it."""
         return TwinHandle(person, self)
 
-    async def count_awake(self) -> int:
+    async def count_active(self) -> int:
         """Count the twins that are in memory, skipping hosts that do not respond."""
         hosts = await self._list_hosts()
         counts = await asyncio.gather(
-            *(host.call(TwinHost.count_awake) for host in hosts.values()), return_exceptions=True
+            *(host.call(TwinHost.count_active) for host in hosts.values()), return_exceptions=True
         )
         return sum(count for count in counts if isinstance(count, int))
 

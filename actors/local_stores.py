@@ -10,15 +10,15 @@ from actors.remote import Invocation
 from memory.encoders.priority import low_priority
 from parley.errors import RequestError, RetrievalError, TwinError
 from parley.liveness import AsyncLazy
-from parley.ports import Embedder, FactGraph, Recall
+from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.settings import Settings
 
-BuildStores = Callable[[Settings], Awaitable[tuple[Recall, FactGraph, Embedder]]]
+BuildStores = Callable[[Settings], Awaitable[tuple[MemoryStore, FactGraph, Embedder]]]
 """Opens the stores. It runs in a twin host, so that no other process imports their libraries."""
 
-type StoreName = Literal["recall", "graph", "embedder"]
+type StoreName = Literal["memory_store", "graph", "embedder"]
 
-_PROJECTIONS = {method.__name__ for method in (Recall.write, FactGraph.put_facts, FactGraph.put_entities)}
+_PROJECTIONS = {method.__name__ for method in (MemoryStore.write, FactGraph.put_facts, FactGraph.put_entities)}
 """These run at a lower priority than reads."""
 
 
@@ -46,10 +46,10 @@ class LocalStores:
         """Send each store a first query, so that its client loads before a user needs it."""
         long_ago = datetime(2000, 1, 1, tzinfo=UTC)
         await self.invoke("embedder", Invocation.of(Embedder.embed, ["hello"]))
-        await self.invoke("recall", Invocation.of(Recall.list_memories, "nobody?"))  # not a valid ID
+        await self.invoke("memory_store", Invocation.of(MemoryStore.list_memories, "nobody?"))  # not a valid ID
         await self.invoke("graph", Invocation.of(FactGraph.list_facts, "person-nobody", long_ago))
 
     async def _open(self) -> dict[StoreName, object]:
-        recall, graph, embedder = await self._build(self._settings)
+        memory_store, graph, embedder = await self._build(self._settings)
         gc.freeze()  # otherwise every full collection walks the imported libraries
-        return {"recall": recall, "graph": graph, "embedder": embedder}
+        return {"memory_store": memory_store, "graph": graph, "embedder": embedder}

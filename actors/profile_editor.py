@@ -1,4 +1,4 @@
-"""Changes to a profile: corrections, forms, the account of values, and who may hear what."""
+"""Changes to a profile: corrections, forms, the value summary, and who may hear what."""
 
 import asyncio
 from collections.abc import Collection, Sequence
@@ -11,12 +11,12 @@ from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
-from actors.values import WRITE_VALUES, AccountWriter
+from actors.values import WRITE_VALUES, ValueSummaryWriter
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged, Corrected, Retracted, TwinEvent, ValueRejected, ValueStated
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, select
+from parley.journal import NewEvent, select
 from parley.profile.account import MAX_VALUES, ValueStatement
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
@@ -43,41 +43,41 @@ class ProfileEditor:
         async with self._edit_lock:
             await self._memory.refresh()
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
-                drafts = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
-                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+                events = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
+                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
         return await self._memory.profile([entry])
 
-    async def commit(self, drafts: Sequence[Draft], transaction: str) -> None:
+    async def commit(self, new_events: Sequence[NewEvent], transaction: str) -> None:
         """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
         async with self._edit_lock:
             await self._memory.catch_up()
             events = {}
-            for draft in select(drafts, Corrected):
-                again = build_correction(self._fold, draft.event.ids, draft.event.change, draft.key, draft.occurred_at)
-                events[draft.id] = again[0].event
-            await self._memory.commit([x.replace(event=events.get(x.id, x.event)) for x in drafts], transaction)
+            for new in select(new_events, Corrected):
+                again = build_correction(self._fold, new.event.ids, new.event.change, new.key, new.occurred_at)
+                events[new.id] = again[0].event
+            await self._memory.commit([x.replace(event=events.get(x.id, x.event)) for x in new_events], transaction)
 
     async def dismiss_unread(self, ids: Sequence[str]) -> None:
         """Take the unread sentences with these IDs off the person's list. Safe to retry."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()
-            if drafts := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
-                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+            if events := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def save_form(self, form: Form) -> list[ProfileEntry]:
         """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""
         async with self._edit_lock:
             await self._memory.refresh()
             plan = plan_form(self._fold, form)
-            await self._dependencies.journal.append(plan.drafts, form.transaction, fence=self._memory.fence)
+            await self._dependencies.journal.append(plan.events, form.transaction, fence=self._memory.fence)
             await self._memory.refresh()
             return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
 
-    # --- the account of values
+    # --- the value summary
 
     async def refresh_values(self, *, force: bool = False) -> None:
-        """Have the LLM, if any, write the account again. Chats and ballots do not wait for it.
+        """Have the LLM, if any, write the value summary again. Chats and ballots do not wait for it.
 
         Args:
             force: Write it even if little is new, or if an import is still running.
@@ -89,25 +89,25 @@ class ProfileEditor:
         async with self._values_lock:
             self._fold.is_importing = await dependencies.is_importing(self._uid)
             await self._memory.refresh()
-            if dependencies.model is None or not (force or self._fold.state.account.is_due):
+            if dependencies.model is None or not (force or self._fold.state.value_summary.is_due):
                 return
             if self._fold.is_importing and not force:
                 await dependencies.schedule_values(self._uid)
                 return
-            writer = AccountWriter(self._fold, dependencies.clock.now())
+            writer = ValueSummaryWriter(self._fold, dependencies.clock.now())
             await self._memory.index_backlog()
             material = await writer.gather(self._memory.retrieval.load_namespace)
             written, transaction = await WRITE_VALUES.run(dependencies.model, material), new_transaction()
-            draft = writer.build_draft(material, written, transaction)
-            await dependencies.journal.append([draft], transaction, fence=self._memory.fence)
+            new = writer.build_event(material, written, transaction)
+            await dependencies.journal.append([new], transaction, fence=self._memory.fence)
 
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> Profile:
         """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
         async with self._edit_lock:
-            drafts = _plan_value_edit(
+            events = _plan_value_edit(
                 await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
             )
-            await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+            await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
         return await self._memory.profile(())
 
     # --- audiences and modes
@@ -120,16 +120,16 @@ class ProfileEditor:
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
         """Set the person's mode in a project, once per transaction."""
         event, now = ConsentChanged(change=change), self._dependencies.clock.now()
-        draft = Draft(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
-        await self._memory.commit([draft], transaction)
+        new = NewEvent(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
+        await self._memory.commit([new], transaction)
 
     async def release_entries(self, ids: Collection[str]) -> None:
         """Let the group hear those of these entries that are plain views. Safe to retry."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()
-            if drafts := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
-                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+            if events := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
     async def load_policy(self, project: str, proposal: Proposal | None = None) -> DisclosurePolicy:
         """Return what the twin may use and say in a project, or for a room's proposal."""
@@ -145,7 +145,7 @@ class ProfileEditor:
         )
 
 
-def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key: str, at: datetime) -> list[Draft]:
+def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key: str, at: datetime) -> list[NewEvent]:
     """Build the events of one edit. Repeating an edit that adds a text writes nothing.
 
     Args:
@@ -156,8 +156,8 @@ def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key:
     Raises:
         RequestError: 404 if there is nothing to remove; 422 for a credential, or too many statements.
     """
-    target = next((each for each in profile.account if each.id == remove), None)
-    own = [each.text for each in profile.account if each.origin == "person" and each is not target]
+    target = next((each for each in profile.value_summary if each.id == remove), None)
+    own = [each.text for each in profile.value_summary if each.origin == "person" and each is not target]
     if remove and target is None and add not in own:
         raise RequestError("Your values have no such statement.", 404, "They may have been rewritten: load them again.")
     events: list[TwinEvent] = [_take_back(target)] if target else []
@@ -168,7 +168,7 @@ def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key:
             raise RequestError("That seems to contain a password or a key.", 422, "Leave it out.")
         events.append(ValueStated(text=add))
     stream = twin_address(profile.person)
-    return [Draft(stream=stream, key=f"{event.kind}:{key}", occurred_at=at, event=event) for event in events]
+    return [NewEvent(stream=stream, key=f"{event.kind}:{key}", occurred_at=at, event=event) for event in events]
 
 
 def _take_back(statement: ValueStatement) -> Retracted | ValueRejected:

@@ -14,8 +14,8 @@ from graph.rows import derive_fact_id
 from parley.errors import is_outage
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, person_group, twin_address
-from parley.journal import Episode, select
-from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
+from parley.journal import StoredEvent, select
+from parley.ports import NO_EVENT, Clock, FactGraph, Journal, MemoryStore, NewMemory
 from parley.records import Fact, Fence, Memory
 
 log = logging.getLogger(__name__)
@@ -85,7 +85,7 @@ class ProjectionAuditor:
     """Compares projections with the journal. It only reads, so it needs no lease."""
 
     journal: Journal
-    recall: Recall
+    memory_store: MemoryStore
     graph: FactGraph
     clock: Clock
 
@@ -105,26 +105,26 @@ class ProjectionAuditor:
             RetrievalError: A projection cannot be read.
             SyncError: The journal cannot be read.
         """
-        texts, mem0 = await asyncio.to_thread(_index_memories, person, await self.recall.list_memories(person))
+        texts, mem0 = await asyncio.to_thread(_index_memories, person, await self.memory_store.list_memories(person))
         rows = await self.graph.cypher(person_group(person), FACT_IDS)
         graph = ProjectionDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in rows for pair in row["facts"]})
 
-        def account_for(episodes: Sequence[Episode], due: bool) -> None:
-            for memory in build_memories(person, episodes):
+        def account_for(events: Sequence[StoredEvent], due: bool) -> None:
+            for memory in build_memories(person, events):
                 id, is_unexpired = (
                     memory.derive_id(person),
                     memory.expires_at > self.clock.now(),
                 )
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
-            for fact in build_personal_facts(person, name, episodes):
+            for fact in build_personal_facts(person, name, events):
                 graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
 
-        after, retractions = 0, list[Episode]()
-        while episodes := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
+        after, retractions = 0, list[StoredEvent]()
+        while events := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
             for due in (True, False):
-                await asyncio.to_thread(account_for, [e for e in episodes if (e.version <= position) is due], due)
-            retractions += select(episodes, Retracted, Forgotten)
-            after = episodes[-1].version
+                await asyncio.to_thread(account_for, [e for e in events if (e.version <= position) is due], due)
+            retractions += select(events, Retracted, Forgotten)
+            after = events[-1].version
         retracted_ids = (
             set(list_retracted_ids(each for each in retractions if each.version <= position)),
             set(list_retracted_ids(retractions)),
@@ -154,24 +154,24 @@ async def repair_projections(
     Raises:
         Fenced: The caller no longer holds the twin's lease.
     """
-    auditor = ProjectionAuditor(dependencies.journal, dependencies.recall, dependencies.graph, dependencies.clock)
+    auditor = ProjectionAuditor(dependencies.journal, dependencies.memory_store, dependencies.graph, dependencies.clock)
     for passes_left in reversed(range(_MAX_PASSES)):
         mem0, graph = await auditor.compare(person, name, position)
         if not (mem0 or graph):
             return True
-        await dependencies.recall.forget(person, sorted(set(mem0.stray.values())))
+        await dependencies.memory_store.forget(person, sorted(set(mem0.stray.values())))
         await dependencies.graph.retract(person_group(person), sorted(set(graph.stray.values())))
         if passes_left:
             await dependencies.leases.advance(fence, position, position)
             for memories in batched(mem0.missing, _BATCH_SIZE):
-                await dependencies.recall.write(person, memories)
+                await dependencies.memory_store.write(person, memories)
             for facts in batched(graph.missing, _BATCH_SIZE):
                 await dependencies.graph.put_facts(facts)
     return False
 
 
 async def write_projections(
-    person: Principal, dependencies: TwinDependencies, episodes: Sequence[Episode]
+    person: Principal, dependencies: TwinDependencies, events: Sequence[StoredEvent]
 ) -> list[NewMemory]:
     """Write events to Mem0 and the graph, and return their memories.
 
@@ -181,27 +181,27 @@ async def write_projections(
         RetrievalError: A store is down or misconfigured.
     """
     try:
-        memories = build_memories(person.uid, episodes)
-        await dependencies.recall.write(person.uid, memories)
-        await dependencies.graph.put_facts(build_personal_facts(person.uid, person.name, episodes))
+        memories = build_memories(person.uid, events)
+        await dependencies.memory_store.write(person.uid, memories)
+        await dependencies.graph.put_facts(build_personal_facts(person.uid, person.name, events))
         return memories
     except Exception as error:
         if is_outage(error):
             raise
         await _probe_stores(person, dependencies)
-        if len(episodes) == 1:
+        if len(events) == 1:
             log.error(
-                "an event cannot be projected", extra={"version": episodes[0].version, "error": type(error).__name__}
+                "an event cannot be projected", extra={"version": events[0].version, "error": type(error).__name__}
             )
             return []
-    middle = len(episodes) // 2
-    first_half = await write_projections(person, dependencies, episodes[:middle])
-    return first_half + await write_projections(person, dependencies, episodes[middle:])
+    middle = len(events) // 2
+    first_half = await write_projections(person, dependencies, events[:middle])
+    return first_half + await write_projections(person, dependencies, events[middle:])
 
 
 async def _probe_stores(person: Principal, dependencies: TwinDependencies) -> None:
     """Raise unless both stores take a harmless write. By its error alone, a wrong key looks like a bad event."""
     probe = build_profile_memory(str(derive_id("probe", person.uid)), person.name, dependencies.clock.now())
-    await dependencies.recall.write(person.uid, [probe])
-    await dependencies.recall.forget(person.uid, [probe.journal_id])
+    await dependencies.memory_store.write(person.uid, [probe])
+    await dependencies.memory_store.forget(person.uid, [probe.journal_id])
     await dependencies.graph.put_facts([build_twin_fact(person.uid, person.name)])

@@ -17,14 +17,14 @@ from actors.twin_host import TwinHost
 from actors.twin_hosts import ListHosts, broadcast
 from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
-from parley.ports import Embedder, FactGraph, NewMemory, Recall
+from parley.ports import Embedder, FactGraph, MemoryStore, NewMemory
 from parley.records import Entity, Fact
 from parley.resilience import Backoff
 
 _BACKOFF = Backoff(retries=5, initial_s=0.125)
 _READS = (
-    Recall.search,
-    Recall.list_memories,
+    MemoryStore.search,
+    MemoryStore.list_memories,
     FactGraph.cypher,
     FactGraph.list_facts,
     FactGraph.search,
@@ -42,7 +42,7 @@ class Stores:
     """
 
     def __init__(self, list_hosts: ListHosts, local: LocalStores | None = None) -> None:
-        self.recall: Recall = RemoteRecall("recall", list_hosts, local)
+        self.memory_store: MemoryStore = RemoteMemoryStore("memory_store", list_hosts, local)
         self.graph: FactGraph = RemoteGraph("graph", list_hosts, local)
         self.embedder = RemoteEmbedder("embedder", list_hosts, local)
 
@@ -106,20 +106,20 @@ class _RemoteStore[T]:
         await broadcast(await self._list_hosts(), TwinHost.call_store, self._store, invocation)
 
 
-class RemoteRecall(_RemoteStore[Recall]):
-    """A `Recall` that forwards to the twin hosts."""
+class RemoteMemoryStore(_RemoteStore[MemoryStore]):
+    """A `MemoryStore` that forwards to the twin hosts."""
 
-    search = Forwarded(Recall.search)
-    list_memories = Forwarded(Recall.list_memories)
-    forget = Forwarded(Recall.forget)
-    delete_expired = Forwarded(Recall.delete_expired)
-    clear = Forwarded(Recall.clear)
+    search = Forwarded(MemoryStore.search)
+    list_memories = Forwarded(MemoryStore.list_memories)
+    forget = Forwarded(MemoryStore.forget)
+    delete_expired = Forwarded(MemoryStore.delete_expired)
+    clear = Forwarded(MemoryStore.clear)
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Without any, no host is called."""
         if not memories:
             return []
-        return await self.call(Recall.write, person, memories)
+        return await self.call(MemoryStore.write, person, memories)
 
 
 class RemoteGraph(_RemoteStore[FactGraph]):

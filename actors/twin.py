@@ -19,7 +19,7 @@ from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
 from actors.rating.replay import replay_votes
 from actors.speaking import Speaker
-from actors.twin_chat import TwinChat, build_answer_draft
+from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
 from parley.answers import Answer
 from parley.ballots import Ballot
@@ -30,7 +30,7 @@ from parley.errors import LlmError, RetrievalError, TwinError, VoteError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.log import bind_scope
 from parley.messages import Message, Source
 from parley.options import Candidate, Option
@@ -98,15 +98,15 @@ class Twin:
             raise RetrievalError(f"no message {message_id} in session {session_id}")
         return stored.narrow(MessageAnswered).event.answer
 
-    async def _answer(self, question: Episode[MessageSent]) -> Answer:
+    async def _answer(self, question: StoredEvent[MessageSent]) -> Answer:
         with collect_costs(costs := list[Cost]()):
             answer, changes = await self._conversation.answer(question)
         recorded = await self.memory.recorder.report(str(question.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
-        draft = build_answer_draft(question, answer, self._dependencies.clock.now())
+        new = build_answer_event(question, answer, self._dependencies.clock.now())
         commit = self.editor.commit if changes else self.memory.commit
-        await commit([draft, *changes], question.transaction_id)
-        self._fold.state.unanswered.pop(draft.key, None)  # An import may have its answer before it.
+        await commit([new, *changes], question.transaction_id)
+        self._fold.state.unanswered.pop(new.key, None)  # An import may have its answer before it.
         return answer
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
@@ -127,13 +127,13 @@ class Twin:
         importing = await self.memory.has_waiting_text()
         profile = drop_credential_entries(await self.memory.profile())
         recommendation = await self._adviser.recommend(profile, request)
-        draft = Draft(
+        new = NewEvent(
             stream=self._stream,
             key=recommendation.subject,
             occurred_at=request.asked_at,
             event=Recommended(recommendation=recommendation.replace(importing=importing)),
         )
-        stored = await self._dependencies.journal.append([draft], new_transaction(), fence=self.memory.fence)
+        stored = await self._dependencies.journal.append([new], new_transaction(), fence=self.memory.fence)
         return select_events(stored, Recommended)[0].recommendation
 
     async def suggest(self, request: RecommendationRequest, issues: Sequence[Issue] = ()) -> Suggestions:
@@ -266,8 +266,8 @@ class Twin:
         is_new = event != stored if stored else bool(explanations)
         if is_new and self._fold.state.forgotten_version <= policy.position:  # or they may quote it
             key, now = f"explained:{proposal.room}:{self._fold.position}", self._dependencies.clock.now()
-            draft = Draft(stream=self._stream, key=key, occurred_at=now, event=event)
-            await self._dependencies.journal.append_batched(draft, self.memory.fence)
+            new = NewEvent(stream=self._stream, key=key, occurred_at=now, event=event)
+            await self._dependencies.journal.append_batched(new, self.memory.fence)
 
     def _build_speaker(self, policy: DisclosurePolicy, proposal: Proposal) -> Speaker:
         async def log_sources(ids: Collection[str]) -> None:
@@ -293,13 +293,13 @@ class Twin:
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
         """An equal record is written once, and again only after a withdrawal."""
         since = self._fold.state.told.withdrawn_version if record.named else 0
-        draft = Draft(
+        new = NewEvent(
             stream=self._stream,
             key=f"disclosure:{derive_id('disclosure', record.model_dump_json(), since).hex}",
             occurred_at=self._dependencies.clock.now(),
             event=Disclosed(record=record),
         )
-        await self._dependencies.journal.append_batched(draft, self.memory.fence)
+        await self._dependencies.journal.append_batched(new, self.memory.fence)
 
     @asynccontextmanager
     async def _enter_room(self, proposal: Proposal) -> AsyncGenerator[DisclosurePolicy]:

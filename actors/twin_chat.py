@@ -23,7 +23,7 @@ from actors.chat.confirmation import (
 )
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.offline.generator import needs_search
-from actors.chat.retraction import preview_drafts
+from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.standing import report_standing, warn_of_conflicts
 from actors.chat.tool_calls import parse_call
@@ -43,8 +43,14 @@ from parley.errors import LlmUnavailable
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
-from parley.identity import derive_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
-from parley.journal import Draft, Episode, select
+from parley.identity import (
+    derive_event_id,
+    make_chat_key,
+    make_message_key,
+    new_transaction,
+    parse_planner_projects,
+)
+from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
@@ -61,14 +67,14 @@ def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
     return f"tokens/{person}/{make_message_key(session_id, message_id)}"
 
 
-def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datetime) -> Draft[MessageAnswered]:
+def build_answer_event(message: StoredEvent[MessageSent], answer: Answer, now: datetime) -> NewEvent[MessageAnswered]:
     """Build the event that answers a message."""
     sent = message.event
     event = MessageAnswered(
         project=sent.project, session_id=sent.session_id, message_id=sent.message_id, turn=sent.turn + 1, answer=answer
     )
     key = make_chat_key(sent.session_id, sent.message_id, "twin")
-    return Draft(stream=message.stream, key=key, occurred_at=max(now, message.occurred_at), event=event)
+    return NewEvent(stream=message.stream, key=key, occurred_at=max(now, message.occurred_at), event=event)
 
 
 class TwinChat:
@@ -78,7 +84,7 @@ class TwinChat:
         self._principal, self._dependencies = principal, dependencies
         self._memory, self._retrieval = memory, memory.retrieval
 
-    async def answer(self, message: Episode[MessageSent]) -> tuple[Answer, Sequence[Draft]]:
+    async def answer(self, message: StoredEvent[MessageSent]) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a message of the owner or of a guest, and stream the text on its channel.
 
         What the message states is recorded after an LLM's answer, and before anything that depends on it.
@@ -110,7 +116,7 @@ class TwinChat:
             known = await record() if self._dependencies.model is None else ProfileUpdate()
             reply = await self._dependencies.answerer.answer(build(known), sink)
         recorded = await record(states_nothing=reply.states_nothing)
-        answer, drafts, stated = _convert_reply(reply, found), list[Draft](), recorded.entries
+        answer, new_events, stated = _convert_reply(reply, found), list[NewEvent](), recorded.entries
         if event.tool:
             tool = parse_call(event.tool.name, event.tool.arguments)
             result = await toolbox.answer(tool, build(recorded))
@@ -121,9 +127,9 @@ class TwinChat:
             runner = CommandRunner(
                 command, build(recorded), message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
             )
-            result, drafts = await (runner.apply_picked(picked[1]) if picked else runner.run())
+            result, new_events = await (runner.apply_picked(picked[1]) if picked else runner.run())
             answer = await _append(answer, result, sink)
-            fold, events = preview_drafts(fold, message, drafts)
+            fold, events = preview_events(fold, message, new_events)
             recorded = _refresh_recorded(recorded, message, fold)
             if command.question:
                 fresh += self._build_memories(events, fold.position + 1)
@@ -131,7 +137,9 @@ class TwinChat:
                     answer, await self._ask(replace(search, text=command.question), fresh, fold, sink)
                 )
         elif recorded.unread and _only_asks_about_known(event.content, recorded, fold):
-            drafts = plan_dismissal(fold, [each.id for each in recorded.unread], str(message.id), message.occurred_at)
+            new_events = plan_dismissal(
+                fold, [each.id for each in recorded.unread], str(message.id), message.occurred_at
+            )
             recorded = recorded.replace(unread=())
         if is_owner:
             hidden = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
@@ -146,11 +154,11 @@ class TwinChat:
                 answer, await warn_of_conflicts(self._principal.uid, standing, self._dependencies), sink
             )
             answer = await _append(answer, report_standing(recorded, fold.profile), sink)
-        return answer, drafts
+        return answer, new_events
 
     def _build_request(
         self,
-        message: Episode[MessageSent],
+        message: StoredEvent[MessageSent],
         search: RetrievalRequest,
         found: Retrieved,
         toolbox: Toolbox,
@@ -202,7 +210,7 @@ class TwinChat:
         search = replace(search, text=query)
         return build_request(search, await self._retrieve(search, fresh), fold, self._dependencies.clock.now())
 
-    async def _plan_search(self, message: Episode[MessageSent]) -> RetrievalRequest:
+    async def _plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
         event, people = message.event, self._dependencies.people
         sender, projects = event.sender, None
         if sender != self._principal.uid:
@@ -217,18 +225,18 @@ class TwinChat:
         found.add(map(cite_memory, filter(search.allows, fresh[-_MAX_FRESH:])))
         return found
 
-    async def _load_fresh(self, message: Episode[MessageSent]) -> list[Memory]:
+    async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
         """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""
         await self._memory.index_backlog()
         return self._build_memories(self._memory.unprojected, message.version)
 
-    def _build_memories(self, events: Sequence[Episode], before: int) -> list[Memory]:
+    def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
         messages = [each for each in select(events, MessageSent, Forgotten) if each.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, messages)]
 
     async def _report_changes(
-        self, message: Episode[MessageSent], recorded: ProfileUpdate, fold: ProfileFold, *, is_statement: bool
+        self, message: StoredEvent[MessageSent], recorded: ProfileUpdate, fold: ProfileFold, *, is_statement: bool
     ) -> Answer:
         sentences = list(describe_changes(recorded, fold))
         links = list[PageLink]()
@@ -255,7 +263,7 @@ class TwinChat:
         )
 
 
-def _find_command(reply: Reply, message: Episode[MessageSent]) -> Command | None:
+def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | None:
     """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
     if not (words := _keep_own_words(message)):
         return None
@@ -274,19 +282,22 @@ def _only_asks_about_known(message: str, recorded: ProfileUpdate, fold: ProfileF
     return any(topic <= collect_stems(text) for text in known)
 
 
-def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
+def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) -> bool:
     """Messages are answered in order, so every answer belongs to an earlier message."""
     return turn.event.role == "twin" or turn.version < message.version
 
 
-def _keep_own_words(message: Episode[MessageSent]) -> str:
+def _keep_own_words(message: StoredEvent[MessageSent]) -> str:
     """Leave out pasted text, and a button's label, which may repeat what others wrote."""
     parts = split_by_author(message.event.content, 0, message.event.pasted)
     return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
 def _find_newly_confidential(
-    message: Episode[MessageSent], turns: Sequence[Episode[ChatTurn]], fold: ProfileFold, reported: Sequence[Evidence]
+    message: StoredEvent[MessageSent],
+    turns: Sequence[StoredEvent[ChatTurn]],
+    fold: ProfileFold,
+    reported: Sequence[Evidence],
 ) -> list[ProfileEntry]:
     """Return the previous message's entries if the privacy filter has made them confidential because of this one."""
     if not message.event.requests_secrecy:
@@ -308,10 +319,10 @@ def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has
     return Answer(text=text if has_command else f"{text} {NAME_THE_SECRET}", evidence=cite_entries(hidden))
 
 
-def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fold: ProfileFold) -> ProfileUpdate:
+def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
     ids = {each.id for each in (*recorded.entries, *recorded.unread)}
-    ids |= {str(derive_id("episode", message.stream, make_copy_key(message, id))) for id in ids}
+    ids |= {str(derive_event_id(message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
     return recorded.replace(

@@ -131,7 +131,7 @@ class TwinHost:
         clear_caches()
         await asyncio.gather(*self._releasing)
 
-    async def count_awake(self) -> int:
+    async def count_active(self) -> int:
         """Count the twins in this host."""
         return len(self._slots)
 

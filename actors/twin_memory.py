@@ -12,21 +12,21 @@ from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
     build_profile_memory,
     list_retracted_ids,
-    make_account_memory_id,
     make_style_memory_id,
+    make_value_summary_id,
 )
 from actors.profile.recording import Recorder
-from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted, fingerprint_restricted
+from actors.profile.withdrawals import build_withdrawal_events, find_restricted, fingerprint_restricted
 from actors.reconciliation import repair_projections, write_projections
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided
 from parley.extraction import ProfileUpdate
 from parley.identity import new_transaction, person_group, twin_address
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import wait_for_llm
-from parley.profile.account import describe_account
+from parley.profile.account import describe_value_summary
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
@@ -53,7 +53,7 @@ class TwinMemory:
         self.recorder, self._extraction_lock = Recorder(principal, dependencies, self.fold), asyncio.Lock()
         self.retrieval = Retrieval(principal, dependencies)
         self._read_lock, self._projection_lock = asyncio.Lock(), asyncio.Lock()
-        self.unprojected: list[Episode] = []  # read, but not yet projected
+        self.unprojected: list[StoredEvent] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
         self._withdrawal_lock = asyncio.Lock()
@@ -65,8 +65,8 @@ class TwinMemory:
         epoch, self._position = await self._dependencies.leases.claim(self._stream, owner)
         self._fence = Fence(address=self._stream, epoch=epoch)
         if stored := await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA):
-            snapshot, episodes = stored
-            self.fold.restore(Snapshot.model_validate_json(snapshot), episodes)
+            snapshot, events = stored
+            self.fold.restore(Snapshot.model_validate_json(snapshot), events)
             self._snapshot_position = self._skipped_to = self.fold.position
         await self.catch_up()
         await self._save_snapshot()
@@ -96,9 +96,9 @@ class TwinMemory:
             self.fold.rename(name, person.timezone)
         async with self._read_lock:
             while True:
-                episodes = await journal.read(self._stream, after=self.fold.position, limit=_BATCH_SIZE)
-                self._apply_events(episodes)
-                if len(episodes) < _BATCH_SIZE:
+                events = await journal.read(self._stream, after=self.fold.position, limit=_BATCH_SIZE)
+                self._apply_events(events)
+                if len(events) < _BATCH_SIZE:
                     break
         if projects := self.fold.state.scoped_to:
             titles = {x.id: x.title for x in await self._dependencies.people.list_person_projects(self.principal.uid)}
@@ -113,12 +113,12 @@ class TwinMemory:
         await self._retract_unposted()
         await self.withdraw_restricted()
 
-    async def commit(self, drafts: Sequence[Draft], transaction: str) -> None:
+    async def commit(self, events: Sequence[NewEvent], transaction: str) -> None:
         """Append events, fold them, and take back from rooms whatever they restrict."""
-        await self._apply_written(await self._dependencies.journal.append(drafts, transaction, fence=self.fence))
+        await self._apply_written(await self._dependencies.journal.append(events, transaction, fence=self.fence))
         await self.withdraw_restricted()
 
-    async def _apply_written(self, written: Sequence[Episode]) -> None:
+    async def _apply_written(self, written: Sequence[StoredEvent]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""
         async with self._read_lock:
             if [each.version for each in written] == [self.fold.position + 1]:  # nobody wrote in between
@@ -126,14 +126,14 @@ class TwinMemory:
                 return
         await self.catch_up()
 
-    def _apply_events(self, episodes: Sequence[Episode]) -> None:
-        self.fold.read(episodes)
-        self.unprojected += [episode for episode in episodes if episode.version > self._position]
+    def _apply_events(self, events: Sequence[StoredEvent]) -> None:
+        self.fold.read(events)
+        self.unprojected += [stored for stored in events if stored.version > self._position]
 
     async def _record_secrets(self) -> None:
         for key, transaction in list(self.fold.state.unconfided.items()):
-            draft = Draft(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
-            await self._apply_written(await self._dependencies.journal.append([draft], transaction, fence=self.fence))
+            new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
+            await self._apply_written(await self._dependencies.journal.append([new], transaction, fence=self.fence))
 
     async def _retract_unposted(self) -> None:
         if self.fold.state.unposted:
@@ -159,9 +159,9 @@ class TwinMemory:
         lost = find_restricted(self.fold, project, await self.retrieval.shared.load_posts(project, ids), withheld)
         if lost.allowed:
             disclosures = await journal.read_disclosures(self._stream, list(lost.allowed))
-            drafts = build_withdrawal_drafts(self.fold, lost, disclosures, self._dependencies.clock.now())
-            drafts = [each for each in drafts if await journal.head(each.stream)]  # A room may be deleted.
-            await journal.append(drafts, new_transaction(), fence=self.fence)
+            events = build_withdrawal_events(self.fold, lost, disclosures, self._dependencies.clock.now())
+            events = [each for each in events if await journal.head(each.stream)]  # A room may be deleted.
+            await journal.append(events, new_transaction(), fence=self.fence)
             await self.catch_up()
 
     # --- waiting text
@@ -184,7 +184,7 @@ class TwinMemory:
             await self.recorder.set_aside(event_ids, self.fence)
             await self.catch_up()
 
-    async def record_message(self, message: Episode[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
+    async def record_message(self, message: StoredEvent[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
         """Return what a chat message changed in the profile. A guest never waits for the owner's extractions."""
         if message.event.role == "guest":
             return ProfileUpdate()
@@ -225,7 +225,7 @@ class TwinMemory:
 
     # --- projections
 
-    async def observe(self, batch: Sequence[Episode]) -> int:
+    async def observe(self, batch: Sequence[StoredEvent]) -> int:
         """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.
 
         Args:
@@ -253,26 +253,26 @@ class TwinMemory:
                 await self._project(self.unprojected[:_BATCH_SIZE])
             await self._update_profile_memories()
             await self._save_snapshot()
-        if self._dependencies.model and self.fold.state.account.is_due:
+        if self._dependencies.model and self.fold.state.value_summary.is_due:
             await self._dependencies.schedule_values(self.principal.uid)
         return self._position
 
-    async def _project(self, episodes: list[Episode]) -> None:
+    async def _project(self, events: list[StoredEvent]) -> None:
         """Write events to both projections, then acknowledge them. This is idempotent."""
-        episodes = [*await load_restored(episodes, self._dependencies.journal), *episodes]
-        retracted_ids = list_retracted_ids(episodes)
+        events = [*await load_restored(events, self._dependencies.journal), *events]
+        retracted_ids = list_retracted_ids(events)
         try:
-            memories = await write_projections(self.principal, self._dependencies, episodes)
+            memories = await write_projections(self.principal, self._dependencies, events)
             if retracted_ids:
-                await self._dependencies.recall.forget(self.principal.uid, retracted_ids)
+                await self._dependencies.memory_store.forget(self.principal.uid, retracted_ids)
                 await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
         except RetrievalError as error:
             raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
         await self.retrieval.update_index(memories, retracted_ids)
-        reached = episodes[-1].version
+        reached = events[-1].version
         await self._dependencies.leases.advance(self.fence, self._position, reached)
         self._position = reached
-        self.unprojected = [episode for episode in self.unprojected if episode.version > reached]
+        self.unprojected = [stored for stored in self.unprojected if stored.version > reached]
 
     async def repair_projections(self) -> bool:
         """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
@@ -287,8 +287,10 @@ class TwinMemory:
         style = describe_style(self.fold.writing.count_style(), self.principal.name)
         if style:
             await self._replace_memory(make_style_memory_id(uid), style)
-        if self.fold.state.account.has_begun:
-            await self._replace_memory(make_account_memory_id(uid), describe_account(self.fold.profile.account))
+        if self.fold.state.value_summary.has_begun:
+            await self._replace_memory(
+                make_value_summary_id(uid), describe_value_summary(self.fold.profile.value_summary)
+            )
 
     async def _replace_memory(self, journal_id: str, text: str) -> None:
         """An empty text only removes the memory."""
@@ -297,8 +299,8 @@ class TwinMemory:
             return
         memories = [memory] if text else []
         try:
-            await self._dependencies.recall.forget(self.principal.uid, [memory.journal_id])
-            await self._dependencies.recall.write(self.principal.uid, memories)
+            await self._dependencies.memory_store.forget(self.principal.uid, [memory.journal_id])
+            await self._dependencies.memory_store.write(self.principal.uid, memories)
         except RetrievalError as error:
             raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
         await self.retrieval.update_index([], [memory.journal_id])
@@ -308,7 +310,7 @@ class TwinMemory:
     async def _load_backlog(self) -> None:
         """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
         async with self._backlog_lock:
-            skipped, after = list[Episode](), self._position
+            skipped, after = list[StoredEvent](), self._position
             while after < self._skipped_to:
                 limit = min(_BATCH_SIZE, self._skipped_to - after)
                 skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
@@ -359,7 +361,7 @@ class TwinMemory:
     async def remove_forgotten(self, evidence: Sequence[Evidence]) -> list[Evidence]:
         """Remove what is forgotten from quotes of the journal, which keeps a file's text and withdrawn values."""
         await self.catch_up()
-        kept, values = [], {each.id for each in self.fold.profile.account}
+        kept, values = [], {each.id for each in self.fold.profile.value_summary}
         for each in evidence:
             if each.source == "profile" and each.id not in values:
                 continue

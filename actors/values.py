@@ -1,4 +1,4 @@
-"""Gather the evidence for a new version of the account, and build its event."""
+"""Gather the evidence for a new version of the value summary, and build its event."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -10,8 +10,8 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.passages import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
-from parley.identity import derive_id, twin_address
-from parley.journal import Draft
+from parley.identity import derive_event_id, twin_address
+from parley.journal import NewEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.matching import Passage
@@ -104,12 +104,12 @@ WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)
 """Its responses are not cached, so that the journal has the only copy. Offline, the profile quotes reasons instead."""
 
 
-class AccountWriter:
+class ValueSummaryWriter:
     """Prepares one version, from the fold as it is now."""
 
     def __init__(self, fold: ProfileFold, now: datetime) -> None:
         self._fold, self._now = fold, now
-        self._state = fold.state.account.model_copy()
+        self._state = fold.state.value_summary.model_copy()
 
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
         """Collect what counts in rooms, less all that is private."""
@@ -117,7 +117,9 @@ class AccountWriter:
         hidden = [*policy.unused, *(each for each in whole.entries if each.private)]
         entries = _select_entries(policy.profile.current)
         queries = ["what matters to me, and why", *(each.quote for each in entries[:_MAX_QUERIES])]
-        passages = await retrieve_passages(load_namespace, self._fold, queries, self._now, use="account", unused=hidden)
+        passages = await retrieve_passages(
+            load_namespace, self._fold, queries, self._now, use="value_summary", unused=hidden
+        )
         choices = [OwnWords(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 
@@ -128,13 +130,13 @@ class AccountWriter:
             if sentences - covered and sentences.isdisjoint(excluded) and not has_credentials(remark.evidence.quote):
                 remarks.append(remark)
                 covered |= sentences
-        own = [each.text for each in whole.account if each.origin == "person"]
+        own = [each.text for each in whole.value_summary if each.origin == "person"]
         return ValuesMaterial(remarks, own, self._state.rejected_texts)
 
-    def build_draft(self, material: ValuesMaterial, written: CitedTexts, transaction: str) -> Draft[ValuesWritten]:
+    def build_event(self, material: ValuesMaterial, written: CitedTexts, transaction: str) -> NewEvent[ValuesWritten]:
         """Build the event for the statements that were `written` from the material, with a key from `transaction`."""
         stream, key = twin_address(self._fold.person), f"values:{transaction}"
-        event_id = derive_id("episode", stream, key)
+        event_id = derive_event_id(stream, key)
         statements = [
             ValueStatement(id=f"{event_id}:{part}", text=text, origin="llm", evidence=evidence)
             for part, (text, evidence) in enumerate(written.items())
@@ -146,7 +148,7 @@ class AccountWriter:
             epoch=self._state.epoch,
             evidence_count=self._state.evidence_count,
         )
-        return Draft(stream=stream, key=key, occurred_at=self._now, event=event)
+        return NewEvent(stream=stream, key=key, occurred_at=self._now, event=event)
 
     def _present_entry(self, entry: ProfileEntry) -> OwnWords:
         context = "" if entry.origin == "form" and not entry.is_narrow else describe_entry(entry, self._fold.profile)

@@ -57,14 +57,14 @@ class ParleyUser(HttpUser):
 
     @task(1)
     def decide(self) -> None:
-        """Open a room for the group and wait for its verdict."""
+        """Open a room for the group and wait for its result."""
         people = list(self.group)
         self.client.put(f"/projects/{self.uid}", json={"title": "Lunch", "members": people}, name="/projects/{id}")
         issues = [{"name": "dish", "options": [{"id": dish, "label": dish} for dish in DISHES]}]
         body = {"project": self.uid, "question": "What do we eat?", "participants": people, "issues": issues}
-        with self.measure("room until verdict"):
+        with self.measure("room until result"):
             room = self.client.post("/rooms", json=body).json()["room_id"]
-            assert self.poll("/rooms/{id}", room, "verdict")["verdict"]["winner"], "nothing was decided"
+            assert self.poll("/rooms/{id}", room, "result")["result"]["winner"], "nothing was decided"
 
     def upload_note(self, text: str) -> None:
         """Upload a text and wait until it is ingested."""

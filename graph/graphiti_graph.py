@@ -333,7 +333,7 @@ class GraphitiGraph:
                 fact=fact.text,
                 fact_embedding=vectors.get(ontology.describe_fact(fact)),
                 group_id=group,
-                episodes=[fact.evidence_id],
+                events=[fact.evidence_id],
                 created_at=now,
                 valid_at=fact.valid_at.astimezone(UTC),
                 invalid_at=end_times[name],

@@ -27,7 +27,7 @@ from parley.events.twin import (
     PreferenceStated,
 )
 from parley.identity import derive_id, person_group, project_group, twin_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextConstraint
@@ -73,30 +73,30 @@ _MAX_QUESTION_CHARS = 200
 _HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 
-def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
+def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
     owner, facts = twin(person, name), list[Fact]()
-    for episode in episodes:
-        event = episode.event
+    for stored in events:
+        event = stored.event
         match event:
             case PreferenceStated(statement=statement) if not statement.is_unread:
-                facts += _build_preference_facts(owner, episode, statement)
+                facts += _build_preference_facts(owner, stored, statement)
             case ChoiceMade(decision=decision) if decision.follows_advice:
-                facts.append(_build_choice_fact(owner, str(episode.id), decision))
+                facts.append(_build_choice_fact(owner, str(stored.id), decision))
             case Corrected(decision=Decision(follows_advice=True) as decision):
                 facts.append(_build_choice_fact(owner, event.ids[0], decision))
             case Corrected(statements=corrected):
                 facts += [_build_statement_fact(owner, id, x) for id, x in corrected.items() if not x.is_unread]
             case AppointmentImported(busy=busy):
-                facts.append(_build_busy_fact(owner, episode, busy))
+                facts.append(_build_busy_fact(owner, stored, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.
-                facts.append(_build_free_fact(owner, episode, event))
+                facts.append(_build_free_fact(owner, stored, event))
             case DocumentImported():
-                facts.append(_build_authored_fact(person_group(person), owner, episode, event))
+                facts.append(_build_authored_fact(person_group(person), owner, stored, event))
             case EntitiesFound():
-                facts += _build_mention_facts(person_group(person), episode, event)
+                facts += _build_mention_facts(person_group(person), stored, event)
             case MessageSent(is_follow_up=False):
-                facts.append(_build_chat_fact(owner, episode, event))
+                facts.append(_build_chat_fact(owner, stored, event))
     return [build_twin_fact(person, name), *facts] if facts else []
 
 
@@ -163,8 +163,8 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
     )
 
 
-def _build_preference_facts(owner: Entity, episode: Episode, statement: Statement) -> list[Fact]:
-    fact = _build_statement_fact(owner, str(episode.id), statement)
+def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: Statement) -> list[Fact]:
+    fact = _build_statement_fact(owner, str(stored.id), statement)
     named = () if statement.value.is_soft_limit or statement.is_temporary else statement.supersedes
     ended = [key for key in named if statement.scope.conditions.issubset(key.split("|"))]  # A wider one stays.
     facts = [fact, *(_build_end_marker(fact, key) for key in ended if key != fact.slot)]
@@ -178,7 +178,7 @@ def _build_preference_facts(owner: Entity, episode: Episode, statement: Statemen
         target=fact.target,
         text=f"{source.name} mentions {fact.target.name}",
         valid_at=statement.valid_from,
-        evidence_id=str(episode.id),
+        evidence_id=str(stored.id),
     )
     return [*facts, mention]
 
@@ -200,7 +200,7 @@ def _build_choice_fact(owner: Entity, evidence_id: str, decision: Decision) -> F
     )
 
 
-def _build_busy_fact(owner: Entity, episode: Episode, busy: Busy) -> Fact:
+def _build_busy_fact(owner: Entity, stored: StoredEvent, busy: Busy) -> Fact:
     start, end = busy.start.astimezone(UTC), busy.end.astimezone(UTC)
     status = "may be away" if busy.unsure else "is busy"
     return Fact(
@@ -212,12 +212,12 @@ def _build_busy_fact(owner: Entity, episode: Episode, busy: Busy) -> Fact:
         slot=f"busy {start.isoformat()}/{end.isoformat()}",
         valid_at=start,
         invalid_at=end,
-        evidence_id=str(episode.id),
+        evidence_id=str(stored.id),
         attributes={"kind": "busy", "polarity": -1, "title": busy.title, "all_day": busy.all_day},
     )
 
 
-def _build_free_fact(owner: Entity, episode: Episode, covered: CalendarCovered) -> Fact:
+def _build_free_fact(owner: Entity, stored: StoredEvent, covered: CalendarCovered) -> Fact:
     """Mark the period that a calendar covers as free. Time after it is unknown."""
     start, end = covered.start.astimezone(UTC), covered.end.astimezone(UTC)
     return Fact(
@@ -229,24 +229,24 @@ def _build_free_fact(owner: Entity, episode: Episode, covered: CalendarCovered) 
         slot=f"calendar {start.isoformat()}/{end.isoformat()}",
         valid_at=start,
         invalid_at=end,
-        evidence_id=str(episode.id),
+        evidence_id=str(stored.id),
         attributes={"kind": "free", "polarity": 1},
     )
 
 
-def _build_authored_fact(group: str, author: Entity, episode: Episode, file: FileEvent) -> Fact:
+def _build_authored_fact(group: str, author: Entity, stored: StoredEvent, file: FileEvent) -> Fact:
     return Fact(
         group=group,
         source=author,
         relation=Relation.AUTHORED,
         target=document(file.sha256, file.name),
         text=f"{author.name} shared the document {file.name}",
-        valid_at=episode.occurred_at,
-        evidence_id=str(episode.id),
+        valid_at=stored.occurred_at,
+        evidence_id=str(stored.id),
     )
 
 
-def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> Fact:
+def _build_chat_fact(owner: Entity, stored: StoredEvent, message: MessageSent) -> Fact:
     """Record that someone chatted with the twin, without the text."""
     sender = message.sender
     speaker = user(sender, owner.name if sender == owner.key else sender)
@@ -257,15 +257,15 @@ def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> F
         relation=Relation.CHATTED,
         target=owner,
         text=f"{speaker.name} talked with the twin of {owner.name}",
-        slot=f"{session} {episode.occurred_at.astimezone(UTC).date()}",
-        valid_at=episode.occurred_at,
-        evidence_id=str(episode.id),
+        slot=f"{session} {stored.occurred_at.astimezone(UTC).date()}",
+        valid_at=stored.occurred_at,
+        evidence_id=str(stored.id),
         attributes={"session": session},
     )
 
 
 def build_project_facts(
-    project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None
+    project: str, events: Iterable[StoredEvent], names: Mapping[str, str] | None = None
 ) -> list[Fact]:
     """Convert messages, shared documents and counted ballots to facts of the group `project-<project>`.
 
@@ -273,26 +273,26 @@ def build_project_facts(
 
     Args:
         project: The project's ID.
-        episodes: Events of the project, or of one room together with its opening and its `pool` events.
+        events: Events of the project, or of one room together with its opening and its `pool` events.
         names: Display names by person ID.
     """
-    episodes, facts = list(episodes), list[Fact]()
-    for shared in select(episodes, DocumentShared):
+    events, facts = list(events), list[Fact]()
+    for shared in select(events, DocumentShared):
         author = _build_twin_node(shared.event.person, names)
         facts.append(_build_authored_fact(project_group(project), author, shared, shared.event))
-    for post in select(episodes, MessagePosted):
+    for post in select(events, MessagePosted):
         if post.event.by:
             facts.append(_build_said_fact(project, _build_twin_node(post.event.by, names), post))
-    for opening in select(episodes, RoomOpened):
+    for opening in select(events, RoomOpened):
         asked = opening.event.config.proposal
         facts += _build_revision_facts(opening)
-        labels = _label_options(asked, select(episodes, PoolBuilt))
-        for ballot in () if asked.is_secret else select(episodes, BallotCounted):
+        labels = _label_options(asked, select(events, PoolBuilt))
+        for ballot in () if asked.is_secret else select(events, BallotCounted):
             facts += _build_vote_facts(asked, ballot, labels, names)
     return facts
 
 
-def _build_said_fact(project: str, author: Entity, post: Episode[MessagePosted]) -> Fact:
+def _build_said_fact(project: str, author: Entity, post: StoredEvent[MessagePosted]) -> Fact:
     return Fact(
         group=project_group(project),
         source=author,
@@ -304,34 +304,34 @@ def _build_said_fact(project: str, author: Entity, post: Episode[MessagePosted])
     )
 
 
-def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
-    """Build a `Proposal` node for a room's opening and for each of its closings. `episodes` are of one room."""
+def build_proposal_nodes(events: Sequence[StoredEvent]) -> list[Entity]:
+    """Build a `Proposal` node for a room's opening and for each of its closings. `events` are of one room."""
     nodes = []
-    for opening in select(episodes, RoomOpened):
+    for opening in select(events, RoomOpened):
         asked = opening.event.config.proposal
         nodes.append(_build_proposal_node(asked, opening, room=asked.room, status="open", people=asked.participants))
-        for episode in select(episodes, ResultReached):
-            if episode.event.closed_by is None:
+        for stored in select(events, ResultReached):
+            if stored.event.closed_by is None:
                 continue
-            result = episode.event.verdict
+            result = stored.event.result
             winner = result.winner.label if result.winner else ""
-            nodes.append(_build_proposal_node(asked, episode, status=result.outcome, winner=winner))
+            nodes.append(_build_proposal_node(asked, stored, status=result.outcome, winner=winner))
     return nodes
 
 
-def _label_options(asked: Proposal, pools: Sequence[Episode[PoolBuilt]]) -> dict[str, str]:
+def _label_options(asked: Proposal, pools: Sequence[StoredEvent[PoolBuilt]]) -> dict[str, str]:
     """Return labels by option ID. What was added in the room can be withdrawn, so the graph gets none of its words."""
     labels = {}
-    for episode in pools:
-        for option in episode.event.pool.options:
+    for stored in pools:
+        for option in stored.event.pool.options:
             is_listed = all(asked.find_candidate(*part) for part in option.parts)
             labels[option.id] = option.label if is_listed else "an option that was added in the room"
     return labels
 
 
-def _build_revision_facts(episode: Episode[RoomOpened]) -> list[Fact]:
+def _build_revision_facts(stored: StoredEvent[RoomOpened]) -> list[Fact]:
     """Link a plan to its previous version, if the event opens the room of a revision."""
-    submitted = episode.event.config.proposal
+    submitted = stored.event.config.proposal
     if submitted.plan is None or submitted.plan.revises is None:
         return []
     link = Fact(
@@ -340,14 +340,14 @@ def _build_revision_facts(episode: Episode[RoomOpened]) -> list[Fact]:
         relation=Relation.REVISES,
         target=proposal(derive_id("proposal", submitted.plan.revises).hex),
         text=f"version {submitted.plan.version} of a plan",
-        valid_at=episode.occurred_at,
-        evidence_id=str(episode.id),
+        valid_at=stored.occurred_at,
+        evidence_id=str(stored.id),
     )
     return [link]
 
 
-def _build_proposal_node(asked: Proposal, episode: Episode, **attributes: Attribute) -> Entity:
-    return proposal(asked.id, asked.question, **{AS_OF: episode.occurred_at.astimezone(UTC).isoformat()}, **attributes)
+def _build_proposal_node(asked: Proposal, stored: StoredEvent, **attributes: Attribute) -> Entity:
+    return proposal(asked.id, asked.question, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
 def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
@@ -355,13 +355,13 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
 
 
 def _build_vote_facts(
-    asked: Proposal, episode: Episode[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
+    asked: Proposal, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    ballot, proposal_id = episode.event.ballot, asked.id
-    node = _build_vote_node(ballot, proposal_id, episode.version)
+    ballot, proposal_id = stored.event.ballot, asked.id
+    node = _build_vote_node(ballot, proposal_id, stored.version)
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     voter = _build_twin_node(ballot.person, names)
-    group, evidence = project_group(asked.project), str(episode.id)
+    group, evidence = project_group(asked.project), str(stored.id)
     voted = Fact(
         group=group,
         source=voter,
@@ -369,8 +369,8 @@ def _build_vote_facts(
         target=node,
         text=f"{voter.name} voted for {escape_label(choice)} on: {escape_label(asked.question[:_MAX_QUESTION_CHARS])}",
         slot=proposal_id,
-        valid_at=episode.occurred_at,
-        invalid_at=None if ballot.ratings else episode.occurred_at,  # it then only ends their last vote
+        valid_at=stored.occurred_at,
+        invalid_at=None if ballot.ratings else stored.occurred_at,  # it then only ends their last vote
         evidence_id=evidence,
         attributes={"choice": ballot.choice, "predicted": ballot.predicted},
     )
@@ -380,7 +380,7 @@ def _build_vote_facts(
         relation=Relation.ON,
         target=proposal(proposal_id),
         text=f"a vote of {voter.name}",
-        valid_at=episode.occurred_at,
+        valid_at=stored.occurred_at,
         evidence_id=evidence,
     )
     return [voted, on]
@@ -395,8 +395,8 @@ def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> En
     return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)
 
 
-def _build_mention_facts(group: str, episode: Episode, event: EntitiesFound) -> list[Fact]:
-    """Build one `MENTIONS` fact for each distinct name in an episode's `event`.
+def _build_mention_facts(group: str, stored: StoredEvent, event: EntitiesFound) -> list[Fact]:
+    """Build one `MENTIONS` fact for each distinct name in an event's `event`.
 
     Args:
         group: The graph partition of a person or project, such as "person-ana".
@@ -411,8 +411,8 @@ def _build_mention_facts(group: str, episode: Episode, event: EntitiesFound) -> 
             relation=Relation.MENTIONS,
             target=entity,
             text=f"{source.name} mentions {entity.name}",
-            valid_at=episode.occurred_at,
-            evidence_id=str(episode.id),
+            valid_at=stored.occurred_at,
+            evidence_id=str(stored.id),
             attributes={"kind": "mention", "type": str(entity.attributes["type"])},
         )
         for entity in reversed(by_key.values())

@@ -11,7 +11,7 @@ from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
 from parley.events.imports import CalendarCovered
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
 
@@ -76,10 +76,10 @@ async def end_coverage(journal: Journal, source: ConnectionKey, now: datetime, o
         outage: The ID of the outage that made it stale, which is recorded once. None if it was disconnected.
     """
     live_id = derive_live_id(source.kind, source.name)
-    draft = Draft(
+    new = NewEvent(
         stream=twin_address(source.person),
         key=f"calendar-ended:{outage or uuid4().hex}",
         occurred_at=now,
         event=CalendarCovered(start=now, end=now, live_id=live_id, is_stale=outage is not None),
     )
-    await journal.append([draft], new_transaction())
+    await journal.append([new], new_transaction())

@@ -19,11 +19,11 @@ from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import Wordpieces
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext
-from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions, list_item_ids
-from ingestion.events.normalise import build_document_drafts, mark_private, summarize_contents
+from ingestion.events.items import DocumentItems, build_appointment_events, build_fact_versions, list_item_ids
+from ingestion.events.normalise import build_document_events, mark_private, summarize_contents
 from ingestion.events.offline_reading import FoldEntries, read_offline
-from ingestion.events.shared_context import build_shared_drafts
-from ingestion.events.statements import build_statement_drafts, collect_sources
+from ingestion.events.shared_context import build_shared_events
+from ingestion.events.statements import build_statement_events, collect_sources
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
@@ -50,7 +50,7 @@ from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.log import bind_scope
 from parley.people import Person
 from parley.ports import Clock
@@ -177,9 +177,9 @@ def preview_file(
         uploaded_at=now,
         answers=answers,
     )
-    drafts = build_document_drafts(document, upload, stores.wordpieces)
+    events = build_document_events(document, upload, stores.wordpieces)
     items = DocumentItems(document, upload, stores.wordpieces)
-    return document.source, summarize_contents(document, upload, items, drafts)
+    return document.source, summarize_contents(document, upload, items, events)
 
 
 @dataclass
@@ -211,19 +211,19 @@ class _FileImport:
         await self.stores.documents.report_speakers(self.job, items.authorship.speakers)
         self.job = self.job.replace(project=upload.project)
         borders = await self._load_chunk_ends()
-        drafts = await asyncio.to_thread(build_document_drafts, document, upload, self.stores.wordpieces, borders)
-        await self.stores.documents.report_contents(self.job, summarize_contents(document, upload, items, drafts))
-        chunks = select(drafts, ChunkImported)
+        events = await asyncio.to_thread(build_document_events, document, upload, self.stores.wordpieces, borders)
+        await self.stores.documents.report_contents(self.job, summarize_contents(document, upload, items, events))
+        chunks = select(events, ChunkImported)
         self.source = document.source
         self.total = len(chunks) + len(document.items) + len(document.stated) + len(document.events)
-        head = [draft for draft in drafts if not isinstance(draft.event, ChunkImported)]
+        head = [new_event for new_event in events if not isinstance(new_event.event, ChunkImported)]
         known, new = await self._split_known(document.items, items)
         own = {item: source for item in new if (source := items.build_source(item))}
         is_bulk = await self._is_bulk(list(own))
         sources = collect_sources(document, upload)
         is_new = await self.stores.journal.find(head[0].stream, head[0].key) is None
         await self._report_progress(0)
-        if appointments := build_appointment_drafts(document, upload):  # They precede the claim that the rest is free.
+        if appointments := build_appointment_events(document, upload):  # They precede the claim that the rest is free.
             for batch in batched(appointments, _DRAFTS_PER_COMMIT):
                 self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
             await self._report_progress(len(document.events))
@@ -267,7 +267,7 @@ class _FileImport:
         """If extraction is left to the queue, only the entries of corrected sentences are known now."""
         found = [each.statement for statements in self.statements.values() for each in statements]
         for version in build_fact_versions(document, upload):
-            found += [each.statement for each in select_events(version.drafts, PreferenceStated)]
+            found += [each.statement for each in select_events(version.events, PreferenceStated)]
         self.claims = ClaimHistory(upload.writer, await self._history.read_claims(found, sources), self.job.uploaded_at)
         self.statements = {each: self.claims.settle(each, self.statements.get(each, ())) for each in sources}
 
@@ -281,41 +281,41 @@ class _FileImport:
             ends.append(chunk.event.end)
 
     async def _append_document(
-        self, drafts: Sequence[Draft], sources: Sequence[SourceText], document: ParsedDocument, upload: UploadContext
+        self, events: Sequence[NewEvent], sources: Sequence[SourceText], document: ParsedDocument, upload: UploadContext
     ) -> DocumentImported:
-        """Journal the document event, `drafts[0]`, in one commit with its statements, and return it as it is stored.
+        """Journal the document event, `events[0]`, in one commit with its statements, and return it as it is stored.
 
         The first attempt thus settles how the text is read. A second reading would bring back removed entries.
         """
-        first, *others = *drafts, *self.claims.build_silencing_drafts()
+        first, *others = *events, *self.claims.build_silencing_events()
         found: list[ExtractedStatement] = []
         for index, text in enumerate(sources):
             found += [each.replace(source=index) for each in self.statements.get(text, ())]
-        stated = build_statement_drafts(document, upload, found)
-        statements = [draft.event.statement for draft in stated]
+        stated = build_statement_events(document, upload, found)
+        statements = [new.event.statement for new in stated]
         quotes = [(each.span.start, each.span.end) for each in statements if each.private and each.span]
         first = first.replace(event=first.event.replace(private_quotes=quotes, deferred=self.stores.has_llm))
         stored = await self.stores.journal.append([first, *others, *stated], self.job.transaction_id)
         self._track_version(stored)
-        await self._share(drafts)
+        await self._share(events)
         return select_events(stored, DocumentImported)[0]
 
     async def _append_chunks(
-        self, batch: Sequence[Draft[ChunkImported]], imported: DocumentImported, *, is_own: bool
+        self, batch: Sequence[NewEvent[ChunkImported]], imported: DocumentImported, *, is_own: bool
     ) -> None:
         """Journal chunks, and queue the new ones if the text `is_own`."""
         journal, stream = self.stores.journal, twin_address(self.job.person)
-        chunks = [mark_private(self.claims.blank_draft(chunk), imported.private_quotes) for chunk in batch]
+        chunks = [mark_private(self.claims.blank_event(chunk), imported.private_quotes) for chunk in batch]
         is_calendar = chunks[0].event.is_calendar  # Its notes are never shared, so it is not held back.
         is_held_back = is_own and imported.deferred and not is_calendar
         chunks = [chunk.replace(event=chunk.event.replace(deferred=is_held_back)) for chunk in chunks]
-        earlier: list[Episode] = []
+        earlier: list[StoredEvent] = []
 
-        async def decide(query: EventQuery) -> Sequence[Draft]:
+        async def decide(query: EventQuery) -> Sequence[NewEvent]:
             earlier[:] = await FileQueries(query, self.job.person).read_keys([chunk.key for chunk in chunks])
             return chunks
 
-        async def queue(connection: Connection, events: Sequence[Episode]) -> None:
+        async def queue(connection: Connection, events: Sequence[StoredEvent]) -> None:
             self._track_version(events)
             if is_own and (imported.deferred or not is_calendar):
                 new = [each for each in select(events, ChunkImported) if each not in earlier]
@@ -327,7 +327,7 @@ class _FileImport:
             await self._share(await self._select_read_chunks(earlier) if is_held_back else chunks)
         await self._report_progress(len(batch))
 
-    async def _select_read_chunks(self, stored: Sequence[Episode]) -> list[Draft[ChunkImported]]:
+    async def _select_read_chunks(self, stored: Sequence[StoredEvent]) -> list[NewEvent[ChunkImported]]:
         """Return the chunks that the queue has read, with the private quotes that it found."""
         unread, quotes = await self._find_unread(stored), list[ByteRange]()
         for each in select(await self._history.read_claims(files=[self.job.sha256]), PreferenceStated):
@@ -336,7 +336,7 @@ class _FileImport:
                 quotes.append((span.start, span.end))
         return [mark_private(each, quotes) for each in select(stored, ChunkImported) if str(each.id) not in unread]
 
-    async def _find_unread(self, stored: Sequence[Episode]) -> set[str]:
+    async def _find_unread(self, stored: Sequence[StoredEvent]) -> set[str]:
         """Return the IDs of texts that may yet prove private. The queue shares each only for its first upload."""
         unread = await self._queue.select_unread(stored)
         of_other_uploads = {str(each.id) for each in stored if each.transaction_id != self.job.transaction_id}
@@ -429,7 +429,7 @@ class _FileImport:
             if source:
                 sizes[build_item_id(item)] = measure_source(trim_context(source) if is_bulk else source)
 
-        async def queue(connection: Connection, events: Sequence[Episode]) -> None:
+        async def queue(connection: Connection, events: Sequence[StoredEvent]) -> None:
             new: dict[str, int] = {}
             for each in select(events, ItemImported):
                 revision = each.event.revision
@@ -442,7 +442,7 @@ class _FileImport:
     async def _append_versions(
         self, versions: Sequence[ItemVersion], count: int, after: AfterAppend | None = None
     ) -> None:
-        if versions := [ItemVersion(each.revision, [*map(self.claims.blank_draft, each.drafts)]) for each in versions]:
+        if versions := [ItemVersion(each.revision, [*map(self.claims.blank_event, each.events)]) for each in versions]:
             journal, stream, scope = self.stores.journal, twin_address(self.job.person), list_item_ids(versions)
             decide = partial(reconcile_versions, versions)
             self._track_version(await journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
@@ -458,26 +458,26 @@ class _FileImport:
         private = find_private_items(earlier, unread)
         stored = {each.key: each.event.text for each in select(earlier, ItemImported)}
         current = find_settled(earlier)
-        shareable: list[Draft] = []
-        for draft in select((each.drafts[0] for each in versions), ItemImported):
-            item = draft.event
-            is_erased = stored.get(draft.key, item.text) != item.text
+        shareable: list[NewEvent] = []
+        for new in select((each.events[0] for each in versions), ItemImported):
+            item = new.event
+            is_erased = stored.get(new.key, item.text) != item.text
             is_current = (item.revision.item, item.revision.digest) in current
             is_never_read = item.deferred and item.is_own_writing and not is_current
             if not (is_never_read or is_erased or (item.revision.item, item.text) in private):
-                shareable.append(draft)
+                shareable.append(new)
         await self._share(shareable)
 
-    async def _share(self, drafts: Sequence[Draft]) -> None:
-        drafts = [self.claims.blank_draft(each, is_shared=True) for each in drafts]
-        if self.job.project and (shared := build_shared_drafts(self.job.project, self.job.person, drafts)):
+    async def _share(self, events: Sequence[NewEvent]) -> None:
+        events = [self.claims.blank_event(each, is_shared=True) for each in events]
+        if self.job.project and (shared := build_shared_events(self.job.project, self.job.person, events)):
             await self.stores.journal.append(shared, self.job.transaction_id)
 
     async def _report_progress(self, count: int) -> None:
         self.done += count
         await self.stores.documents.report_progress(self.job, self.source, self.total, self.done)
 
-    def _track_version(self, appended: Iterable[Episode]) -> None:
+    def _track_version(self, appended: Iterable[StoredEvent]) -> None:
         self.last_version = max(self.last_version, *(each.version for each in appended), 0)
 
 

@@ -135,7 +135,7 @@ SELECT address, before, (
 -- A result lasts if it closed the room or is the latest. `counted_at` is the next such one.
 WITH marked AS (
     SELECT *, payload #>> '{ballot,person}' AS voter,
-           min(version) FILTER (WHERE kind = 'verdict' AND (payload ->> 'closed_by' IS NOT NULL
+           min(version) FILTER (WHERE kind = 'result' AND (payload ->> 'closed_by' IS NOT NULL
                OR version = (SELECT result_version FROM room WHERE stream = %(stream)s)))
                OVER (ORDER BY version DESC) AS counted_at
     FROM event WHERE stream = %(stream)s
@@ -143,9 +143,9 @@ WITH marked AS (
     SELECT *, max(version) OVER (PARTITION BY kind, voter, counted_at) AS last_alike FROM marked
 )
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id,
-       CASE WHEN kind = 'verdict' AND version < counted_at
-            THEN jsonb_set((payload - 'summary') #- '{verdict,blind_questions}', '{verdict,questions}',
-                           jsonb_path_query_array(payload, '$.verdict.questions[*] ? (@.kind != "rating")'))
+       CASE WHEN kind = 'result' AND version < counted_at
+            THEN jsonb_set((payload - 'summary') #- '{result,blind_questions}', '{result,questions}',
+                           jsonb_path_query_array(payload, '$.result.questions[*] ? (@.kind != "rating")'))
             ELSE payload END
 FROM ranked WHERE kind <> 'counted' OR version = last_alike ORDER BY version;
 
@@ -264,7 +264,7 @@ WHERE kind = 'recommended' AND key = %(key)s;
 SELECT b.stream, ballot ->> 'person',
        (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'ratings') s)
 FROM (SELECT stream, version FROM room_participant seat,
-           LATERAL (SELECT version FROM event WHERE kind = 'verdict' AND stream = seat.stream ORDER BY version LIMIT 1) verdict
+           LATERAL (SELECT version FROM event WHERE kind = 'result' AND stream = seat.stream ORDER BY version LIMIT 1) result
       WHERE person = %(person)s ORDER BY opened_at DESC, stream LIMIT %(most)s) first_count
 JOIN event b ON b.stream = first_count.stream AND b.kind = 'counted' AND b.version < first_count.version,
      jsonb_extract_path(b.payload, 'ballot') AS ballot

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from parley.processes import ServerFailed
 
-FORMAT = "8"
-"""The format of 0.3. That of 0.2.0 is 3, and the others were never released."""
+FORMAT = "9"
+"""The format of 0.3.0, which only migrations may change. That of 0.2.0 is 3, and the others were never released."""
 
 
 class _OldFormat(NamedTuple):
@@ -29,6 +29,7 @@ _OLD_FORMATS = {
     "5": _OldFormat("63f454f7", "0001_format_5.sql", _IMPORT_HERE),
     "6": _OldFormat("578d009e", "0001_format_6.sql", _IMPORT_HERE),
     "7": _OldFormat("f79e217d", "0001_format_7.sql", _IMPORT_HERE),
+    "8": _OldFormat("cb56b4a8", "0001_format_8.sql", _IMPORT_HERE),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"

@@ -14,7 +14,7 @@ from parley.ballots import Ballot, Clash, Rating, Veto
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
-from parley.journal import Episode, select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.messages import Message
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Candidate
@@ -30,7 +30,7 @@ from parley.rooms.debate import Opening
 class AuditSource(Protocol):
     """The audit's access to one person's journal."""
 
-    async def read_trail(self, evidence_id: str, /) -> Sequence[Episode]:
+    async def read_trail(self, evidence_id: str, /) -> Sequence[StoredEvent]:
         """Return the event, earlier statements of its value, and its corrections and retractions, in order."""
 
 
@@ -113,7 +113,7 @@ class AuditedParticipant:
         return self._evidence[id]
 
 
-def _read_evidence(id: str, trail: Sequence[Episode]) -> _Evidence | None:
+def _read_evidence(id: str, trail: Sequence[StoredEvent]) -> _Evidence | None:
     """Return None if the event is missing or retracted. A repetition dates from its first time."""
     cited = next((each for each in trail if str(each.id) == id), None)
     if cited is None or _is_retracted(id, trail):
@@ -130,7 +130,7 @@ def _read_evidence(id: str, trail: Sequence[Episode]) -> _Evidence | None:
             return None
 
 
-def _is_retracted(id: str, trail: Sequence[Episode]) -> bool:
+def _is_retracted(id: str, trail: Sequence[StoredEvent]) -> bool:
     """Forgetting can be undone, and a "not any more" by a "confirm"."""
     retracted = ended = False
     for event in select_events(trail, Retracted, Forgotten, Corrected):

@@ -12,7 +12,7 @@ from negotiation.options.tasks.problem import find_working_hours
 from negotiation.state import RoomHistory, RoundRecord
 from parley.events.twin import TimeBooked
 from parley.identity import is_pseudonym, sanitize_title, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.options import Candidate, Option
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, build_slot, derive_event_uid
@@ -23,7 +23,7 @@ from parley.rooms.submissions import Left, Removed, Submission
 from parley.schedule import Period
 
 
-def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
     """Build a booking event for each person whose times the current round's result reserves, changes or releases.
 
     Append them with the result that closes the room. Only `members`, who have access to the room, are booked.
@@ -33,40 +33,40 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     wanted = {person: each.release() for person, each in before.items()}
     decided = _Decision(history, history.current, result).book()
     wanted |= {person: each for person, each in decided.items() if person in members}
-    drafts = []
+    events = []
     for person, booking in wanted.items():
         old = before.get(person)
         is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
         if not (old and is_same) or old.work or booking.work or old.replaces != booking.replaces:
-            drafts.append(_build_draft(history, person, booking))
-    return drafts
+            events.append(_build_event(history, person, booking))
+    return events
 
 
-def release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[Draft]:
+def release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
     """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
-    leaver, drafts = submission.person if isinstance(submission, Left | Removed) else None, list[Draft]()
+    leaver, events = submission.person if isinstance(submission, Left | Removed) else None, list[NewEvent]()
     for person, held in _list_held(history).items() if leaver or reopens else ():
         if person == leaver:
-            drafts.append(_build_draft(history, person, held.release()))
+            events.append(_build_event(history, person, held.release()))
         elif reopens and held.work:
-            drafts.append(_build_draft(history, person, held.replace(work={}, checked_version=None)))
-    return drafts
+            events.append(_build_event(history, person, held.replace(work={}, checked_version=None)))
+    return events
 
 
 def _list_held(history: RoomHistory) -> dict[str, Booking]:
     """Return the bookings of the last closing by person, without those that have been released since."""
     record = history.decision
-    if record is None or record.verdict is None:
+    if record is None or record.result is None:
         return {}
     gone = {each.person for each in (*history.list_since_closing(Left), *history.list_since_closing(Removed))}
-    booked = _Decision(history, record, record.verdict).book()
+    booked = _Decision(history, record, record.result).book()
     return {person: each for person, each in booked.items() if person not in gone}
 
 
-def _build_draft(history: RoomHistory, person: str, booking: Booking) -> Draft:
+def _build_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
     assert history.last is not None
     key, at = f"booking:{booking.room}:{history.version}", history.last.occurred_at
-    return Draft(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
+    return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
 
 
 def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Period, float]]:

@@ -15,9 +15,9 @@ from negotiation.tally import Count, build_blank_result
 from parley.ballots import CountedBallot
 from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
-from parley.events.twin import VerdictRemembered
+from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.results import Result
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, Reopened
 from parley.text.quotation import quote_text
@@ -44,13 +44,13 @@ async def commit_result(
     closed_by, now = find_close_reason(history, result, members), journal.clock.now()
     if closed_by is None:
         interim = result.replace(questions=keep_most_urgent(result.interim_questions))
-        await journal.write(add_summary(ResultReached(round=record.number, verdict=interim), history, now))
+        await journal.write(add_summary(ResultReached(round=record.number, result=interim), history, now))
         return
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
     related = book_result(history, final, members)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
-    closing = ResultReached(round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version)
+    closing = ResultReached(round=record.number, result=final, closed_by=closed_by, checked_version=history.version)
     try:
         await journal.write(add_summary(closing, history, now), related=related)
     except ClosingConflict as conflict:
@@ -117,7 +117,7 @@ async def unseat_erased(journal: RoomJournal) -> None:
             await journal.write(Submitted(submission=Left(person=person)))
 
 
-def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
     """Build the events to append with a result that closes the room. Only `members` with access get a memory.
 
     It is for their export. No search finds it, since only the decision log knows what holds.
@@ -125,7 +125,7 @@ def build_result_memories(history: RoomHistory, result: Result, members: Collect
     """
     proposal, earlier = history.get_config(history.current).proposal, len(history.closings)
     text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result, is_open=False)}"
-    event = VerdictRemembered(project=proposal.project, room=proposal.room, text=text)
-    key = f"verdict:{proposal.room}:{earlier + 1}" if earlier else f"verdict:{proposal.room}"
+    event = ResultRemembered(project=proposal.project, room=proposal.room, text=text)
+    key = f"result:{proposal.room}:{earlier + 1}" if earlier else f"result:{proposal.room}"
     streams = (twin_address(person) for person in proposal.participants if person in members)
-    return [Draft(stream=stream, key=key, occurred_at=proposal.asked_at, event=event) for stream in streams]
+    return [NewEvent(stream=stream, key=key, occurred_at=proposal.asked_at, event=event) for stream in streams]

@@ -34,9 +34,9 @@ def find_deadline(history: RoomHistory) -> datetime | None:
     if chosen is not None and chosen > history.open_since:  # a draft can outlast its deadline
         return chosen
     listed_at = history.open_since
-    for episode in history.submissions:
-        if isinstance(episode.event.submission, IssuesReviewed) and episode.event.submission.issues:
-            listed_at = max(listed_at, episode.occurred_at)
+    for stored in history.submissions:
+        if isinstance(stored.event.submission, IssuesReviewed) and stored.event.submission.issues:
+            listed_at = max(listed_at, stored.occurred_at)
     return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().proposal, listed_at)])
 
 
@@ -47,10 +47,10 @@ def has_noted_deadline(history: RoomHistory) -> bool:
 
 def find_retry(history: RoomHistory) -> datetime | None:
     """Return when an open room repeats its latest count, or None unless that has failed or met an outage."""
-    latest = history.current.result_episode
+    latest = history.current.result_event
     if history.status != "open" or history.has_new_submissions:
         return None
-    if latest is None or not (latest.event.verdict.outcome == "failed" or history.waiting_for == "llm"):
+    if latest is None or not (latest.event.result.outcome == "failed" or history.waiting_for == "llm"):
         return None
     retries = len(history.list_since_closing(CountRetried))
     pauses = _LLM_PAUSES if history.waiting_for == "llm" else _RETRY_PAUSES

@@ -20,7 +20,7 @@ from parley.events.room import (
     TextDrafted,
     TwinReplied,
 )
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message, Source, Withdrawal
 from parley.options import Candidate, Option
 from parley.rooms.debate import Opening, RedLine, SpeakingMode, Text
@@ -230,12 +230,12 @@ class Debate:
                 options[text.version] = text.content.option
         return options[max(options)] if options else None
 
-    def record(self, episode: Episode) -> None:
+    def record(self, stored: StoredEvent) -> None:
         """Take in the next event of the room's stream."""
-        version = episode.version
-        if isinstance(episode.event, BallotCast) and _has_dealbreaker(episode.event.ballot):
-            self._vetoers.add(episode.event.ballot.person)
-        match episode.event:
+        version = stored.version
+        if isinstance(stored.event, BallotCast) and _has_dealbreaker(stored.event.ballot):
+            self._vetoers.add(stored.event.ballot.person)
+        match stored.event:
             case Submitted(submission=submission):
                 self._record_submission(submission, version)
             case RoundStarted():
@@ -267,7 +267,7 @@ class Debate:
                     self._add(self.texts, Contribution(text, version, is_derived=True))
             case PlanAdvised() as advised:
                 self._add(self.advice, Contribution(advised, version, is_derived=True))
-            case ResultReached(closed_by=str(), verdict=result) if result.winner and result.winner.wording:
+            case ResultReached(closed_by=str(), result=result) if result.winner and result.winner.wording:
                 self._adopted.append(Contribution(result.winner, version))
 
     def _record_submission(self, submission: Submission, version: int) -> None:

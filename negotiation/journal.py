@@ -14,7 +14,7 @@ from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError, TwinError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.identity import new_transaction, room_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.messages import Withdrawal
 from parley.ports import Clock, Journal, Leases
 from parley.processes import ServerFailed
@@ -33,7 +33,7 @@ class RoundSuperseded(Exception):
 
 
 class RoomSuspended(Exception):
-    """The room is a draft, so it has no result. It has released its lease, and its confirmation resumes it."""
+    """The room is a new event, so it has no result. It has released its lease, and its confirmation resumes it."""
 
 
 def is_transient(error: Exception) -> bool:
@@ -41,15 +41,15 @@ def is_transient(error: Exception) -> bool:
     return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, TwinError) and error.retryable)
 
 
-def build_opening(config: RoomConfig) -> Draft:
+def build_opening(config: RoomConfig) -> NewEvent:
     """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
     proposal, event = config.proposal, RoomOpened(config=config)
-    return Draft(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
+    return NewEvent(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
 
 
-def build_submission_drafts(
+def build_submission_events(
     history: RoomHistory, submission: Submission, name: str, clock: Clock, *, reopen: bool = False
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Build the events to append together for a submission, its own last. There are none if it has no effect.
 
     The journal refuses them with `ClosingConflict` if the room has closed since `history` was read.
@@ -65,19 +65,19 @@ def build_submission_drafts(
         admitted = [Reopened(person=submission.person), submission]
     else:
         admitted = admit_submission(history, submission, clock.now())
-    drafts = release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
+    events = release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
     if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
-        drafts.append(build_submission_draft(withdrawal, f"{name}:withdrawal", history, clock))
+        events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
     for each in admitted:
-        drafts.append(build_submission_draft(each, name if each is submission else f"{name}:reopen", history, clock))
-    return drafts
+        events.append(build_submission_event(each, name if each is submission else f"{name}:reopen", history, clock))
+    return events
 
 
-def build_submission_draft(submission: Submission, name: str, history: RoomHistory, clock: Clock) -> Draft:
+def build_submission_event(submission: Submission, name: str, history: RoomHistory, clock: Clock) -> NewEvent:
     """Build the event of a submission that has been admitted, with `name` as its idempotency key."""
     assert history.last is not None
-    return Draft(
+    return NewEvent(
         stream=history.last.stream,
         key=f"submission:{name}",
         occurred_at=next_timestamp(clock, history.last.occurred_at),
@@ -85,7 +85,7 @@ def build_submission_draft(submission: Submission, name: str, history: RoomHisto
     )
 
 
-async def find_opening(journal: Journal, stream: str) -> Episode[RoomOpened] | None:
+async def find_opening(journal: Journal, stream: str) -> StoredEvent[RoomOpened] | None:
     """Return the event that opened the room at this address, or None if there is no such room."""
     return next(iter(select(await journal.read(stream, limit=1), RoomOpened)), None)
 
@@ -116,13 +116,13 @@ class RoomJournal:
         """Read the events appended since the last read, such as submissions from the API."""
         self._apply_new(await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize))
 
-    def _apply_new(self, episodes: Sequence[Episode]) -> None:
-        for episode in episodes:
-            if episode.version > self.history.version:  # or a concurrent call has read it
-                apply_event(self.history, episode)
+    def _apply_new(self, events: Sequence[StoredEvent]) -> None:
+        for stored in events:
+            if stored.version > self.history.version:  # or a concurrent call has read it
+                apply_event(self.history, stored)
 
     async def close(self) -> None:
-        """Save the position and release the lease, so that only a later submission or alarm wakes the room."""
+        """Save the position and release the lease, so that only a later submission or alarm activates the room."""
         if self._fence is not None:
             try:
                 await self._leases.advance(self._fence, self._position, self.history.version)
@@ -130,7 +130,7 @@ class RoomJournal:
             except SyncError as cause:
                 log.warning("the room could not be released: %s", cause, extra={"room": self._address})
 
-    async def write(self, *events: RoomEvent, related: Sequence[Draft] = ()) -> None:
+    async def write(self, *events: RoomEvent, related: Sequence[NewEvent] = ()) -> None:
         """Append events in one transaction, together with `related` events of other streams.
 
         A key is the event's expected place in the stream, so repeating an unconfirmed append adds nothing.
@@ -155,13 +155,13 @@ class RoomJournal:
         finally:
             self._answers.pop(key, None)
 
-    async def _write(self, events: Collection[RoomEvent], related: Sequence[Draft] = ()) -> None:
+    async def _write(self, events: Collection[RoomEvent], related: Sequence[NewEvent] = ()) -> None:
         at = self.history.last.occurred_at if self.history.last else None
-        drafts: list[Draft] = []
+        new_events: list[NewEvent] = []
         for place, event in enumerate(events, self.history.version + 1):
             at = next_timestamp(self.clock, at)
-            drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
-        await self._append(drafts, [draft.replace(occurred_at=at) for draft in related])
+            new_events.append(NewEvent(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
+        await self._append(new_events, [new.replace(occurred_at=at) for new in related])
 
     async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""
@@ -173,7 +173,7 @@ class RoomJournal:
         await self.write(RoundStarted(number=self.history.current.number + 1, input_version=self.history.version))
 
     async def set_alarm(self, due: datetime, in_s: float | None = None) -> bool:
-        """Have the room woken at `due`, and return whether that has come. `in_s` puts off an alarm that has rung."""
+        """Have the room activated at `due`, and return whether that has come. `in_s` defers an alarm that has rung."""
         assert self._fence is not None
         if in_s is None:
             in_s = (due - self.clock.now()).total_seconds()
@@ -183,7 +183,7 @@ class RoomJournal:
         return min(in_s, alarm_s) <= 0  # the alarm runs down even if the clock is fixed
 
     async def clear_alarm(self) -> None:
-        """Let only a submission wake the room."""
+        """Let only a submission activate the room."""
         assert self._fence is not None
         await self._leases.clear_alarm(self._fence)
 
@@ -218,12 +218,12 @@ class RoomJournal:
             except SyncError as cause:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
 
-    async def _append(self, drafts: Sequence[Draft], related: Sequence[Draft] = ()) -> None:
-        written = await self._journal.append([*drafts, *related], self._transaction, fence=self._fence)
-        for episode in written[: len(drafts)]:
-            if episode.version == self.history.version + 1:
-                apply_event(self.history, episode)
-            elif episode.version > self.history.version:
+    async def _append(self, events: Sequence[NewEvent], related: Sequence[NewEvent] = ()) -> None:
+        written = await self._journal.append([*events, *related], self._transaction, fence=self._fence)
+        for stored in written[: len(events)]:
+            if stored.version == self.history.version + 1:
+                apply_event(self.history, stored)
+            elif stored.version > self.history.version:
                 await self.catch_up()
 
 

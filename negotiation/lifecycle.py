@@ -123,7 +123,7 @@ def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now
 
 def _check_guests(history: RoomHistory) -> None:
     """An adopted wording is never hidden, and may rest on what only members know."""
-    winners = [each.verdict.winner for each in history.closings if each.verdict]
+    winners = [each.result.winner for each in history.closings if each.result]
     if any(each and each.wording for each in winners):
         raise RequestError(
             "This room's decision was written for the project's members, so guests cannot join it.",
@@ -143,7 +143,7 @@ def _check_pass(history: RoomHistory, request: PassRequested) -> None:
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
     """An open secret poll refuses every option alike, so that trying them reveals nothing."""
-    result = history.last_count.verdict
+    result = history.last_count.result
     is_hidden = history.status == "open" and history.is_secret
     offered = (*result.best_attended, result.accepted) if result and not is_hidden else ()
     if not any(each and each.option == option for each in offered):
@@ -167,7 +167,7 @@ def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
 
 def has_begun(history: RoomHistory, now: datetime) -> bool:
     """Return whether it is too late to count a closed room again: a time that has passed could not win any more."""
-    result = history.current.verdict
+    result = history.current.result
     assert result is not None
     if result.winner is None:
         return False
@@ -177,7 +177,7 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
-    config, result = history.get_config(), history.current.verdict
+    config, result = history.get_config(), history.current.result
     assert result is not None
     reopened = [Reopened(person=submission.person), submission]
     match submission:
@@ -219,7 +219,7 @@ def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
         return False
     if not history.has_result:
         return True
-    first = history.closings[0].verdict
+    first = history.closings[0].result
     assert first is not None
     was_unsettled = first.is_best_guess or first.outcome != "decided"
     return was_unsettled and not history.get_submissions().list_votes(person)
@@ -255,7 +255,7 @@ def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
 
 def waits_only_for(history: RoomHistory, person: str, now: datetime) -> bool:
     """Return whether a provisional result still lies ahead, and nobody but the person is left to answer for it."""
-    result = history.current.verdict
+    result = history.current.result
     awaited = {each.person for each in history.list_open_questions() if each.is_binding and not each.disputed_evidence}
     if result is None or not result.provisional or person not in awaited:
         return False

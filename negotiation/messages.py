@@ -2,11 +2,11 @@
 
 from uuid import uuid4
 
-from negotiation.journal import build_submission_drafts
+from negotiation.journal import build_submission_events
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import derive_id
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.messages import Message, Withdrawal
 from parley.ports import Clock
 from parley.rooms.submissions import NoteCorrected
@@ -92,15 +92,17 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
 
 
-def build_message_drafts(history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock) -> list[Draft]:
+def build_message_events(
+    history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock
+) -> list[NewEvent]:
     """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""
     if said in history.get_submissions().get_own(said.person).values():
         return []
     if isinstance(said, Withdrawal):
-        return build_submission_drafts(history, said, f"withdrawal:{said.message}", clock)
+        return build_submission_events(history, said, f"withdrawal:{said.message}", clock)
     if _count_written(history, said.person) >= MAX_MESSAGES:
         raise RequestError(f"You have written {MAX_MESSAGES} messages here.", 409, "Continue in a new room.")
-    return build_submission_drafts(history, said, said.id, clock)
+    return build_submission_events(history, said, said.id, clock)
 
 
 def _count_written(history: RoomHistory, person: str) -> int:

@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 _MAX_REASON_LENGTH = 300
 _CANDIDATES = TypeAdapter(list[Candidate])
 
-type WakeTwin = Callable[[str], Awaitable[None]]
+type ActivateTwin = Callable[[str], Awaitable[None]]
 
 
 class Panel:
@@ -48,9 +48,9 @@ class Panel:
         participants: Mapping[str, Participant],
         journal: RoomJournal,
         context: RoundContext,
-        wake: WakeTwin | None,
+        activate: ActivateTwin | None,
     ) -> None:
-        self._wake, self._awake = wake, set[str]()
+        self._activate, self._active = activate, set[str]()
         self._participants, self._journal, self._context = participants, journal, context
         self._history, self._record, self._debate = journal.history, journal.history.current, journal.history.debate
         self._config = self._history.get_config(self._record)
@@ -275,9 +275,9 @@ class Panel:
         """A twin's time starts when it is asked. If it waits for the LLM until the end, it can still answer without."""
         if person not in self._participants:
             raise VoteError(f"{person} has no twin here")
-        if self._wake and person not in self._awake:
-            await self._wake(person)
-            self._awake.add(person)
+        if self._activate and person not in self._active:
+            await self._activate(person)
+            self._active.add(person)
         async with self._slots:
             llm_time, left = get_llm_time(), self._ends_at - asyncio.get_running_loop().time()
             seconds = min(self._config.answer_s, left) if llm_time is None else llm_time + self._config.answer_s

@@ -94,7 +94,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         byline=_write_byline(history),
         headline=_write_headline(shown),
     )
-    sealed, result = shown.round.verdict, shown.result
+    sealed, result = shown.round.result, shown.result
     if sealed is None or result is None or history.is_cancelled or result.outcome != sealed.outcome:
         note = _compare_with_last_closing(history, None) if history.status == "open" else ""
         return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
@@ -152,7 +152,7 @@ def format_markdown(record: DecisionRecord) -> str:
 
 
 def _write_byline(history: RoomHistory) -> str:
-    closing = history.current.result_episode if history.status == "closed" else None
+    closing = history.current.result_event if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
     proposal = config.proposal
     verb, at = ("Closed", closing.occurred_at) if closing else ("Asked", proposal.asked_at)
@@ -161,13 +161,13 @@ def _write_byline(history: RoomHistory) -> str:
 
 
 def _write_headline(shown: Visibility) -> str:
-    history, result = shown.history, shown.round.verdict
+    history, result = shown.history, shown.round.result
     if history.status == "draft":
         return "This is a draft. Nobody has been asked yet."
     if history.is_cancelled:
         return "The room was cancelled."
     if result is None:
-        wait = _describe_wait(get_turnout(history), history.last_count.verdict)
+        wait = _describe_wait(get_turnout(history), history.last_count.result)
         return f"The result is secret until the poll closes. {wait}" if history.is_secret else wait
     if result.winner and not shown.publish_option(result.winner):
         return "What led has been withdrawn, so the room counts again."
@@ -469,7 +469,7 @@ class _Writer:
 
 def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> str:
     earlier = history.closings if history.status == "open" else history.closings[:-1]
-    before = earlier[-1].verdict.winner if earlier and earlier[-1].verdict else None
+    before = earlier[-1].result.winner if earlier and earlier[-1].result else None
     if before is None:
         return ""
     label = label_winner(before, history.get_config(earlier[-1]).proposal)

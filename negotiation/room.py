@@ -17,7 +17,7 @@ from negotiation.debate import Pass
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason
 from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
-from negotiation.panel import Panel, WakeTwin
+from negotiation.panel import ActivateTwin, Panel
 from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.summary import summarise_room
 from negotiation.tally import Count
@@ -53,7 +53,7 @@ class Room:
         mediator: Writes the decision and its record. Without one, the count decides and code writes the record.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
-        wake_twin: Loads a person's twin before it is first asked, so that its start does not count as a late answer.
+        activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
     """
 
@@ -67,14 +67,14 @@ class Room:
         *,
         project: ProjectRecords | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
-        wake_twin: WakeTwin | None = None,
+        activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
     ) -> None:
         self._config, self._participants = config, participants
         self._journal, self._history = journal, journal.history
         self._chat, self._mediator = chat, mediator
         self._context = RoundContext(journal, project)
-        self._load_twins, self._wake_twin, self._is_llm_available = load_twins, wake_twin, is_llm_available
+        self._load_twins, self._activate_twin, self._is_llm_available = load_twins, activate_twin, is_llm_available
 
     # A pass
 
@@ -177,7 +177,7 @@ class Room:
         """Count what is new, after a pass if one is due. A vote alone calls no twin, unless it closes the room."""
         history, debate = self._history, self._history.debate
         await self._context.load()
-        twins = Panel(self._participants, self._journal, self._context, self._wake_twin)
+        twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
         is_due = debate.running or debate.is_pass_wanted or (debate.is_postponed and is_closing(history))
         if self._config.has_debate and is_due:
             await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))
@@ -242,9 +242,9 @@ class Room:
             await journal.close()
         finally:
             heartbeat.cancel()
-        if history.current.verdict is None:
+        if history.current.result is None:
             raise RoomSuspended
-        return history.current.verdict
+        return history.current.result
 
     async def _run_round_or_abort(self) -> None:
         try:

@@ -24,24 +24,24 @@ class RoomHost:
 
     def __init__(self, build_room: RoomFactory, sleep: Callable[[float], Awaitable[object]] = asyncio.sleep) -> None:
         self._build_room, self._sleep = build_room, sleep
-        self._woken: dict[str, bool] = {}  # by running room: it was woken again
+        self._activated: dict[str, bool] = {}  # by running room: it was activated again
 
     async def count_rooms(self) -> int:
         """Return the number of running rooms."""
-        return len(self._woken)
+        return len(self._activated)
 
     async def run_room(self, room: str) -> None:
         """Run the room with this ID until it ends or waits. If it is running, schedule one more run."""
-        running = room in self._woken
-        self._woken[room] = True
+        running = room in self._activated
+        self._activated[room] = True
         if running:
             return
         try:
-            while self._woken[room]:
-                self._woken[room] = False
+            while self._activated[room]:
+                self._activated[room] = False
                 await self._run_with_retries(room)
         finally:
-            del self._woken[room]
+            del self._activated[room]
 
     async def _run_with_retries(self, room: str) -> None:
         """Run the room, retrying with backoff while a store is unavailable."""

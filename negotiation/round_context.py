@@ -140,7 +140,7 @@ def _is_stale(proposal: Proposal, sources: Sequence[ContextSource]) -> bool:
         return True
     for cited in (*known.rules, *known.unread):
         standing = " ".join(each.quote for each in sources if each.source == cited.source)
-        if cited.origin == "verdict" and fold_text(cited.quote) not in fold_text(standing):
+        if cited.origin == "result" and fold_text(cited.quote) not in fold_text(standing):
             return True
     return False
 

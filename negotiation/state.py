@@ -43,7 +43,7 @@ from parley.events.room import (
     TwinAbsent,
     TwinReplied,
 )
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.options import Candidate, Option
 from parley.outcomes import Attendance, Awaited, Question
 from parley.proposals import Proposal
@@ -96,7 +96,7 @@ class RoundRecord:
     counted: dict[str, CountedBallot] = field(default_factory=dict)
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
-    result_episode: Episode[ResultReached] | None = None
+    result_event: StoredEvent[ResultReached] | None = None
 
     @property
     def options(self) -> list[Option]:
@@ -104,14 +104,14 @@ class RoundRecord:
         return list(self.pool.options) if self.pool else []
 
     @property
-    def verdict(self) -> Result | None:
+    def result(self) -> Result | None:
         """The round's result, or None if it has not reached one."""
-        return self.result_episode.event.verdict if self.result_episode else None
+        return self.result_event.event.result if self.result_event else None
 
     @property
     def closed_by(self) -> CloseReason | None:
         """Why the round closed the room, or None if it did not."""
-        return self.result_episode.event.closed_by if self.result_episode else None
+        return self.result_event.event.closed_by if self.result_event else None
 
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
@@ -135,11 +135,11 @@ class RoomHistory:
         summary_version: The stream version up to which the stored summary includes such input.
     """
 
-    def __init__(self, episodes: Iterable[Episode] = ()) -> None:
+    def __init__(self, events: Iterable[StoredEvent] = ()) -> None:
         self.opening: RoomConfig | None = None
         self.rounds = [RoundRecord()]
-        self.submissions: list[Episode[Submitted]] = []
-        self.last: Episode | None = None
+        self.submissions: list[StoredEvent[Submitted]] = []
+        self.last: StoredEvent | None = None
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
         self.changed_version = self.summary_version = self.count_version = 0
@@ -148,8 +148,8 @@ class RoomHistory:
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
         self._proposals: dict[int, Proposal] = {}  # by the number of a complete round
-        for episode in episodes:
-            apply_event(self, episode)
+        for stored in events:
+            apply_event(self, stored)
 
     @property
     def version(self) -> int:
@@ -164,12 +164,12 @@ class RoomHistory:
     @property
     def completed_rounds(self) -> list[RoundRecord]:
         """The rounds that reached a result, oldest first."""
-        return [record for record in self.rounds if record.verdict]
+        return [record for record in self.rounds if record.result]
 
     @property
     def last_count(self) -> RoundRecord:
         """The latest round with a result, or else the current one. Readers may know only of the `published` one."""
-        return next((record for record in reversed(self.rounds) if record.verdict), self.current)
+        return next((record for record in reversed(self.rounds) if record.result), self.current)
 
     @property
     def closings(self) -> list[RoundRecord]:
@@ -185,7 +185,7 @@ class RoomHistory:
     def has_result(self) -> bool:
         """Whether the room last closed with a winner."""
         decision = self.decision
-        return decision is not None and decision.verdict is not None and decision.verdict.winner is not None
+        return decision is not None and decision.result is not None and decision.result.winner is not None
 
     @property
     def closed_by(self) -> CloseReason | None:
@@ -205,7 +205,7 @@ class RoomHistory:
     @property
     def waiting_for(self) -> Awaited | None:
         """What the latest count of an open room lacked, apart from people's answers."""
-        result = self.last_count.verdict
+        result = self.last_count.result
         return result.waiting_for if result and self.status == "open" else None
 
     def find_llm_failure(self) -> LlmFailure | None:
@@ -221,12 +221,12 @@ class RoomHistory:
     @property
     def is_settled(self) -> bool:
         """Whether the room has nothing to count: it is a draft, or its latest result covers all submissions."""
-        return self.status == "draft" or (self.current.verdict is not None and not self.has_new_submissions)
+        return self.status == "draft" or (self.current.result is not None and not self.has_new_submissions)
 
     @property
     def has_stale_summary(self) -> bool:
         """Whether the room has a result, and input that its summary lacks. The query `listed_rooms` asks the same."""
-        return self.current.verdict is not None and self.changed_version > self.summary_version
+        return self.current.result is not None and self.changed_version > self.summary_version
 
     @property
     def phase(self) -> RoomPhase:
@@ -256,7 +256,7 @@ class RoomHistory:
         """The latest complete round, unless the room is a secret poll that is open."""
         if self.is_secret:
             return self.current if self.current.closed_by and self.status != "open" else None
-        return self.last_count if self.last_count.verdict else None
+        return self.last_count if self.last_count.result else None
 
     def awaits_acceptance(self, record: RoundRecord) -> bool:
         """Return whether the room is about a plan that only twins have reviewed, as of a round."""
@@ -318,7 +318,7 @@ class RoomHistory:
 
     def build_proposal(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
         """Build what a round votes on, without what the context rules out. See `merge_candidates` for `draft`."""
-        if record.verdict is None:
+        if record.result is None:
             return apply_context(self.merge_candidates(record, draft))
         if record.number not in self._proposals:
             self._proposals[record.number] = apply_context(self.merge_candidates(record))
@@ -342,7 +342,7 @@ class RoomHistory:
 
     def merge_unparsed_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
         """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
-        end = record.result_episode.version if record.result_episode else self.version
+        end = record.result_event.version if record.result_event else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
         added += [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
@@ -355,8 +355,8 @@ class RoomHistory:
             return {}
         now = self.merge_unparsed_candidates(RoundRecord(record.number, self.version, days=record.days))
         kept = {each.id for issue in now.issues for each in issue.candidates}
-        if record.closed_by and record.verdict and record.verdict.winner:
-            kept.update(id for _, id in record.verdict.winner.parts)
+        if record.closed_by and record.result and record.result.winner:
+            kept.update(id for _, id in record.result.winner.parts)
         then = self.merge_candidates(record)
         return {each.id: each.label for issue in then.issues for each in issue.candidates if each.id not in kept}
 
@@ -376,10 +376,10 @@ class RoomHistory:
 
         It lapses when they correct the issues, or reopen the room to wait for more answers.
         """
-        for episode in reversed(self.submissions[: self._count_submissions(record)]):
-            match episode.event.submission:
+        for stored in reversed(self.submissions[: self._count_submissions(record)]):
+            match stored.event.submission:
                 case CloseRequested(accept=str(option)):
-                    return self._find_offer(option, episode.version)
+                    return self._find_offer(option, stored.version)
                 case IssuesReviewed(issues=[_, *_]) | Reopened(stays_open=True):
                     return None
                 case _:
@@ -388,7 +388,7 @@ class RoomHistory:
 
     def list_new_submissions(self) -> list[Submission]:
         """Return the submissions that have yet to be counted."""
-        result = self.current.verdict
+        result = self.current.result
         if self.status in ("draft", "closed") or (result is not None and result.outcome == "cancelled"):
             return []
         new = (each.event.submission for each in self.submissions[self._count_submissions(self.current) :])
@@ -397,19 +397,19 @@ class RoomHistory:
     def preview_result(self, event: ResultReached, at: datetime) -> "RoomHistory":
         """Return the room as it will be once its current round has this result. It is only for reading."""
         assert self.last is not None
-        episode = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
-        questions = {each.id: each for each in event.verdict.questions}
+        stored = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
+        questions = {each.id: each for each in event.result.questions}
         later = copy(self)
-        later.rounds = [*self.rounds[:-1], replace(self.current, result_episode=episode, questions=questions)]
-        later.last, later._proposals = episode, dict(self._proposals)  # noqa: SLF001
-        _advance_status(later, episode)
+        later.rounds = [*self.rounds[:-1], replace(self.current, result_event=stored, questions=questions)]
+        later.last, later._proposals = stored, dict(self._proposals)  # noqa: SLF001
+        _advance_status(later, stored)
         return later
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         for record in reversed(self.rounds):
-            episode = record.result_episode
-            if episode and episode.version < before_version:
-                return next((each for each in episode.event.verdict.best_attended if each.option == option), None)
+            stored = record.result_event
+            if stored and stored.version < before_version:
+                return next((each for each in stored.event.result.best_attended if each.option == option), None)
         return None
 
     def _get_opening(self) -> RoomConfig:
@@ -423,18 +423,18 @@ class RoomHistory:
         return bisect_right(self.submissions, record.input_version, key=lambda each: each.version)
 
 
-def apply_event(history: RoomHistory, episode: Episode) -> None:
+def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     """Advance a room's state by the next event of its stream."""
-    history.last = episode
-    history.consents.record(episode)
-    history.debate.record(episode)
-    event, record = episode.event, history.current
+    history.last = stored
+    history.consents.record(stored)
+    history.debate.record(stored)
+    event, record = stored.event, history.current
     if not isinstance(event, RoomEvent):  # it has been erased
         return
-    _advance_status(history, episode)
-    _track_summary(history, episode)
+    _advance_status(history, stored)
+    _track_summary(history, stored)
     if not _is_silence(event):
-        history.count_version = episode.version
+        history.count_version = stored.version
     match event:
         case RoomOpened(config=config):
             history.opening = config
@@ -460,8 +460,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.counted.pop(ballot.person, None)
         case RoundFailed():
             record.failures += (event,)
-        case ResultReached(verdict=result):
-            record.result_episode = episode.narrow(ResultReached)
+        case ResultReached(result=result):
+            record.result_event = stored.narrow(ResultReached)
             record.questions |= {each.id: each for each in result.questions}
         case SupersessionConfirmed():
             record.confirmations += (event,)
@@ -470,33 +470,33 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         case ActionRecorded() | RoomSummarised():
             pass
         case Submitted():
-            history.submissions.append(episode.narrow(Submitted))
+            history.submissions.append(stored.narrow(Submitted))
         case RoundStarted():
-            history.rounds.append(_begin_round(history, event, episode.version))
+            history.rounds.append(_begin_round(history, event, stored.version))
         case _:
             assert_never(event)
 
 
-def _advance_status(history: RoomHistory, episode: Episode) -> None:
-    match history.status, episode.event:
+def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
+    match history.status, stored.event:
         case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=IssuesReviewed()):
-            history.status, history.open_since = "open", episode.occurred_at
+            history.status, history.open_since = "open", stored.occurred_at
         case "closed", Submitted(submission=Reopened()):
-            history.status, history.open_since = "open", episode.occurred_at
+            history.status, history.open_since = "open", stored.occurred_at
         case "open", ResultReached(closed_by=str()):
             history.status = "closed"
         case _, Submitted(submission=RoomCancelled()):
             history.status = "cancelled"
 
 
-def _track_summary(history: RoomHistory, episode: Episode) -> None:
-    match episode.event:
+def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
+    match stored.event:
         case ResultReached(summary=summary) | RoomSummarised(summary=summary) if summary:
             history.summary_version = summary.version
         case Submitted(submission=submission) if submission.kind != "comment":
-            history.changed_version = episode.version
+            history.changed_version = stored.version
         case SupersessionConfirmed():
-            history.changed_version = episode.version
+            history.changed_version = stored.version
 
 
 def _is_silence(event: RoomEvent) -> bool:

@@ -27,8 +27,8 @@ def add_summary(event: ResultReached, history: RoomHistory, now: datetime) -> Re
 def summarise_room(history: RoomHistory) -> Summary:
     """Summarise a room as of its latest event."""
     config = history.get_config()
-    shown = history.published.verdict if history.published else None
-    decided = history.decision.verdict if history.decision else None
+    shown = history.published.result if history.published else None
+    decided = history.decision.result if history.decision else None
     warnings = [] if history.is_cancelled else list_warnings(config.proposal)
     closings = tuple(describe_closing(history, each) for each in history.closings)
     return Summary(
@@ -61,7 +61,7 @@ def summarise_room(history: RoomHistory) -> Summary:
 
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
     """Return the best attended times if none suits everybody, and the room now depends on its organiser."""
-    result = history.last_count.verdict
+    result = history.last_count.result
     if result is None or result.winner:
         return ()
     is_reopened = history.status == "open" and history.decision is not None and not history.is_secret

@@ -185,7 +185,7 @@ class _Teller:
                 continue
             cast, is_removed = cast or Ballot(person=person), person in self.config.removed
             if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
-                cast = _forget_draft(cast, self.proposal)
+                cast = _forget_event(cast, self.proposal)
             ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
             if not is_removed or _may_veto(ballot, own):
                 yield ballot
@@ -315,7 +315,7 @@ class _Teller:
         return guesses
 
 
-def _forget_draft(ballot: Ballot, proposal: Proposal) -> Ballot:
+def _forget_event(ballot: Ballot, proposal: Proposal) -> Ballot:
     issues = []
     for issue in ballot.ratings:
         kept = [each for each in issue.ratings if proposal.find_candidate(issue.issue, each.option)]

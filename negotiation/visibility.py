@@ -172,13 +172,13 @@ class Visibility:
     @property
     def _is_counted(self) -> bool:
         """A failed or cancelled round has only inherited its options and ballots."""
-        return self.round.verdict is not None and self.round.verdict.outcome not in ("failed", "cancelled")
+        return self.round.result is not None and self.round.result.outcome not in ("failed", "cancelled")
 
     @cached_property
     def _standing_proposals(self) -> dict[str, Option]:
         """The mediator's checked proposals that are not hidden, and all that the room has ever adopted, by ID."""
         options = [x.content.option for x in self._debate.texts if x.content.is_proposal and self._stands(x)]
-        options += [each.verdict.winner for each in self.history.closings if each.verdict]
+        options += [each.result.winner for each in self.history.closings if each.result]
         return {each.id: each for each in options if each}
 
     @cached_property
@@ -252,7 +252,7 @@ class Visibility:
 
     def publish_result(self, record: RoundRecord) -> PublicResult | None:
         """Return a round's result, unless a secret poll withholds it. If its winner is hidden, it is `incomplete`."""
-        result = record.verdict
+        result = record.result
         if result is None or self.history.is_withheld(record):
             return None
         absences = [each for each in result.certificate.absences if self._may_name(each.person)]

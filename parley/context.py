@@ -84,7 +84,7 @@ class ContextCitation(Value):
 
     source: str
     quote: str
-    origin: Literal["entry", "document", "verdict"] = "entry"
+    origin: Literal["entry", "document", "result"] = "entry"
     source_file: str | None = None
 
 
@@ -100,7 +100,7 @@ class ContextSource(ContextCitation):
 
 UNCHECKED_DECISIONS = ContextSource(
     source=str(derive_id("unchecked decisions")),
-    origin="verdict",
+    origin="result",
     quote="Earlier decisions were not checked, because the decision log was unavailable.",
 )
 """Stands in for a project's decisions while the graph is down."""

@@ -164,7 +164,7 @@ def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part)
 def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
     """Ask about the items to which an unread decision or note may apply."""
     context, (issue,) = proposal.project_context, proposal.issues
-    decisions = [each for each in context.unread if each.origin == "verdict"]
+    decisions = [each for each in context.unread if each.origin == "result"]
     if context.judged is None:
         decisions += [each for each in context.rules if not each.issues]
     for decision in decisions:
@@ -172,11 +172,11 @@ def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
         shared = [(len(words & collect_stems(each.description)), each.label) for each in plan.contents]
         most = max((count for count, _ in shared), default=0)
         labels = [label for count, label in shared if count == most > 0]
-        if decision.origin == "verdict" and not labels:
+        if decision.origin == "result" and not labels:
             labels = [issue.name]
         yield from (ContextCheck.cite(decision, "unknown", label) for label in labels)
     notes = _check_unread(proposal, [(issue, each) for each in plan.items])
-    yield from (each for each in notes if each.origin != "verdict")
+    yield from (each for each in notes if each.origin != "result")
 
 
 def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, when: Candidate) -> ContextStatus | None:
@@ -305,7 +305,7 @@ def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCh
     has_prices = any(each.attributes.prices for each in options)
     doubts, related = list[ContextCheck](), list[ContextCheck]()
     for note in reversed(proposal.project_context.unread):
-        if note.origin == "verdict":
+        if note.origin == "result":
             related.append(ContextCheck.cite(note, "not_applied"))
             continue
         for sentence in split_quotable(note.quote):

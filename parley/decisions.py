@@ -23,7 +23,7 @@ class OverturnedItem(Value):
 class LoggedDecision(Value):
     """One entry of the log, as every member may read it."""
 
-    id: str = Field(description="The journal ID of the verdict or context entry, by which it is cited.")
+    id: str = Field(description="The journal ID of the result or context entry, by which it is cited.")
     room_id: RoomId | None = Field(default=None, description="Null if it was entered as project context.")
     question: str
     result: str

@@ -145,8 +145,13 @@ def make_chat_key(session_id: str, message_id: str, role: str) -> str:
 
 
 def derive_id(kind: str, *key: object) -> UUID:
-    """Derive a deterministic UUID (version 5) from a namespace such as "episode" and the parts of a key."""
+    """Derive a deterministic UUID (version 5) from a namespace such as "event" and the parts of a key."""
     return uuid5(_NAMESPACE, "\x1f".join([kind, *(str(part) for part in key)]))
+
+
+def derive_event_id(stream: str, key: str) -> UUID:
+    """Return the journal ID of the event with this key in this stream."""
+    return derive_id("episode", stream, key)  # Exports hold these IDs, so the word cannot change.
 
 
 def new_transaction() -> TransactionId:

@@ -9,13 +9,13 @@ from pydantic import AwareDatetime, Field
 from typing_extensions import TypeVar
 
 from parley.events import JournalEvent
-from parley.identity import Address, derive_id
+from parley.identity import Address, derive_event_id
 from parley.records import Value
 
 E = TypeVar("E", bound=JournalEvent, default=JournalEvent, covariant=True)
 
 
-class Draft(Value, Generic[E]):
+class NewEvent(Value, Generic[E]):
     """An event that has not been appended to the journal yet.
 
     Attributes:
@@ -31,11 +31,11 @@ class Draft(Value, Generic[E]):
     @property
     def id(self) -> UUID:
         """The journal ID, derived from the stream and the key."""
-        return derive_id("episode", self.stream, self.key)
+        return derive_event_id(self.stream, self.key)
 
-    def to_episode(self, *, version: int, recorded_at: datetime, transaction_id: str) -> "Episode[E]":
-        """Return the event at a place in the journal. An episode that is appended again gets a new place."""
-        return Episode(
+    def to_stored(self, *, version: int, recorded_at: datetime, transaction_id: str) -> "StoredEvent[E]":
+        """Return the event at a place in the journal. An event that is appended again gets a new place."""
+        return StoredEvent(
             stream=self.stream,
             key=self.key,
             occurred_at=self.occurred_at,
@@ -46,37 +46,41 @@ class Draft(Value, Generic[E]):
         )
 
 
-class Episode(Draft[E], Generic[E]):
+class StoredEvent(NewEvent[E], Generic[E]):
     """A stored journal event. `version` numbers the events of a stream from 1, without gaps."""
 
     version: int = Field(ge=1)
     recorded_at: AwareDatetime
     transaction_id: str
 
-    def with_event(self, event: JournalEvent) -> "Episode":
+    def with_event(self, event: JournalEvent) -> "StoredEvent":
         """Return a record with the same place in the journal, but another event."""
-        return Episode.model_validate(dict(self) | {"event": event})
+        return StoredEvent.model_validate(dict(self) | {"event": event})
 
-    def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "Episode[Expected]":
-        """Return this episode with the type of its event. Raises ValueError if it has another."""
+    def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "StoredEvent[Expected]":
+        """Return this event with the type of its event. Raises ValueError if it has another."""
         (narrowed,) = select([self], expected)
         return narrowed
 
 
 @overload
-def select[Selected: JournalEvent](records: Iterable[Episode], *types: type[Selected]) -> "list[Episode[Selected]]": ...
+def select[Selected: JournalEvent](
+    records: Iterable[StoredEvent], *types: type[Selected]
+) -> "list[StoredEvent[Selected]]": ...
 @overload
-def select[Selected: JournalEvent](records: Iterable[Draft], *types: type[Selected]) -> "list[Draft[Selected]]": ...
-def select(records: Iterable[Draft], *types: type[JournalEvent]) -> Sequence[Draft]:
-    """Return the episodes or drafts whose event has one of these types, in their order."""
+def select[Selected: JournalEvent](
+    records: Iterable[NewEvent], *types: type[Selected]
+) -> "list[NewEvent[Selected]]": ...
+def select(records: Iterable[NewEvent], *types: type[JournalEvent]) -> Sequence[NewEvent]:
+    """Return the events or events whose event has one of these types, in their order."""
     return [each for each in records if isinstance(each.event, types)]
 
 
-def has_event[Selected: JournalEvent](episode: Episode, type: type[Selected]) -> TypeGuard["Episode[Selected]"]:
-    """Return whether an episode's event has this type. Unlike `isinstance`, this narrows the episode itself."""
-    return isinstance(episode.event, type)
+def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected]) -> TypeGuard["StoredEvent[Selected]"]:
+    """Return whether an event's event has this type. Unlike `isinstance`, this narrows the event itself."""
+    return isinstance(stored.event, type)
 
 
-def select_events[Selected: JournalEvent](records: Iterable[Draft], *types: type[Selected]) -> list[Selected]:
+def select_events[Selected: JournalEvent](records: Iterable[NewEvent], *types: type[Selected]) -> list[Selected]:
     """Like `select`, but return the bare events."""
     return [each.event for each in select(records, *types)]

@@ -9,7 +9,7 @@ from pydantic.alias_generators import to_snake
 
 from parley.ballots import Ballot
 from parley.identity import derive_id
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.messages import Message
 from parley.options import Candidate
 from parley.proposals import Proposal
@@ -31,8 +31,8 @@ class Journal(Protocol):
     """The append-only event log, the source of truth. All methods raise `SyncError` if it fails."""
 
     async def append(
-        self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
-    ) -> list[Episode]:
+        self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
         """Write events, to one or several streams, and their outbox rows in one transaction.
 
         Returns:
@@ -42,14 +42,14 @@ class Journal(Protocol):
             Fenced: The lease named by `fence` has a newer owner.
         """
 
-    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
+    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[StoredEvent]:
         """Return up to `limit` events with a version above `after`, oldest first.
 
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
 
-    async def read_room(self, stream: str) -> list[Episode]:
+    async def read_room(self, stream: str) -> list[StoredEvent]:
         """Return the events that a room's present state needs, oldest first.
 
         Of a count that neither closed it nor is the latest, the counted ballots, cards and summary may be missing.
@@ -58,7 +58,7 @@ class Journal(Protocol):
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""
 
-    async def find(self, stream: str, key: str) -> Episode | None:
+    async def find(self, stream: str, key: str) -> StoredEvent | None:
         """Return the stream's event with this natural key, or None.
 
         Args:
@@ -104,7 +104,7 @@ class Leases(Protocol):
 class Snapshots(Protocol):
     """The saved state of a stream's owner, and the events that complete it. Without one, the whole stream is read."""
 
-    async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
+    async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
         """Return the state's JSON and its events as they are now, oldest first, or None.
 
         Args:
@@ -167,7 +167,7 @@ class NewMemory(Value):
         return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
-class Recall(Protocol):
+class MemoryStore(Protocol):
     """A vector store with one namespace of memories per person. All methods raise `RetrievalError`."""
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
@@ -297,7 +297,7 @@ class ChatModel(Protocol):
 class Observer(Protocol):
     """The interface through which the projector delivers events to a twin."""
 
-    async def observe(self, batch: Sequence[Episode]) -> int:
+    async def observe(self, batch: Sequence[StoredEvent]) -> int:
         """Apply events of one person's stream to their projections, in order and at least once.
 
         Returns:

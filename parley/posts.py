@@ -7,8 +7,8 @@ from typing import Literal, NamedTuple
 from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, ProjectText, QuestionRaised
 from parley.events.twin import Forgotten, WordsPosted
-from parley.identity import derive_id, project_address, twin_address
-from parley.journal import Draft, Episode
+from parley.identity import derive_event_id, project_address, twin_address
+from parley.journal import NewEvent, StoredEvent
 from parley.rooms.config import RoomConfig
 
 PLANNER = "Planner"
@@ -42,34 +42,34 @@ class FoundText(NamedTuple):
         withheld: The fingerprints of the sentences that those who shared it have disowned, ended or made private.
     """
 
-    episode: Episode[ProjectText]
+    stored: StoredEvent[ProjectText]
     score: float
     is_common: bool
     withheld: set[str]
 
 
-def build_message_drafts(
+def build_message_events(
     project: str, message: MessagePosted, at: datetime, context: Sequence[str] = (), pasted: Sequence[ByteRange] = ()
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Build a message's event and, if a person wrote it, the copy for their twin. See `WordsPosted` for the rest."""
     said = message.message
-    posted = Draft(stream=project_address(project), key=f"message:{said.id}", occurred_at=at, event=message)
+    posted = NewEvent(stream=project_address(project), key=f"message:{said.id}", occurred_at=at, event=message)
     if message.by is None:
         return [posted]
     words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=tuple(pasted))
     key = _make_post_key(str(posted.id))
-    return [posted, Draft(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
+    return [posted, NewEvent(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
 
 
-def build_withdrawal_drafts(message: Draft[MessagePosted], at: datetime) -> list[Draft]:
+def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
     """Build the events that take a message back from its project, and from its author's twin."""
     id, person = str(message.id), message.event.by
     key, event = make_withdrawal_key(id), MessageWithdrawn(message=id, by=person)
-    withdrawn = Draft(stream=message.stream, key=key, occurred_at=at, event=event)
+    withdrawn = NewEvent(stream=message.stream, key=key, occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
     forgotten = Forgotten(ids=(derive_post_id(person, id),))  # and with the copy, all that was learned from it
-    return [withdrawn, Draft(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
+    return [withdrawn, NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
 
 
 def make_withdrawal_key(message: str) -> str:
@@ -77,19 +77,19 @@ def make_withdrawal_key(message: str) -> str:
     return f"withdrawn:{message}"
 
 
-def build_question_drafts(config: RoomConfig) -> list[Draft]:
+def build_question_events(config: RoomConfig) -> list[NewEvent]:
     """Build the event that links a message to the new room whose question it became, if one did."""
     if config.from_message is None:
         return []
     asked = config.proposal
     event = QuestionRaised(message=config.from_message, room=asked.room)
     stream = project_address(asked.project)
-    return [Draft(stream=stream, key=f"question:{asked.room}", occurred_at=asked.asked_at, event=event)]
+    return [NewEvent(stream=stream, key=f"question:{asked.room}", occurred_at=asked.asked_at, event=event)]
 
 
 def derive_post_id(person: str, message: str) -> str:
     """Return the journal ID of a twin's copy of its person's message."""
-    return str(derive_id("episode", twin_address(person), _make_post_key(message)))
+    return str(derive_event_id(twin_address(person), _make_post_key(message)))
 
 
 def _make_post_key(message: str) -> str:

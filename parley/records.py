@@ -33,7 +33,7 @@ class Span(Value):
 
 
 EvidenceSource = Literal[
-    "chat", "document", "preference", "calendar", "context", "graph", "verdict", "decision", "profile"
+    "chat", "document", "preference", "calendar", "context", "graph", "result", "decision", "profile"
 ]
 
 

@@ -98,7 +98,7 @@ class Decision:
         record: The decision, its reasons and what was rejected, as Markdown.
         ratings: The sealed ballots, which no participant sees: by name and option, a score from 0 to 5, or None if
             the twin does not know. A veto is 0.
-        history: The room's whole state, with its confidential notes and its `Result` in `history.current.verdict`.
+        history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
     """
 
     winner: str | None
@@ -307,7 +307,7 @@ async def _hold_room(
 
 
 def _summarise(history: RoomHistory) -> Decision:
-    reader, proposal, result = Reader(insider=True), history.get_config().proposal, history.current.verdict
+    reader, proposal, result = Reader(insider=True), history.get_config().proposal, history.current.result
     labels = {each.id: format_option(each, proposal.issues) for each in history.current.options}
     ratings: dict[str, dict[str, float | None]] = {}
     for person, ballot in history.current.counted.items():

@@ -7,16 +7,16 @@ from hashlib import sha256
 
 from ingestion.events.chunking import Wordpieces
 from ingestion.events.drafts import UploadContext
-from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions
-from ingestion.events.normalise import build_document_drafts
-from ingestion.events.statements import build_statement_drafts, collect_sources
+from ingestion.events.items import DocumentItems, build_appointment_events, build_fact_versions
+from ingestion.events.normalise import build_document_events
+from ingestion.events.statements import build_statement_events, collect_sources
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.registry import parse_file
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.events.imports import ChunkImported
 from parley.extraction import Author, ExtractedStatement, SourceText
-from parley.journal import Draft
+from parley.journal import NewEvent
 
 load_tokenizer = cache(WordPieceTokenizer)
 
@@ -30,17 +30,17 @@ def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> Parse
     return parse_file(name, data, options), upload
 
 
-def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[Draft]:
+def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:
     """Return a person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError."""
-    drafts, author = list[Draft](), Author(uid=person, name=person.title())
+    events, author = list[NewEvent](), Author(uid=person, name=person.title())
     for name, data in files.items():
-        drafts += build_file_drafts(*parse_upload(author, name, data, now), load_tokenizer().offsets)
-    return drafts
+        events += build_file_events(*parse_upload(author, name, data, now), load_tokenizer().offsets)
+    return events
 
 
-def build_file_drafts(
+def build_file_events(
     document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, *, deferred: bool = False
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Return the events for a parsed file: its text, appointments and fields, and the statements found offline.
 
     Args:
@@ -51,15 +51,15 @@ def build_file_drafts(
         return () if deferred else extractor.extract_sync(sources, upload.person).statements
 
     extractor, items = OfflineExtractor(), DocumentItems(document, upload, wordpieces)
-    drafts, sources = build_document_drafts(document, upload, wordpieces), collect_sources(document, upload)
-    for index, draft in enumerate(drafts):
-        if deferred and sources and isinstance(draft.event, ChunkImported):
-            drafts[index] = draft.replace(event=draft.event.replace(deferred=True))
-    drafts += build_statement_drafts(document, upload, extract(sources))
+    events, sources = build_document_events(document, upload, wordpieces), collect_sources(document, upload)
+    for index, new in enumerate(events):
+        if deferred and sources and isinstance(new.event, ChunkImported):
+            events[index] = new.replace(event=new.event.replace(deferred=True))
+    events += build_statement_events(document, upload, extract(sources))
     for item in document.items:
         source = items.build_source(item)
-        drafts += items.build_version(item, extract([source]) if source else (), deferred=deferred).drafts
-    drafts += build_appointment_drafts(document, upload)
+        events += items.build_version(item, extract([source]) if source else (), deferred=deferred).events
+    events += build_appointment_events(document, upload)
     for version in build_fact_versions(document, upload):
-        drafts += version.drafts
-    return drafts
+        events += version.events
+    return events

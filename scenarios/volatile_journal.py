@@ -12,7 +12,7 @@ from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import Explained
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
@@ -78,28 +78,28 @@ class VolatileJournal:
     def __init__(self, clock: Clock, leases: VolatileLeases) -> None:
         self._clock = clock
         self._leases = leases
-        self._streams: dict[str, list[Episode]] = {}
-        self._by_key: dict[tuple[str, str], Episode] = {}
+        self._streams: dict[str, list[StoredEvent]] = {}
+        self._by_key: dict[tuple[str, str], StoredEvent] = {}
 
     async def append(
-        self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
-    ) -> list[Episode]:
-        """Store drafts and return their events in order. A known key returns the existing event."""
+        self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
+        """Store events and return their events in order. A known key returns the existing event."""
         if fence is not None:
             self._leases.check(fence)
-        if any(map(self._crosses_closing, drafts)):
+        if any(map(self._crosses_closing, events)):
             raise ClosingConflict("The room has changed in the meantime.")
-        return [self._write(draft, transaction_id) for draft in drafts]
+        return [self._write(new, transaction_id) for new in events]
 
-    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+    async def append_batched(self, new: NewEvent, fence: Fence) -> None:
         """Store one draft. In memory there is nothing to gain from a batch."""
-        await self.append([draft], new_transaction(), fence=fence)
+        await self.append([new], new_transaction(), fence=fence)
 
-    def _crosses_closing(self, draft: Draft) -> bool:
-        if (draft.stream, draft.key) in self._by_key:
+    def _crosses_closing(self, new: NewEvent) -> bool:
+        if (new.stream, new.key) in self._by_key:
             return False
-        stream = self._streams.get(draft.stream, [])
-        match draft.event:
+        stream = self._streams.get(new.stream, [])
+        match new.event:
             case Submitted(checked_version=int(version)):
                 return any(each.event.closed_by for each in select(stream[version:], ResultReached))
             case ResultReached(checked_version=int(version)):
@@ -107,19 +107,17 @@ class VolatileJournal:
             case _:
                 return False
 
-    def _write(self, draft: Draft, transaction_id: str) -> Episode:
-        known = self._by_key.get((draft.stream, draft.key))
+    def _write(self, new: NewEvent, transaction_id: str) -> StoredEvent:
+        known = self._by_key.get((new.stream, new.key))
         if known is not None:
             return known
-        stream = self._streams.setdefault(draft.stream, [])
-        episode = draft.to_episode(
-            version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id
-        )
-        stream.append(episode)
-        self._by_key[draft.stream, draft.key] = episode
-        return episode
+        stream = self._streams.setdefault(new.stream, [])
+        stored = new.to_stored(version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id)
+        stream.append(stored)
+        self._by_key[new.stream, new.key] = stored
+        return stored
 
-    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
+    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[StoredEvent]:
         """Return up to `limit` events with a version above `after`, oldest first.
 
         Args:
@@ -127,21 +125,21 @@ class VolatileJournal:
         """
         return self._streams.get(stream, [])[after : after + limit]
 
-    async def read_all(self, stream: str) -> list[Episode]:
+    async def read_all(self, stream: str) -> list[StoredEvent]:
         """Return all events of a stream, oldest first."""
         return list(self._streams.get(stream, []))
 
     read_room = read_all
 
-    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the whole stream, which includes them."""
         return await self.read_all(stream)
 
-    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
+    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[StoredEvent[Explained]]:
         """Return a twin's explanations for the room with the ID `subject`, oldest first."""
         return [each for each in select(await self.read_all(stream), kind) if each.event.room == subject]
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
         turns = select(await self.read_all(twin_address(person)), MessageSent, MessageAnswered)
         return [each for each in turns if each.event.session_id == session_id][-last:]
@@ -154,16 +152,16 @@ class VolatileJournal:
         """Return a stream's latest version, or 0 if it is empty."""
         return len(self._streams.get(stream, []))
 
-    async def read_trail(self, id: str) -> list[Episode]:
+    async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return the whole stream of the event with this ID, which includes its corrections."""
         found = await self.find_by_id(id)
         return await self.read_all(found.stream) if found else []
 
-    async def find_by_id(self, id: str) -> Episode | None:
+    async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this ID from any stream, or None."""
         return next((each for each in self._by_key.values() if str(each.id) == id), None)
 
-    async def find(self, stream: str, key: str) -> Episode | None:
+    async def find(self, stream: str, key: str) -> StoredEvent | None:
         """Return the stream's event with this natural key, or None.
 
         Args:

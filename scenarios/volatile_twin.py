@@ -14,7 +14,7 @@ from actors.profile.memories import as_stored
 from actors.profile.merging import hide_successors
 from actors.twin import Twin
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.events.stored_texts import rebuild_texts
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_recall import plan_rows
@@ -25,19 +25,19 @@ from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, ItemImported
 from parley.extraction import Author, Caution, ExtractedStatement
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, select
+from parley.journal import NewEvent, select
 from parley.people import Project
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, NewMemory, Recall
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
 from parley.records import Memory
-from scenarios.volatile_import import ParsedFile, build_file_drafts, load_tokenizer
+from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 PROJECT = Project(id="group", title="The group")
 """The project that everybody is in. It has no texts and no earlier decisions."""
 
 
-class VolatileRecall:
-    """What a twin needs of a `Recall`: the rows of `Mem0Recall`, searched by exact cosine. Nothing expires."""
+class VolatileMemoryStore:
+    """What a twin needs of a `MemoryStore`: the rows of `Mem0Store`, searched by exact cosine. Nothing expires."""
 
     def __init__(self, embedder: Embedder) -> None:
         self._embedder = embedder
@@ -90,7 +90,7 @@ class VolatileTwin:
     Args:
         model: None means offline mode.
         graph: Without one, the twin answers from its profile and its memories alone.
-        recall: Replaces the `VolatileRecall`.
+        memory_store: Replaces the `VolatileMemoryStore`.
     """
 
     def __init__(
@@ -100,7 +100,7 @@ class VolatileTwin:
         clock: Clock,
         model: ChatModel | None = None,
         graph: FactGraph | None = None,
-        recall: Recall | None = None,
+        memory_store: MemoryStore | None = None,
     ) -> None:
         leases, discard = VolatileLeases(), cast(Any, Discard())
         self.person, self.clock, self.model = person, clock, model
@@ -110,7 +110,7 @@ class VolatileTwin:
             journal=self.journal,
             leases=leases,
             snapshots=discard,
-            recall=recall or cast(Recall, VolatileRecall(embedder)),
+            memory_store=memory_store or cast(MemoryStore, VolatileMemoryStore(embedder)),
             graph=graph or discard,
             embedder=embedder,
             people=cast(Any, self),
@@ -134,9 +134,9 @@ class VolatileTwin:
         self._spoke_at = next_timestamp(self.clock, self._spoke_at)
         return self._spoke_at
 
-    async def append(self, drafts: Sequence[Draft]) -> None:
+    async def append(self, events: Sequence[NewEvent]) -> None:
         """Journal events, and wait until the twin has projected them."""
-        await self.twin.memory.observe(await self.journal.append(drafts, new_transaction()))
+        await self.twin.memory.observe(await self.journal.append(events, new_transaction()))
 
     async def import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
         """Read files as a server's text queue does. Return why any text was read more narrowly than expected.
@@ -147,8 +147,10 @@ class VolatileTwin:
             LlmError: Nothing was imported.
         """
         now, earlier = self.clock.now(), await self.journal.read_all(twin_address(self.person.uid))
-        drafts = {x.key: x for file in files for x in build_file_drafts(*file, load_tokenizer().offsets, deferred=True)}
-        events = [each.to_episode(version=1, recorded_at=now, transaction_id="unsaved") for each in drafts.values()]
+        new_events = {
+            x.key: x for file in files for x in build_file_events(*file, load_tokenizer().offsets, deferred=True)
+        }
+        events = [each.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for each in new_events.values()]
         own = {str(each.id) for each in select(events, ChunkImported) if each.event.deferred}
         own |= {str(each.id) for each in select(events, ItemImported) if each.event.is_own_writing}
         claims = ClaimHistory(self.person, earlier, now)
@@ -161,15 +163,15 @@ class VolatileTwin:
         for each in extraction.statements:
             found[each.source].append(each)
 
-        stated: list[Draft] = []
+        stated: list[NewEvent] = []
         for number, text in enumerate(texts):
             statements = text.list_statements(found[number], claims)
             stated += hide_successors(statements, self.twin.memory.fold, now)
-            stated += [text.build_draft(each, uploads[text.sha256]) for each in statements]
-        await self.append([*map(claims.blank_draft, drafts.values()), *stated, *claims.build_silencing_drafts()])
+            stated += [text.build_event(each, uploads[text.sha256]) for each in statements]
+        await self.append([*map(claims.blank_event, new_events.values()), *stated, *claims.build_silencing_events()])
         return extraction.cautions
 
-    async def build_message(self, text: str, session: str, at: datetime) -> Draft[MessageSent]:
+    async def build_message(self, text: str, session: str, at: datetime) -> NewEvent[MessageSent]:
         """Build the event for the person's next message in a chat session."""
         turns = await self.journal.read_turns(self.person.uid, session, last=1)
         number = turns[0].event.turn + 1 if turns else 1
@@ -184,7 +186,7 @@ class VolatileTwin:
             said_at=at,
             is_follow_up=bool(turns),
         )
-        return build_message_draft(turn)
+        return build_message_event(turn)
 
     async def chat(self, text: str, *, record: bool) -> Answer:
         """Answer the person's next message. Without `record`, nothing in it is taken for a statement."""

@@ -18,7 +18,7 @@ from serving.composition import open_adapters
 from serving.integrations import mcp_endpoint, websocket
 from serving.integrations.a2a import routes as a2a
 from serving.monitoring.requests import RequestCounter
-from serving.replica import Replica
+from serving.replica import Services
 from serving.routes import oauth, web
 from serving.routes.table import ROUTES
 
@@ -32,14 +32,14 @@ def create_app(settings: Settings) -> FastAPI:
 
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
-        replica = app.state.replica = Replica(await open_adapters(settings))
+        services = app.state.services = Services(await open_adapters(settings))
         (settings.folder / UPLOAD_BUFFER_DIR).mkdir(exist_ok=True)
         tempfile.tempdir = str(settings.folder / UPLOAD_BUFFER_DIR)  # For form files: /tmp is often in memory.
-        replica.hosts.start()
-        flush_task = asyncio.create_task(requests.flush_periodically(MetricsStore(replica.adapters.postgres)))
+        services.hosts.start()
+        flush_task = asyncio.create_task(requests.flush_periodically(MetricsStore(services.adapters.postgres)))
         yield
         flush_task.cancel()
-        await replica.close()
+        await services.close()
 
     app = problems.ParleyApp(
         title="Parley",

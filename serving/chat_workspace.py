@@ -11,13 +11,13 @@ from negotiation.state import RoomHistory
 from parley.answers import Answer, PageLink, PickList
 from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.identity import derive_id, room_address, twin_address
+from parley.identity import derive_event_id, room_address, twin_address
 from parley.outcomes import Question
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.people import ProjectSummary
@@ -39,13 +39,13 @@ class ChatWorkspace:
 
     def __init__(self, adapters: Adapters) -> None:
         self._postgres, self._journal, self._decisions = adapters.postgres, adapters.journal, adapters.decisions
-        self._replica = Replica(adapters, listens=False)
+        self._services = Services(adapters, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and their latest 20 rooms."""
         projects = [
             {"project": each.id, "title": each.title, "with": _name_others(person, each)}
-            for each in await list_projects(self._replica, self._act_as(person), person)
+            for each in await list_projects(self._services, self._act_as(person), person)
         ]
         return [*projects, *map(_describe_target, await self._list_recent(person))]
 
@@ -55,8 +55,8 @@ class ChatWorkspace:
         state, history = view.build_state(), view.history
         listed, count = await load_listed_room(self._journal, state.room_id), history.published
         outcome = state.headline
-        if count and count.verdict:
-            outcome = f"{state_result(history, count.verdict, is_open=state.status == 'open')} {state.record.count}"
+        if count and count.result:
+            outcome = f"{state_result(history, count.result, is_open=state.status == 'open')} {state.record.count}"
         outcome = " ".join([outcome, *(" ".join(x.lines) for x in state.record.sections if x.name == "notes")])
         if state.phase == "recount":
             outcome += " It is being counted again."
@@ -71,8 +71,8 @@ class ChatWorkspace:
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
         """List the person's questions, and then one notification about each other room or invitation."""
-        questions = await list_questions(self._replica, self._act_as(person), person)
-        inbox = await list_notifications(self._replica, self._act_as(person), person, _MAX_NOTIFICATIONS)
+        questions = await list_questions(self._services, self._act_as(person), person)
+        inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         results, seen = await self._cite_questions(questions), {each.room for each in questions}
         for each in sorted(inbox.notifications, key=_needs_reply, reverse=True):
             if (each.room_id or each.project) not in seen and (_needs_reply(each) or not each.read):
@@ -82,7 +82,7 @@ class ChatWorkspace:
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
-        questions = await report_conflicts(self._replica, self._act_as(person), person, entries)
+        questions = await report_conflicts(self._services, self._act_as(person), person, entries)
         return await self._cite_questions(questions)
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
@@ -91,9 +91,9 @@ class ChatWorkspace:
         body = RecommendationIn.model_construct(
             person=person, project=project, context=tool.question, options=list(tool.options) or None
         )
-        ranking = await recommend(self._replica, self._act_as(person), body)
+        ranking = await recommend(self._services, self._act_as(person), body)
         # Each line cites the stored recommendation, so that the answer is erased with it.
-        event_id = derive_id("episode", twin_address(person), f"recommendation:{ranking.id}")
+        event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
         link = PageLink(label="Rate or choose", fragment=f"#/advice/{ranking.id}") if ranking.recommendations else None
         labels = [each.option for each in ranking.recommendations if each.status != "violated"]
@@ -109,7 +109,7 @@ class ChatWorkspace:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
         id, _, label = key.partition(":")
         try:
-            choice = await choose(self._replica, self._act_as(person), id, ChoiceIn.model_construct(option=label))
+            choice = await choose(self._services, self._act_as(person), id, ChoiceIn.model_construct(option=label))
         except RequestError:
             return Answer(text="I no longer have that advice. Please ask me again.")
         cited = Evidence(id=choice.id, source="preference", quote=label, whose="record")
@@ -117,10 +117,10 @@ class ChatWorkspace:
 
     def _act_as(self, person: str) -> Access:
         """A twin has its person's rights and no others, also on a server without sign-in."""
-        return Access(Caller(person, person), self._postgres, self._replica.limiter)
+        return Access(Caller(person, person), self._postgres, self._services.limiter)
 
     async def _find_project(self, person: str, id: str) -> ProjectSummary:
-        for project in await list_projects(self._replica, self._act_as(person), person):
+        for project in await list_projects(self._services, self._act_as(person), person):
             if project.id == id:
                 return project
         raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
@@ -134,7 +134,7 @@ class ChatWorkspace:
                 raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
             room = next((each for each in rooms if each.result_version), rooms[0]).asked.room
         try:
-            return await view_own_room(self._replica, self._act_as(person), room, person)
+            return await view_own_room(self._services, self._act_as(person), room, person)
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
 
@@ -232,7 +232,7 @@ def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     """Cite the latest result, or else the opening, so that erasing or redacting the room erases the answer."""
     question = room.asked.question
     evidence = Evidence(
-        id=room.evidence_id, source="verdict", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
+        id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
     )
     link = PageLink(label=shorten(question, 60, placeholder="…"), fragment=f"#/rooms/{room.asked.room}")
     return ToolResult(text, (evidence, *more), link)

@@ -45,7 +45,7 @@ from serving.runtime.twin_hosts import build_twin_hosts
 if TYPE_CHECKING:  # These imports take about 5 s, and only twin hosts need them.
     from graph.graphiti_graph import GraphitiGraph
     from memory.retrieval.mem0_cloud import Mem0Cloud
-    from memory.retrieval.mem0_recall import Mem0Recall
+    from memory.retrieval.mem0_recall import Mem0Store
 
 
 @dataclass(frozen=True)
@@ -165,19 +165,19 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     )
 
 
-def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
+def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | Mem0Cloud":
     from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
-    from memory.retrieval.mem0_recall import Mem0Recall
+    from memory.retrieval.mem0_recall import Mem0Store
 
     set_mem0_folder(settings)
     if settings.mem0_api_key is not None:
         return Mem0Cloud(
             settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock, COOLDOWN_S * settings.pause_scale
         )
-    return Mem0Recall(postgres_source(settings), embedder, settings.clock)
+    return Mem0Store(postgres_source(settings), embedder, settings.clock)
 
 
-async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder]":
+async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, GraphitiGraph, Embedder]":
     """Build the memory store, the graph and the embedder. Of a server's processes, only twin hosts call this."""
     await asyncio.to_thread(import_module, "graph.graphiti_graph")  # so that the twins keep answering
     from graph.graphiti_graph import open_graph
@@ -186,13 +186,13 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     configure(settings)
     traffic = RedisTrafficStore(RedisStreams(redis_source(settings)))  # It connects only if it is used.
     embedder, stores = CachingEmbedder(make_embedder(settings, traffic, threads=settings.ray.cpus)), settings.stores
-    recall = _build_memory_store(settings, embedder)
+    memory_store = _build_memory_store(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
     place = stores.graph_url or await asyncio.to_thread(start_graph)
     revive = None if stores.graph_url else start_graph
     graph = open_graph(place, embedder, settings.clock, login=login, restart=revive)
-    return recall, graph, embedder
+    return memory_store, graph, embedder
 
 
 def build_directory(adapters: Adapters) -> Directory:

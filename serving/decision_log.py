@@ -19,7 +19,7 @@ from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.identity import derive_id, project_group, room_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.ports import Embedder, FactGraph
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -143,29 +143,29 @@ def _holds_at(fact: Fact, at: datetime | None) -> bool:
     return at is not None and fact.valid_at <= at and (fact.invalid_at is None or at < fact.invalid_at)
 
 
-def derive_entries(episodes: Sequence[Episode]) -> list[LogEntry]:
+def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
     """Return an entry for each closing of a room that decided something, or for a typed `decision` in the context.
 
     Args:
-        episodes: A room's whole stream, or a context entry and the one that replaced it, if any.
+        events: A room's whole stream, or a context entry and the one that replaced it, if any.
     """
-    if notes := select(episodes, NoteAdded):
+    if notes := select(events, NoteAdded):
         return _list_context_entries(*notes)
-    history, entries = RoomHistory(episodes), list[LogEntry]()
+    history, entries = RoomHistory(events), list[LogEntry]()
     for record in history.closings:
-        closing = record.result_episode
+        closing = record.result_event
         assert closing is not None
         replaced = []
         if entries and entries[-1].decision.invalid_at is None:
             entries[-1] = _end(entries[-1], closing)
             replaced = [Supersession(decision=entries[-1].decision.id)]
-        if _is_decision(history.get_config(record).proposal, closing.event.verdict):
+        if _is_decision(history.get_config(record).proposal, closing.event.result):
             entry = _build_entry(history, record)
             entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
     return entries
 
 
-def _list_context_entries(note: Episode[NoteAdded], successor: Episode | None = None) -> list[LogEntry]:
+def _list_context_entries(note: StoredEvent[NoteAdded], successor: StoredEvent | None = None) -> list[LogEntry]:
     value = note.event.value
     if not isinstance(value, ProjectDecision):
         return []
@@ -181,19 +181,19 @@ def _is_decision(asked: Proposal, result: Result) -> bool:
     return result.winner.label == "yes" and result.outcome != "tied" and not result.provisional
 
 
-def _get_time(episode: Episode) -> datetime:
+def _get_time(stored: StoredEvent) -> datetime:
     """A room's events run ahead of a stopped clock, by which its decision would never have been made."""
-    return min(episode.occurred_at, episode.recorded_at)
+    return min(stored.occurred_at, stored.recorded_at)
 
 
-def _end(entry: LogEntry, successor: Episode) -> LogEntry:
+def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
     return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
 
 
 def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
-    closing, config = record.result_episode, history.get_config(record)
+    closing, config = record.result_event, history.get_config(record)
     assert closing is not None
-    result, proposal = closing.event.verdict, config.proposal
+    result, proposal = closing.event.result, config.proposal
     effects, replaces = list_effects(proposal.project_context, result), list[Supersession]()
     for precedent, effect in effects.items():
         if effect == "replaced":

@@ -93,7 +93,7 @@ def _cite(decision: LoggedDecision, entry: LogEntry, query: DecisionQuery) -> li
     return [
         DecisionSource(
             source=decision.id,
-            origin="verdict",
+            origin="result",
             quote=" ".join(quote.split())[:_MAX_QUOTE_CHARS],
             entry=entry,
             item=item,

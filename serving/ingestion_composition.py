@@ -10,7 +10,7 @@ from ingestion.pipeline import IngestionStores
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.text_queue.store import TextQueue
 from parley.extraction import Author
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
 from serving.composition import Adapters
@@ -39,7 +39,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
     )
 
 
-def _fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
+def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
     """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
     fold = ProfileFold(author.uid, author.name, author.timezone)
     fold.read(events)

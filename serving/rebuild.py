@@ -6,7 +6,7 @@ from dataclasses import replace
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from parley.identity import person_group, project_group
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters
@@ -25,21 +25,21 @@ async def drop_projections(adapters: Adapters) -> int:
     Returns:
         The number of queued events.
     """
-    recall, graph, *_ = await build_stores(adapters.settings)
+    memory_store, graph, *_ = await build_stores(adapters.settings)
     try:
         await adapters.leases.rewind("twin/")
         people = await adapters.registry.list_people()
-        if isinstance(recall, Mem0Recall):
-            await recall.drop()  # with the record of its embedder, which may have been changed
+        if isinstance(memory_store, Mem0Store):
+            await memory_store.drop()  # with the record of its embedder, which may have been changed
         else:
             for person in people:
-                await recall.clear(person.uid)
+                await memory_store.clear(person.uid)
         for person in people:
             await graph.clear(person_group(person.uid))
         for project in await adapters.registry.list_projects():
             await graph.clear(project_group(project.id))
     finally:
-        await recall.close()
+        await memory_store.close()
         await graph.close()
     await adapters.leases.rewind("twin/")
     return await adapters.outbox.refill()

@@ -30,7 +30,7 @@ _CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud, which use its quot
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
-class Replica:
+class Services:
     """The state of one API process: its adapters, twin directory, rate limiter and notifier.
 
     The notifier takes a Postgres connection, unless `listens` is false.
@@ -45,7 +45,7 @@ class Replica:
         self.accounts = AccountStore(adapters.postgres)
         self.memberships, self.seats = MembershipStore(adapters.postgres), SeatStore(adapters.postgres)
         self.stores = adapters.stores
-        probe = partial(self.stores.recall.list_memories, _PROBE_UID)
+        probe = partial(self.stores.memory_store.list_memories, _PROBE_UID)
         self.probe_memories = (
             probe if settings.mem0_api_key is None else CachedCall(probe, _CLOUD_PROBE_S * settings.pause_scale)
         )

@@ -20,7 +20,7 @@ from parley.conflicts import ConflictCause, ConflictQuery
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.identity import room_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.outcomes import Question
 from parley.ports import Journal
 from parley.rooms.config import RoomConfig
@@ -57,13 +57,13 @@ class ListedRoom:
     evidence_at: datetime
 
     @classmethod
-    def from_events(cls, episodes: Sequence[Episode]) -> "ListedRoom":
+    def from_events(cls, events: Sequence[StoredEvent]) -> "ListedRoom":
         """Summarise a room's whole stream."""
-        history, config = RoomHistory(episodes), episodes[0].narrow(RoomOpened).event.config
-        summary, result = summarise_room(history), history.last_count.result_episode
+        history, config = RoomHistory(events), events[0].narrow(RoomOpened).event.config
+        summary, result = summarise_room(history), history.last_count.result_event
         asked, closings = Heading(**dict(config.proposal), title=config.title), _CLOSINGS.dump_json(summary.closings)
-        questions = _QUESTIONS.dump_json(result.event.verdict.questions if result else ())
-        cited, version = result or episodes[0], result.version if result else None
+        questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
+        cited, version = result or events[0], result.version if result else None
         return cls(cited.stream, asked, summary, closings, questions, version, str(cited.id), cited.occurred_at)
 
     @cached_property
@@ -109,8 +109,8 @@ async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) ->
                 heading, standing = Heading.model_validate_json(asked), Standing.model_validate_json(summary)
                 rooms.append(ListedRoom(stream, heading, standing, *columns))
                 continue
-        if episodes := await read_listed_room(journal, stream):
-            rooms.append(ListedRoom.from_events(episodes))
+        if events := await read_listed_room(journal, stream):
+            rooms.append(ListedRoom.from_events(events))
     return rooms
 
 
@@ -134,7 +134,7 @@ async def read_config(journal: Journal, stream: str) -> RoomConfig | None:
     return None
 
 
-async def read_stream(journal: Journal, stream: str) -> list[Episode]:
+async def read_stream(journal: Journal, stream: str) -> list[StoredEvent]:
     """Read all events of a journal stream, oldest first.
 
     Args:
@@ -143,7 +143,7 @@ async def read_stream(journal: Journal, stream: str) -> list[Episode]:
     return await journal.read(stream, limit=sys.maxsize)
 
 
-async def read_listed_room(journal: Journal, stream: str) -> list[Episode]:
+async def read_listed_room(journal: Journal, stream: str) -> list[StoredEvent]:
     """Read one of many rooms. It has no events if it was deleted meanwhile, or if one is invalid, which is logged."""
     try:
         return await read_stream(journal, stream)
@@ -152,9 +152,9 @@ async def read_listed_room(journal: Journal, stream: str) -> list[Episode]:
         return []
 
 
-async def read_rooms(journal: Journal, streams: Iterable[str]) -> AsyncIterator[list[Episode]]:
+async def read_rooms(journal: Journal, streams: Iterable[str]) -> AsyncIterator[list[StoredEvent]]:
     """Yield the events of each of these rooms that can be read."""
     for stream in streams:
-        episodes = await read_listed_room(journal, stream)
-        if episodes:
-            yield episodes
+        events = await read_listed_room(journal, stream)
+        if events:
+            yield events

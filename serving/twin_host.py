@@ -100,7 +100,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         journal=adapters.journal,
         leases=adapters.leases,
         snapshots=PostgresSnapshots(adapters.postgres),
-        recall=stores.recall,
+        memory_store=stores.memory_store,
         graph=stores.graph,
         embedder=stores.embedder,
         people=adapters.registry,

@@ -24,7 +24,7 @@ type Schema = dict[str, Any]
 _SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
 _JSON, _FORM, _EVENTS = "application/json", "multipart/form-data", "text/event-stream"
-_REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|public\.(ballots|moves|verdicts))")  # `Person` needs tzdata
+_REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|public\.(ballots|moves|results))")  # `Person` needs tzdata
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
 """{title}"""
 from __future__ import annotations

@@ -45,9 +45,9 @@ url=$("$parley" serve --json | client/bin/python -c 'import json, sys; print(jso
 "$parley" chat ana "I am allergic to peanuts."
 echo "I love satay. I like pizza." >notes.md
 "$parley" import --person ben notes.md
-"$parley" decide "Dinner: satay or pizza?" --with ana --with ben >verdict
-cat verdict
-grep -qxF "Decided: pizza." verdict
+"$parley" decide "Dinner: satay or pizza?" --with ana --with ben >result
+cat result
+grep -qxF "Decided: pizza." result
 
 client/bin/python - "$url" <<'PYTHON'
 import sys
@@ -57,7 +57,7 @@ from parley.client import Client, Problem
 with Client(sys.argv[1]) as parley:
     parley.put_project("lunch", title="Lunch", members=["ana", "ben"])
     room = parley.open_room(project="lunch", question="Lunch: satay or pizza?", participants=["ana", "ben"])
-    assert parley.wait_for_verdict(room.room_id).verdict.winner.label == "pizza"
+    assert parley.wait_for_result(room.room_id).result.winner.label == "pizza"
     room = parley.open_room(project="lunch", question="Every Monday or every Friday?", participants=["ana", "ben"])
     parley.wait_for_room(room.room_id)  # Recurrence rules must parse without dateutil.
     parley.http.get("/").raise_for_status()

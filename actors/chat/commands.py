@@ -23,7 +23,7 @@ from actors.chat.confirmation import (
     describe_wordings,
 )
 from actors.chat.interface import AnswerRequest, CommandTarget, Selection
-from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
+from actors.chat.retraction import build_forgetting_events, list_exchange_ids, preview_events
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
@@ -46,7 +46,7 @@ from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.extraction import ProfileUpdate
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
@@ -84,7 +84,7 @@ class CommandResult(NamedTuple):
     """The answer to a command, and the events to commit with it."""
 
     answer: Answer
-    drafts: Sequence[Draft] = ()
+    events: Sequence[NewEvent] = ()
 
 
 class _Source(NamedTuple):
@@ -112,9 +112,9 @@ class CommandRunner:
 
     command: Command
     request: AnswerRequest
-    message: Episode[MessageSent]
+    message: StoredEvent[MessageSent]
     recorded: ProfileUpdate
-    turns: Sequence[Episode[ChatTurn]]
+    turns: Sequence[StoredEvent[ChatTurn]]
     fresh: Sequence[Memory]
     fold: ProfileFold
     dependencies: TwinDependencies
@@ -142,11 +142,11 @@ class CommandRunner:
                 selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
             except LlmError as error:
                 return self._decline(Answer(text=f"I have not done that. {describe_failure(error)}"))
-        answer, drafts = await self._apply(selection, candidates, sources)
-        drafts = [*drafts, *self._settle_unread(selection)]
+        answer, events = await self._apply(selection, candidates, sources)
+        events = [*events, *self._settle_unread(selection)]
         if self._has_unrecorded_rest():
             answer = answer.replace(text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
-        return CommandResult(answer, drafts)
+        return CommandResult(answer, events)
 
     async def apply_picked(self, keys: Sequence[str]) -> CommandResult:
         """Apply the command to exactly the targets that the owner has picked from a list."""
@@ -182,12 +182,12 @@ class CommandRunner:
             case "keep_private":
                 return self._keep_private(targets)
             case "share":
-                drafts = self._correct(entries, "group")
+                events = self._correct(entries, "group")
                 text = f"{describe_wordings(entries)} {_NAMING}"
             case _:
-                drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
+                events = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
                 text = describe_unused(entries, self.fold)
-        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
+        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), events)
 
     def _has_unrecorded_rest(self) -> bool:
         """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
@@ -195,7 +195,7 @@ class CommandRunner:
             return False
         return bool(collect_stems(keep_statements(self._rest)))
 
-    def _settle_unread(self, selection: Selection) -> list[Draft]:
+    def _settle_unread(self, selection: Selection) -> list[NewEvent]:
         """A command such as "Do not use my allergy" states no limit. A secret that names nothing known may."""
         ids = [each.id for each in self.recorded.unread if self._is_command(each)]
         key, at = f"{self.message.id}:unread", self.message.occurred_at
@@ -315,8 +315,8 @@ class CommandRunner:
             return CommandResult(answer, self._retract(Forgotten()))
         if self.command.action == "keep_private":  # The secret may be in these words, or in the previous message's.
             previous = [str(turn.id) for turn in self.turns[-2:-1]]
-            drafts = [*self._correct(self._restated, "private"), *self._withhold_messages(*previous)]
-            return CommandResult(answer, drafts)
+            events = [*self._correct(self._restated, "private"), *self._withhold_messages(*previous)]
+            return CommandResult(answer, events)
         return CommandResult(answer, self._withhold_messages())
 
     def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
@@ -339,12 +339,12 @@ class CommandRunner:
         """Hide the entries and unread sentences, with whatever the command itself states."""
         entries = list({entry.id: entry for entry in (*_list_entries(targets), *self._restated)}.values())
         unread = self._cite_unread([target.key for target in targets])
-        drafts = [*self._correct(entries, "private"), *self._withhold_messages()]
+        events = [*self._correct(entries, "private"), *self._withhold_messages()]
         for each in unread:
             key = f"{self.message.id}:{each.id}"
-            drafts += build_correction(self.fold, [each.id], "private", key, self.message.occurred_at)
-        text = describe_confidential(entries, preview_drafts(self.fold, self.message, drafts)[0], unread=unread)
-        return CommandResult(Answer(text=text, evidence=(*cite_entries(entries), *unread)), drafts)
+            events += build_correction(self.fold, [each.id], "private", key, self.message.occurred_at)
+        text = describe_confidential(entries, preview_events(self.fold, self.message, events)[0], unread=unread)
+        return CommandResult(Answer(text=text, evidence=(*cite_entries(entries), *unread)), events)
 
     def _cite_unread(self, keys: Sequence[str]) -> list[Evidence]:
         return [cite_unread(each) for each in self.fold.profile.unread if each.id in keys]
@@ -358,11 +358,11 @@ class CommandRunner:
         """Whether an unread sentence of this message is just its command, as in "Forget my allergy"."""
         return contains_words(self.command.quote, list(split_quotable(sentence.quote))[-1])
 
-    def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[Draft]:
-        key, at, drafts = self.message.id, self.message.occurred_at, list[Draft]()
+    def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[NewEvent]:
+        key, at, events = self.message.id, self.message.occurred_at, list[NewEvent]()
         for number, entry in enumerate(entries):
-            drafts += plan_correction(self.fold, entry.id, change, f"{key}:{number}", at)
-        return drafts
+            events += plan_correction(self.fold, entry.id, change, f"{key}:{number}", at)
+        return events
 
     def _withhold_last_words(self) -> CommandResult:
         """A message counts in rooms even if it gave no entry."""
@@ -372,7 +372,7 @@ class CommandRunner:
             return self._decline(Answer(text=_NOT_FOUND[self.command.action]))
         return CommandResult(Answer(text=_WITHHELD), self._withhold_messages(str(self.turns[-2].id)))
 
-    def _withhold_messages(self, *earlier: str) -> list[Draft]:
+    def _withhold_messages(self, *earlier: str) -> list[NewEvent]:
         """Keep the messages with these IDs out of rooms, and this one, which may repeat them."""
         own = str(self.message.id)
         return build_correction(self.fold, [*earlier, own], "do_not_use", f"{own}:words", self.message.occurred_at)
@@ -450,7 +450,7 @@ class CommandRunner:
 
     def _retract(
         self, retraction: Forgotten, sentences: Set[str] = frozenset(), claims: Set[object] = frozenset()
-    ) -> list[Draft]:
+    ) -> list[NewEvent]:
         """Add this message to a retraction, and keep whatever it says besides the command and the forgotten claims."""
         rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
         left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
@@ -471,7 +471,7 @@ class CommandRunner:
             remainders=(*retraction.remainders, *left),
             awaits_erasure=retraction.undoes is None,
         )
-        return [*build_forgetting_drafts(self.message, complete), *copies]
+        return [*build_forgetting_events(self.message, complete), *copies]
 
     @property
     def _rest(self) -> str:
@@ -482,7 +482,7 @@ class CommandRunner:
         was_current = any(entry.id == each.id for each in self.recorded.ended)
         return entry.is_ending or was_current or not is_outdated(entry, self.fold.profile)
 
-    def _copy_entry(self, entry: ProfileEntry, original: PreferenceStated | None = None) -> Draft[PreferenceStated]:
+    def _copy_entry(self, entry: ProfileEntry, original: PreferenceStated | None = None) -> NewEvent[PreferenceStated]:
         """State an entry again without its words. The copy is shared and erased with the `original`, if given."""
         fields = dict(self.fold.statements.get(entry.id, entry).hide_words(self.fold.timezone))
         statement = Statement.model_validate(fields, extra="ignore")
@@ -493,15 +493,15 @@ class CommandRunner:
                 statement=statement, project=original.project, revision=original.revision, copy_of=entry.id
             )
         key = make_copy_key(self.message, entry.id)
-        return Draft(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
+        return NewEvent(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
 
-    def _copy_unread(self, sentence: UnreadSentence, quote: str) -> Draft[PreferenceStated]:
+    def _copy_unread(self, sentence: UnreadSentence, quote: str) -> NewEvent[PreferenceStated]:
         """List a sentence of this message again, with a `quote` that leaves out the command."""
         event = PreferenceStated(statement=self.fold.statements[sentence.id].replace(quote=quote))
         key = make_copy_key(self.message, sentence.id)
-        return Draft(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
+        return NewEvent(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
 
-    async def _copy_with_origin(self, entry: ProfileEntry) -> Draft[PreferenceStated]:
+    async def _copy_with_origin(self, entry: ProfileEntry) -> NewEvent[PreferenceStated]:
         """A copy from a file stays tied to its original. A copy from a message outlives it."""
         stored = await self.dependencies.journal.find_by_id(entry.id) if entry.source_file else None
         if stored and isinstance(stored.event, PreferenceStated):
@@ -509,12 +509,14 @@ class CommandRunner:
         return self._copy_entry(entry)
 
 
-def make_copy_key(message: Episode[MessageSent], entry_id: str) -> str:
+def make_copy_key(message: StoredEvent[MessageSent], entry_id: str) -> str:
     """Return the key of the event by which a command keeps an entry whose words it forgets."""
     return f"spared:{message.id}:{entry_id}"
 
 
-def find_picked(turns: Sequence[Episode[ChatTurn]], message: Episode[MessageSent]) -> tuple[Command, list[str]] | None:
+def find_picked(
+    turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]
+) -> tuple[Command, list[str]] | None:
     """Return the command and its targets' keys, if the message has nothing but numbers from the last answer's list."""
     answer = _get_last_answer(turns)
     if answer is None or answer.pick_list is None or turns[-1].version > message.version:  # sent before the list
@@ -526,7 +528,7 @@ def find_picked(turns: Sequence[Episode[ChatTurn]], message: Episode[MessageSent
     return Command(action=answer.pick_list.action, quote=message.event.content), [keys[each] for each in numbers]
 
 
-def _get_last_answer(turns: Sequence[Episode[ChatTurn]]) -> Answer | None:
+def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:
     answered = select_events(turns[-1:], MessageAnswered)
     return answered[0].answer if answered else None
 

@@ -123,7 +123,7 @@ class LlmAnswerGenerator:
             else:
                 shown = [each.evidence for each in request.passages]
                 shown += [each for result in request.results for each in result.evidence]
-                return output.build_reply().replace(read=[x.id for x in shown if x.source in ("context", "verdict")])
+                return output.build_reply().replace(read=[x.id for x in shown if x.source in ("context", "result")])
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         def read(detected: DetectedCommand) -> Command | None:
@@ -217,7 +217,7 @@ class _CheckedOutput:
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
         for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
-            self._cited |= {each.id: each for each in result.evidence if each.source == "verdict"}
+            self._cited |= {each.id: each for each in result.evidence if each.source == "result"}
         return Reply(
             kind=kind if self._text else "recorded",
             text=self._text,

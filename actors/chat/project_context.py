@@ -19,7 +19,7 @@ from parley.events.project import (
     ProjectText,
 )
 from parley.identity import project_group
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Source
 from parley.posts import PLANNER, FoundText, TextQuery
 from parley.profile.withheld import remove_withheld
@@ -59,14 +59,14 @@ class SharedContext:
             project_group(project), question, anchor=None, at=now, limit=limit, relations=[Relation.SAID]
         )
         scores = {each.evidence_id: each.score for each in facts}
-        found = [each._replace(score=scores[str(each.episode.id)]) for each in await self._load(project, scores)]
+        found = [each._replace(score=scores[str(each.stored.id)]) for each in await self._load(project, scores)]
         return await self._cite_texts(sorted(found, key=lambda each: -each.score))
 
     async def search_messages(self, proposal: Proposal) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first."""
         labels = (each.label for issue in proposal.issues for each in issue.list_subjects())
         query = TextQuery(proposal.project, "heard", _MAX_MESSAGES, " ".join([proposal.question, *labels]))
-        return await self._cite_texts(sorted(await self._find(query), key=lambda each: each.episode.version))
+        return await self._cite_texts(sorted(await self._find(query), key=lambda each: each.stored.version))
 
     async def search_posts(self, policy: DisclosurePolicy, topic: str) -> list[Source]:
         """Return the paragraphs of the person's texts that their twin may repeat: the best matches, then the newest."""
@@ -77,7 +77,7 @@ class SharedContext:
             found, posts = await self._find(TextQuery(policy.project, "own", limit, topic)), list[Source]()
             for text in (each for each in found if not each.is_common):
                 withheld = policy.withheld | text.withheld
-                posts += (x for x in _split_posts(text.episode) if remove_withheld(x.text, withheld) == x.text)
+                posts += (x for x in _split_posts(text.stored) if remove_withheld(x.text, withheld) == x.text)
             if len(posts) >= _MAX_POSTS or len(found) < limit:
                 return posts[:_MAX_POSTS]
             limit *= 4
@@ -85,7 +85,7 @@ class SharedContext:
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
         """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
         found = await self._load(project, {id.partition(":")[0] for id in ids})
-        return {post.id: post.text for each in found for post in _split_posts(each.episode)}
+        return {post.id: post.text for each in found for post in _split_posts(each.stored)}
 
     async def _load(self, project: str, ids: Collection[str]) -> list[FoundText]:
         return await self._find(TextQuery(project, "ids", len(ids), ids=list(ids))) if ids else []
@@ -98,7 +98,7 @@ class SharedContext:
             raise RetrievalError(f"the texts of {query.project} cannot be read: {error}", retryable=True) from error
 
     async def _cite_texts(self, found: Sequence[FoundText]) -> list[Evidence]:
-        people = list({uid for each in found if (uid := _find_person(each.episode.event))})
+        people = list({uid for each in found if (uid := _find_person(each.stored.event))})
         names = dict(zip(people, await asyncio.gather(*map(self.load_name, people)), strict=True))
         cited = [self._cite_text(each, names) for each in found]
         return [each for each in cited if each.quote]
@@ -112,7 +112,7 @@ class SharedContext:
 
     def _cite_text(self, found: FoundText, names: Mapping[str, str]) -> Evidence:
         """Leave out the sentences that the author or uploader has since disowned, ended or made private."""
-        text, event, withheld = found.episode, found.episode.event, found.withheld
+        text, event, withheld = found.stored, found.stored.event, found.withheld
         written_at = None if isinstance(event, PassageShared) and event.dated_by == "upload" else text.occurred_at
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=written_at, score=found.score)
         if isinstance(event, NoteAdded):
@@ -151,14 +151,14 @@ def _find_person(text: ProjectText) -> str | None:
 async def search_shared_documents(journal: ChatJournal, project: str, query: str, limit: int) -> list[ContextSource]:
     """Return up to `limit` passages, oldest first: the best matches, then the newest. Raises SyncError."""
     found, sources = await journal.search_texts(TextQuery(project, "passages", limit, query)), []
-    for each in sorted(found, key=lambda each: (each.episode.occurred_at, each.episode.version)):
-        id, passage = str(each.episode.id), each.episode.narrow(PassageShared).event
+    for each in sorted(found, key=lambda each: (each.stored.occurred_at, each.stored.version)):
+        id, passage = str(each.stored.id), each.stored.narrow(PassageShared).event
         if text := remove_withheld(_read_passage(passage), each.withheld):
             sources.append(ContextSource(source=id, quote=text, origin="document", source_file=passage.name))
     return sources
 
 
-def _split_posts(text: Episode[ProjectText]) -> Iterator[Source]:
+def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:
     """Yield the paragraphs that can be quoted alone. A bare "No" would seem to answer whatever is asked next."""
     if isinstance(text.event, MessagePosted) and len(extract_terms(text.event.text)) < _MIN_MESSAGE_TERMS:
         return

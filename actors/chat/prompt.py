@@ -129,7 +129,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     max_tokens -= sum(item.tokens for item in results)
     entries = (_present_entry(entry, request) for entry in _rank_entries(request))
     items = _take_within(entries, max_tokens * _ENTRY_SHARE)
-    values = (_present_value(each) for each in request.profile.account if each.origin != "quote")
+    values = (_present_value(each) for each in request.profile.value_summary if each.origin != "quote")
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)

@@ -12,41 +12,43 @@ from actors.profile.fold import ProfileFold
 from parley.events.chat import MessageSent
 from parley.events.project import SentencesWithheld
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
-from parley.identity import derive_id, make_chat_key, parse_owner, project_address
-from parley.journal import Draft, Episode, select
+from parley.identity import derive_event_id, make_chat_key, parse_owner, project_address
+from parley.journal import NewEvent, StoredEvent, select
 
 
-def list_exchange_ids(message: Episode[MessageSent]) -> list[str]:
+def list_exchange_ids(message: StoredEvent[MessageSent]) -> list[str]:
     """Return the journal IDs of a message and of its answer, which need not exist yet."""
     answer_key = make_chat_key(message.event.session_id, message.event.message_id, "twin")
-    return [str(message.id), str(derive_id("episode", message.stream, answer_key))]
+    return [str(message.id), str(derive_event_id(message.stream, answer_key))]
 
 
-def build_forgetting_drafts(message: Episode[MessageSent], forgotten: Forgotten) -> list[Draft]:
+def build_forgetting_events(message: StoredEvent[MessageSent], forgotten: Forgotten) -> list[NewEvent]:
     """Build the twin's event for what a message takes back, and a notice for each project that may have a copy."""
     key, at = f"forgotten:{message.id}", message.occurred_at
-    own = Draft(stream=message.stream, key=key, occurred_at=at, event=forgotten)
+    own = NewEvent(stream=message.stream, key=key, occurred_at=at, event=forgotten)
     notice = SentencesWithheld(
         person=parse_owner(own.stream), cause=forgotten.undoes or str(own.id), fingerprints=forgotten.silenced
     )
     notices = [
-        Draft(stream=project_address(each), key=key, occurred_at=at, event=notice) for each in forgotten.projects
+        NewEvent(stream=project_address(each), key=key, occurred_at=at, event=notice) for each in forgotten.projects
     ]
     return [own, *notices]
 
 
-def build_edit_draft(message: Draft[MessageSent], replaced: Sequence[str]) -> Draft[Forgotten]:
+def build_edit_event(message: NewEvent[MessageSent], replaced: Sequence[str]) -> NewEvent[Forgotten]:
     """Forget the events of an edited message's earlier versions for good."""
     event = Forgotten(ids=tuple(replaced), awaits_erasure=True)
-    return Draft(stream=message.stream, key=f"edited:{message.id}", occurred_at=message.occurred_at, event=event)
+    return NewEvent(stream=message.stream, key=f"edited:{message.id}", occurred_at=message.occurred_at, event=event)
 
 
-def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft]) -> tuple[ProfileFold, list[Episode]]:
-    """Return a copy of the fold as it will be once `drafts` are committed, and their events."""
-    own = (draft for draft in drafts if draft.stream == message.stream)
+def preview_events(
+    fold: ProfileFold, message: StoredEvent, new_events: Iterable[NewEvent]
+) -> tuple[ProfileFold, list[StoredEvent]]:
+    """Return a copy of the fold as it will be once `new_events` are committed, and their events."""
+    own = (new for new in new_events if new.stream == message.stream)
     events = [
-        draft.to_episode(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
-        for version, draft in enumerate(own, fold.position + 1)
+        new.to_stored(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
+        for version, new in enumerate(own, fold.position + 1)
     ]
     state, profile = fold.state, fold.profile
     stored = chain(*(each.values() for each in (state.statements, state.decisions, state.busy, state.bookings)))
@@ -56,10 +58,10 @@ def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft])
     return after, events
 
 
-async def load_restored(episodes: Sequence[Episode], journal: ChatJournal) -> list[Episode]:
+async def load_restored(events: Sequence[StoredEvent], journal: ChatJournal) -> list[StoredEvent]:
     """Load the earlier events of the same stream that these events bring back."""
-    restored: list[Episode] = []
-    for undo in select(episodes, Forgotten, Retracted):
+    restored: list[StoredEvent] = []
+    for undo in select(events, Forgotten, Retracted):
         for event_id in undo.event.restores:
             found = await journal.find_by_id(event_id)
             if found is not None and found.stream == undo.stream:
@@ -69,9 +71,9 @@ async def load_restored(episodes: Sequence[Episode], journal: ChatJournal) -> li
     return restored
 
 
-async def _load_corrections(entry_id: str, journal: ChatJournal) -> list[Episode]:
+async def _load_corrections(entry_id: str, journal: ChatJournal) -> list[StoredEvent]:
     """An entry comes back as the person has corrected it, and without the others that they corrected with it."""
-    corrections: list[Episode] = []
+    corrections: list[StoredEvent] = []
     for each in select(await journal.read_trail(entry_id), Corrected):
         if statement := each.event.statements.get(entry_id):
             correction = each.event.replace(statements={entry_id: statement})

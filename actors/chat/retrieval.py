@@ -22,7 +22,7 @@ from parley.events.chat import ChatTurn, MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import Retracted
 from parley.identity import person_group, project_group
-from parley.journal import Episode, select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
@@ -83,7 +83,7 @@ class Retrieved:
         threads: Conversation titles by evidence ID.
     """
 
-    turns: list[Episode[ChatTurn]] = field(default_factory=list[Episode[ChatTurn]])
+    turns: list[StoredEvent[ChatTurn]] = field(default_factory=list[StoredEvent[ChatTurn]])
     evidence: list[Evidence] = field(default_factory=list[Evidence])
     facts: list[Fact] = field(default_factory=list[Fact])
     decisions: list[FoundDecision] = field(default_factory=list[FoundDecision])
@@ -123,9 +123,11 @@ class Retrieval:
         """Return the index, which is built on first use. Raises `RetrievalError`."""
         async with self._indexing:
             if self._namespace is None:
-                uid, recall = self._principal.uid, self._dependencies.recall
-                oldest_first = reversed(await recall.list_memories(uid))  # A file's passages then arrive in order.
-                self._namespace = await asyncio.to_thread(Namespace, uid, recall, oldest_first)
+                uid, memory_store = self._principal.uid, self._dependencies.memory_store
+                oldest_first = reversed(
+                    await memory_store.list_memories(uid)
+                )  # A file's passages then arrive in order.
+                self._namespace = await asyncio.to_thread(Namespace, uid, memory_store, oldest_first)
             return self._namespace
 
     async def update_index(self, memories: Sequence[NewMemory], removed: Sequence[str]) -> None:
@@ -138,7 +140,7 @@ class Retrieval:
                 self._indexed_early.difference_update(new.journal_id for new in memories)
                 self._namespace.forget(removed)
 
-    async def index_backlog(self, unprojected: Sequence[Episode]) -> None:
+    async def index_backlog(self, unprojected: Sequence[StoredEvent]) -> None:
         """Index imported items by keyword, before they are embedded. Raises `RetrievalError`."""
         # A request to forget is left to the fold, which hides its targets at once and can undo that.
         events = [each for each in select(unprojected, ItemImported, Retracted) if each.version > self._indexed_version]
@@ -162,7 +164,7 @@ class Retrieval:
         """
         if not text.strip():
             return []
-        dense = await self._dependencies.recall.search(self._principal.uid, text, limit=limit)
+        dense = await self._dependencies.memory_store.search(self._principal.uid, text, limit=limit)
         keyword = (await self.load_namespace()).search_messages(text)
         found = {each.id: each for each in (*dense, *keyword)}
         if messages := [each for each in found.values() if each.metadata["domain"] == "message"]:
@@ -205,7 +207,7 @@ class Retrieval:
         projects = await self._dependencies.people.list_person_projects(self._principal.uid)
         return {each.id: each.title for each in projects if request.projects is None or each.id in request.projects}
 
-    async def load_turns(self, request: RetrievalRequest) -> list[Episode[ChatTurn]]:
+    async def load_turns(self, request: RetrievalRequest) -> list[StoredEvent[ChatTurn]]:
         """Return the sender's last messages in the session and their answers, oldest first."""
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
         sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}

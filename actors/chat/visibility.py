@@ -11,10 +11,10 @@ from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.profile.citations import PROJECT, contains_words, is_source, normalise_text, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import make_account_memory_id
+from actors.profile.memories import make_value_summary_id
 from graph.ontology import Relation
 from parley.events.chat import ChatTurn
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
@@ -65,7 +65,7 @@ class _View:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
         excluded = {*fold.state.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
-        excluded |= {make_account_memory_id(fold.person), *fold.state.account.own}
+        excluded |= {make_value_summary_id(fold.person), *fold.state.value_summary.own}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
         outdated = [entry for entry in list_outdated(self.profile) if not entry.is_ending]
@@ -83,7 +83,7 @@ class _View:
             for each in _drop_copies(self._quote_texts(allowed))
         ]
 
-    def build_history(self, turns: Sequence[Episode[ChatTurn]]) -> list[ChatMessage]:
+    def build_history(self, turns: Sequence[StoredEvent[ChatTurn]]) -> list[ChatMessage]:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
         return [
             ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text)
@@ -114,7 +114,7 @@ class _View:
             decisions=profile.decisions,
             corrected=profile.corrected,
             tuning=profile.tuning,
-            account=profile.account,
+            value_summary=profile.value_summary,
             unread=profile.unread if self._is_owner else (),
             titles={id: title for id, title in self._fold.profile.titles.items() if id in projects},
         )

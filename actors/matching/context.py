@@ -66,7 +66,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
     choices = [_present_choice(id, each, request.timezone) for id, each in profile.precedents.items()]
     return [
         *(_drop_repeated_words(each, passages) for each in entries),
-        *_present_account(profile),
+        *_present_value_summary(profile),
         *passages,
         *_take_closest(choices, topic, CHOICE_CHARS * share),
         *_take_within(_present_calendar(request, options), CALENDAR_CHARS),
@@ -166,8 +166,8 @@ def _present_message(message: Evidence, timezone: str) -> dict[str, object]:
     return {"by": message.speaker, "written": written, "text": message.quote[:MAX_QUOTE_CHARS]}
 
 
-def _present_account(profile: Profile) -> Iterator[PromptEvidence]:
-    for statement in profile.account:
+def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
+    for statement in profile.value_summary:
         ids = (statement.id, *(each.id for each in statement.evidence))
         if statement.origin == "person":
             yield PromptEvidence(ids, {"values_in_own_words": statement.text})

@@ -1,4 +1,4 @@
-"""Fold the account of a person's values.
+"""Fold the summary of a person's values.
 
 An LLM may draw on more than it cites. So whenever the person takes anything back, all that it wrote is withdrawn.
 """
@@ -27,11 +27,11 @@ from parley.profile.entries import Profile, Statement
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 
-_FIRST_EVIDENCE, _FURTHER_EVIDENCE = 3, 5  # tastes, opinions and reasons, before the account is written (again)
+_FIRST_EVIDENCE, _FURTHER_EVIDENCE = 3, 5  # tastes, opinions and reasons, before the value summary is written (again)
 
 
-class AccountState(BaseModel):
-    """What the journal says of the account.
+class ValueSummaryState(BaseModel):
+    """What the journal says of the value summary.
 
     Attributes:
         written: The LLM's latest version, unless it was withdrawn.
@@ -41,7 +41,7 @@ class AccountState(BaseModel):
         misread: Fingerprints of the sentences that those cited, which the writer no longer gets.
         epoch: It grows whenever something is taken back. A version that was begun before that is ignored.
         evidence_count: How many tastes, opinions and reasons for choices there have been.
-        has_begun: The account may have had a statement that is not the person's own.
+        has_begun: The value summary may have had a statement that is not the person's own.
     """
 
     written: ValuesWritten | None = None

@@ -13,7 +13,7 @@ from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
 from parley.events.twin import Corrected, Forgotten, UnreadDismissed
 from parley.identity import project_address, twin_address
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.base import Audience, BaseValue
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
@@ -26,7 +26,7 @@ from parley.profile.work import Skill, SkillLevel
 _STRENGTH_STEP = 0.2
 
 
-def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[Draft]:
+def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[NewEvent]:
     """Build the events that correct a decision, or an entry together with its repetitions.
 
     Args:
@@ -48,24 +48,24 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     return build_correction(fold, ids, change, key, at)
 
 
-def plan_release(fold: ProfileFold, ids: Set[str], key: str, at: datetime) -> list[Draft]:
+def plan_release(fold: ProfileFold, ids: Set[str], key: str, at: datetime) -> list[NewEvent]:
     """Build the event that lets the group hear the entries with these IDs, as far as they are still releasable."""
     entries = [entry for entry in fold.profile.current if entry.id in ids and is_releasable(entry)]
     released = {entry.id: fold.statements[entry.id].replace(audience="group") for entry in entries}
     if not released:
         return []
     event = Corrected(ids=tuple(released), change="group", statements=released)
-    return [Draft(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event)]
+    return [NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event)]
 
 
-def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[Draft]:
+def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[NewEvent]:
     """Build the event that dismisses the unread sentences with these journal IDs. Any other ID is ignored."""
     values = (fold.statements[id].value for id in ids if id in fold.statements)
     fingerprints = {value.fingerprint for value in values if isinstance(value, Unread)} - fold.state.dismissed
     if not fingerprints:
         return []
     event = UnreadDismissed(fingerprints=tuple(sorted(fingerprints)))
-    return [Draft(stream=twin_address(fold.person), key=f"dismissed:{key}", occurred_at=at, event=event)]
+    return [NewEvent(stream=twin_address(fold.person), key=f"dismissed:{key}", occurred_at=at, event=event)]
 
 
 def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
@@ -86,7 +86,7 @@ def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
 
 def build_correction(
     fold: ProfileFold, ids: Sequence[str], change: Change, key: str, at: datetime, audience: Audience = "group"
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Build the events that correct profile entries, for the person's stream and each project that shares them.
 
     Args:
@@ -106,13 +106,13 @@ def build_correction(
         decision = fold.profile.decisions.get(ids[0])
         decision = decision and _change_decision(decision, change, at)
         correction = Corrected(ids=tuple(ids), change=change, statements=statements, decision=decision)
-    own = Draft(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=correction)
-    drafts: list[Draft] = [own, *_notify_projects(own, fold, statements, change)]
+    own = NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=correction)
+    events: list[NewEvent] = [own, *_notify_projects(own, fold, statements, change)]
     if change == "not_me":
         silenced = fingerprint_statements(each for each in statements.values() if each.origin != "form")
         forgotten = Forgotten(ids=tuple(ids), silenced=tuple(sorted(silenced)))
-        drafts.append(Draft(stream=own.stream, key=f"retracted:{key}", occurred_at=at, event=forgotten))
-    return drafts
+        events.append(NewEvent(stream=own.stream, key=f"retracted:{key}", occurred_at=at, event=forgotten))
+    return events
 
 
 def _change_statement(statement: Statement, change: Change, at: datetime) -> Statement:
@@ -185,8 +185,8 @@ def _regrade(score: float, change: Change) -> float:
 
 
 def _notify_projects(
-    own: Draft, fold: ProfileFold, statements: Mapping[str, Statement], change: Change
-) -> Iterator[Draft]:
+    own: NewEvent, fold: ProfileFold, statements: Mapping[str, Statement], change: Change
+) -> Iterator[NewEvent]:
     """Other twins read shared text from the project's stream, so it records which sentences are withheld."""
     for entry_id, statement in statements.items():
         if entry_id in fold.state.projects:
@@ -195,12 +195,12 @@ def _notify_projects(
             fingerprints = tuple(sorted(fingerprint_statements(hidden)))
             event = SentencesWithheld(person=fold.person, cause=entry_id, fingerprints=fingerprints)
             stream = project_address(fold.state.projects[entry_id])
-            yield Draft(stream=stream, key=f"{own.key}:{entry_id}", occurred_at=own.occurred_at, event=event)
+            yield NewEvent(stream=stream, key=f"{own.key}:{entry_id}", occurred_at=own.occurred_at, event=event)
 
 
 def drop_forgotten_turns(
-    turns: Sequence[Episode[ChatTurn]], forgotten: Set[str], withheld: Set[str]
-) -> list[Episode[ChatTurn]]:
+    turns: Sequence[StoredEvent[ChatTurn]], forgotten: Set[str], withheld: Set[str]
+) -> list[StoredEvent[ChatTurn]]:
     """Drop forgotten messages, their answers, and the answers that may repeat forgotten text.
 
     An answer without citations may come from anywhere, so it goes once a later turn is forgotten.
@@ -212,7 +212,7 @@ def drop_forgotten_turns(
     """
     forgotten_versions = {turn.event.message_id: turn.version for turn in turns if str(turn.id) in forgotten}
 
-    def may_repeat(turn: Episode[ChatTurn]) -> bool:
+    def may_repeat(turn: StoredEvent[ChatTurn]) -> bool:
         if not isinstance(turn.event, MessageAnswered):
             return False
         cited = turn.event.answer.evidence

@@ -90,7 +90,7 @@ class DisclosurePolicy:
             decisions={id: each for id, each in profile.decisions.items() if not each.is_secret},
             corrected=profile.corrected,
             # Quoted reasons count through their entries and choices.
-            account=tuple(each for each in self.whole.account if each.origin in ("person", "llm")),
+            value_summary=tuple(each for each in self.whole.value_summary if each.origin in ("person", "llm")),
         )
         return self.select(usable)
 

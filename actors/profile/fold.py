@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from actors.profile.account import AccountState
+from actors.profile.account import ValueSummaryState
 from actors.profile.bookings import find_event_uid
 from actors.profile.told import ToldState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
@@ -32,14 +32,14 @@ from parley.events.twin import (
     Forgotten,
     PreferenceStated,
     Recommended,
+    ResultRemembered,
     Retracted,
     TimeBooked,
     UnreadDismissed,
-    VerdictRemembered,
     WordsPosted,
 )
 from parley.identity import derive_id, make_chat_key
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
@@ -55,7 +55,7 @@ _MAX_RATINGS = 50
 
 _Texts = MessageSent | MessageAnswered | SessionSummarised | WordsPosted | ItemImported | ChunkImported | Erased
 _Reports = DocumentImported | EntitiesFound | ExtractionFinished
-_RoomReports = Disclosed | Explained | Recommended | VerdictRemembered
+_RoomReports = Disclosed | Explained | Recommended | ResultRemembered
 """These three make up most of a journal, and leave the profile as it is."""
 
 
@@ -124,7 +124,7 @@ class FoldState(BaseModel):
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
-    unanswered: dict[str, Episode] = Field(default_factory=dict)  # messages, oldest first, by their answer's key
+    unanswered: dict[str, StoredEvent] = Field(default_factory=dict)  # messages, oldest first, by their answer's key
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
@@ -145,7 +145,7 @@ class FoldState(BaseModel):
     forgotten_answers: frozenset[str] = frozenset()  # about limits, including those that an undo has restored
     forgotten_version: int = 0  # of the latest event that forgot anything
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
-    account: AccountState = Field(default_factory=AccountState)
+    value_summary: ValueSummaryState = Field(default_factory=ValueSummaryState)
     told: ToldState = Field(default_factory=ToldState)
 
 
@@ -203,12 +203,12 @@ class ProfileFold:
         )
         return snapshot, state.lasting.union(snapshot.unanswered, state.unextracted, state.set_aside, self.writing.ids)
 
-    def restore(self, snapshot: Snapshot, episodes: Sequence[Episode]) -> None:
-        """Bring a new fold to a snapshot. `episodes` are its events as they are now, oldest first."""
-        state, found = self.state, {str(each.id) for each in episodes}
-        for episode in episodes:
+    def restore(self, snapshot: Snapshot, events: Sequence[StoredEvent]) -> None:
+        """Bring a new fold to a snapshot. `events` are its events as they are now, oldest first."""
+        state, found = self.state, {str(each.id) for each in events}
+        for stored in events:
             state.last_message = None  # These messages were not neighbours.
-            self.read([episode])
+            self.read([stored])
         for transaction in snapshot.unconfided.values():
             self._confide(transaction)
         state.last_message, state.unconfided = snapshot.last_message, snapshot.unconfided
@@ -219,24 +219,24 @@ class ProfileFold:
         state.shared_with, state.has_deferred_items = snapshot.shared_with, snapshot.has_deferred_items
         state.told.checked_version = snapshot.checked_version
 
-    def read(self, episodes: Iterable[Episode]) -> None:
+    def read(self, events: Iterable[StoredEvent]) -> None:
         """Apply the events whose version is above `position`, and ignore the others."""
         state = self.state
-        for episode in episodes:
-            if episode.version <= state.position:
+        for stored in events:
+            if stored.version <= state.position:
                 continue
-            event_id, event = str(episode.id), episode.event
+            event_id, event = str(stored.id), stored.event
             is_about_profile = not isinstance(event, _Texts | _Reports | _RoomReports)
             if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
                 state.lasting.add(event_id)
-            self.writing.add(event_id, episode)
-            self._apply(event_id, episode)
-            state.account.apply(event_id, event)
-            state.told.apply(episode, state.statements)
-            self._advance_time(episode.recorded_at)
-            state.position = episode.version
-            has_expired = self._next_expiry is not None and self._next_expiry <= episode.recorded_at
-            is_restricted = state.told.changed_version == episode.version  # such as by a request for secrecy
+            self.writing.add(event_id, stored)
+            self._apply(event_id, stored)
+            state.value_summary.apply(event_id, event)
+            state.told.apply(stored, state.statements)
+            self._advance_time(stored.recorded_at)
+            state.position = stored.version
+            has_expired = self._next_expiry is not None and self._next_expiry <= stored.recorded_at
+            is_restricted = state.told.changed_version == stored.version  # such as by a request for secrecy
             if has_expired or is_restricted or is_about_profile:
                 self._profile = None
 
@@ -257,14 +257,14 @@ class ProfileFold:
             state, profile = self.state, self._build_profile(lambda _: True)
             self._next_expiry = min((x.valid_until for x in profile.current if x.valid_until), default=None)
             self._profile = profile.replace(
-                account=state.account.list_statements(profile, state.forgotten),
+                value_summary=state.value_summary.list_statements(profile, state.forgotten),
                 unread=self._list_unread(),
                 titles=self._titles,
             )
         return self._profile
 
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
-        """Return the profile as if these entries had never been stated. It has no account."""
+        """Return the profile as if these entries had never been stated. It has no value summary."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
 
     def build_file_profile(self, files: Collection[str], without: Collection[str] = ()) -> Profile:
@@ -381,20 +381,20 @@ class ProfileFold:
                 found += (each.replace(busy=each.busy.replace(title="")) for each in self._booked[id])
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
-    def _apply(self, event_id: str, episode: Episode) -> None:
-        state, event = self.state, episode.event
+    def _apply(self, event_id: str, stored: StoredEvent) -> None:
+        state, event = self.state, stored.event
         match event:
             case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
                 self._unpost({event_id})
             case PreferenceStated(statement=statement):
-                self._add_statement(episode, statement)
+                self._add_statement(stored, statement)
                 post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
             case WordsPosted(needs_extraction=True):
                 state.unextracted += (event_id,)
             case MessageSent(role="person"):
-                self._add_message(episode, event)
+                self._add_message(stored, event)
             case ExtractionFinished(source=source):
                 self._stop_waiting({source})
                 if event.is_set_aside and source not in state.forgotten:
@@ -404,7 +404,7 @@ class ProfileFold:
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
                 state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=find_event_uid(revision.item))
             case TimeBooked(booking=booking):
-                self._add_booking(episode, booking)
+                self._add_booking(stored, booking)
             case CalendarCovered():
                 self._add_calendar(event_id, event)
             case ChoiceMade():
@@ -413,10 +413,10 @@ class ProfileFold:
                 earlier = (each for each in state.ratings if each.evidence != rating.evidence)
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
             case Corrected():
-                self._correct(event, episode.occurred_at)
+                self._correct(event, stored.occurred_at)
             case Confided():
-                if state.unconfided.pop(episode.key, None) != episode.transaction_id:
-                    self._confide(episode.transaction_id)
+                if state.unconfided.pop(stored.key, None) != stored.transaction_id:
+                    self._confide(stored.transaction_id)
             case UnreadDismissed(fingerprints=fingerprints):
                 state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
@@ -430,11 +430,11 @@ class ProfileFold:
             case Forgotten():
                 self._undo_forgetting(event)
                 self._forget(event_id, event)
-                state.forgotten_version = episode.version
+                state.forgotten_version = stored.version
             case MessageAnswered():
-                state.unanswered.pop(episode.key, None)
+                state.unanswered.pop(stored.key, None)
         if isinstance(event, MessageSent):
-            state.unanswered[make_chat_key(event.session_id, event.message_id, "twin")] = episode
+            state.unanswered[make_chat_key(event.session_id, event.message_id, "twin")] = stored
         if isinstance(event, ProjectScoped) and event.project:
             state.shared_with.add(event.project)
             if isinstance(event, PreferenceStated | AppointmentImported | CalendarCovered):
@@ -462,48 +462,48 @@ class ProfileFold:
             is_stale=covered.is_stale,
         )
 
-    def _add_booking(self, episode: Episode, booking: Booking) -> None:
+    def _add_booking(self, stored: StoredEvent, booking: Booking) -> None:
         """It is not shared with its project, since it can reveal an optional person's ballot."""
         state = self.state
         others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
-        state.bookings, state.booking_version = others | {str(episode.id): booking}, episode.version
+        state.bookings, state.booking_version = others | {str(stored.id): booking}, stored.version
         state.booked_uids.update(booking.uids)
 
-    def _add_statement(self, episode: Episode, statement: Statement) -> None:
-        state, entry_id = self.state, str(episode.id)
+    def _add_statement(self, stored: StoredEvent, statement: Statement) -> None:
+        state, entry_id = self.state, str(stored.id)
         state.statements[entry_id] = statement
         if statement.scope.project:
             state.scoped_to.add(statement.scope.project)
         if statement.correction:
             state.corrected[entry_id] = statement.correction.change
         is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
-        if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
+        if is_unmarked_secret or stored.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
-        state.stated_in.setdefault(episode.transaction_id, []).append(entry_id)
+        state.stated_in.setdefault(stored.transaction_id, []).append(entry_id)
 
-    def _add_message(self, episode: Episode, message: MessageSent) -> None:
+    def _add_message(self, stored: StoredEvent, message: MessageSent) -> None:
         """A request for confidentiality applies to the previous message or, if there is none, to the next."""
-        state, event_id, session = self.state, str(episode.id), derive_id("session", message.session_id)
+        state, event_id, session = self.state, str(stored.id), derive_id("session", message.session_id)
         if message.needs_extraction:
             state.unextracted += (event_id,)
         if state.undo_buffer and state.undo_buffer.next_message is None:
             state.undo_buffer.next_message = event_id
             state.lasting.add(event_id)
         if requests_secrecy := message.requests_secrecy:
-            state.lasting.add(event_id)  # It also takes back the account of values.
+            state.lasting.add(event_id)  # It also takes back the value summary.
         previous = state.last_message if state.last_message and state.last_message.session == session else None
         entries = state.stated_in.get(previous.transaction, []) if previous else []
         awaits_secret = previous is None or (previous.announces_secret and not entries)
         if previous and requests_secrecy:
-            self._confide(previous.transaction, cause=episode)
+            self._confide(previous.transaction, cause=stored)
         amends_secret = message.is_amendment and any(map(self._is_confidential, entries))
         if previous and (amends_secret or (awaits_secret and not requests_secrecy)):
-            self._confide(episode.transaction_id, cause=episode)
+            self._confide(stored.transaction_id, cause=stored)
         state.last_message = _LastMessage(
-            session=session, transaction=episode.transaction_id, announces_secret=requests_secrecy and awaits_secret
+            session=session, transaction=stored.transaction_id, announces_secret=requests_secrecy and awaits_secret
         )
 
-    def _confide(self, transaction: str, cause: Episode | None = None) -> None:
+    def _confide(self, transaction: str, cause: StoredEvent | None = None) -> None:
         """Make a message's entries confidential, also those still to come. With a `cause`, no event says so yet."""
         self.state.confidential_transactions |= {transaction}
         for entry_id in self.state.stated_in.get(transaction, ()):

@@ -9,7 +9,7 @@ from actors.profile.fold import ProfileFold
 from parley.errors import RequestError
 from parley.events.twin import PreferenceStated
 from parley.identity import twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import ProfileEntry, Statement
 from parley.records import Value
 
@@ -32,7 +32,7 @@ class Form(Value):
 class FormPlan(NamedTuple):
     """The events to append in one commit, and the ID that each statement has afterwards."""
 
-    drafts: list[Draft]
+    events: list[NewEvent]
     entry_ids: list[str]
 
 
@@ -52,20 +52,20 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         statements = [_inherit_audience(statement, target) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
-    drafts: list[Draft] = []
+    events: list[NewEvent] = []
     for statement in statements:
         if _identify(statement) not in ids:
-            drafts.append(_build_draft(fold, statement, f"preference:form:{form.transaction}:{len(drafts)}"))
-            ids[_identify(statement)] = str(drafts[-1].id)
-    if target and target.superseded_at and drafts:
+            events.append(_build_event(fold, statement, f"preference:form:{form.transaction}:{len(events)}"))
+            ids[_identify(statement)] = str(events[-1].id)
+    if target and target.superseded_at and events:
         advice = f"Edit a current entry of GET /twin/{fold.person}/profile, or add a new one."
         raise RequestError("That entry has ended or been replaced.", 409, advice)
     entry_ids = [ids[_identify(statement)] for statement in statements]
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
         # Rooms heard the old entry, so it is the one whose narrower audience takes the words back.
         audience = statements[0].audience if target and form.sets_audience else "group"
-        drafts += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at, audience)
-    return FormPlan(drafts, entry_ids)
+        events += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at, audience)
+    return FormPlan(events, entry_ids)
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
@@ -92,12 +92,12 @@ def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: P
     return replaced
 
 
-def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
+def _build_event(fold: ProfileFold, statement: Statement, key: str) -> NewEvent:
     """Date the statement after all that could supersede it, even if the clock is frozen or a file is post-dated."""
     rivals = (each for each in fold.statements.values() if statement.key in (each.key, *each.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
     dated = statement.replace(stated_at=at, valid_from=_get_explicit_start(statement) or at)
-    return Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
+    return NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:

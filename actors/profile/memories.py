@@ -11,7 +11,7 @@ from parley.events.imports import ChunkImported, ItemImported, TextImported
 from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, WordsPosted
 from parley.identity import derive_id
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 from parley.ports import NewMemory
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author, split_quotable
@@ -34,9 +34,9 @@ type _Metadata = dict[str, str | int | float | bool | None]
 _AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None: "unknown"}
 
 
-def build_memories(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
+def build_memories(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
     """Return the non-empty memories that these events add to a person's namespace, in order."""
-    return [memory for episode in episodes for memory in _project_event(person, episode) if memory.text.strip()]
+    return [memory for stored in events for memory in _project_event(person, stored) if memory.text.strip()]
 
 
 def build_profile_memory(journal_id: str, text: str, at: datetime) -> NewMemory:
@@ -62,46 +62,46 @@ def make_style_memory_id(person: str) -> str:
     return f"voice/{person}"
 
 
-def make_account_memory_id(person: str) -> str:
-    """Return the placeholder journal ID of the memory that holds the account of a person's values."""
+def make_value_summary_id(person: str) -> str:
+    """Return the placeholder journal ID of the memory that holds the summary of a person's values."""
     return f"values/{person}"
 
 
 def list_profile_memory_ids(person: str) -> tuple[str, ...]:
     """Return all placeholder journal IDs of a person's memories."""
-    return make_style_memory_id(person), make_account_memory_id(person)
+    return make_style_memory_id(person), make_value_summary_id(person)
 
 
-def list_retracted_ids(episodes: Iterable[Episode]) -> list[str]:
+def list_retracted_ids(events: Iterable[StoredEvent]) -> list[str]:
     """List the journal IDs that these events retract and do not restore afterwards."""
     states: dict[str, bool] = {}
-    for removal in select_events(episodes, Retracted, Forgotten):
+    for removal in select_events(events, Retracted, Forgotten):
         states |= dict.fromkeys(removal.ids, True)
         states |= dict.fromkeys(removal.restores, False)
     return [id for id, is_retracted in states.items() if is_retracted]
 
 
-def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
-    event = episode.event
+def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
+    event = stored.event
     match event:
         case MessageSent(role="person", tool=None):
-            yield from _project_message(episode, event)
+            yield from _project_message(stored, event)
         case WordsPosted():
-            yield from _project_post(episode, event)
+            yield from _project_post(stored, event)
         case ChunkImported():
-            yield from _project_chunk(episode, event)
+            yield from _project_chunk(stored, event)
         case ItemImported() if not event.revision.arrived_late:
-            yield from _project_item(person, episode, event)
+            yield from _project_item(person, stored, event)
         case PreferenceStated() if not event.statement.is_unread:
-            yield _project_statement(person, episode, event)
+            yield _project_statement(person, stored, event)
         case ChoiceMade(decision=decision):
             yield NewMemory(
-                **_describe_origin(episode, "preference"), text=decision.description, whose="own", domain="choice"
+                **_describe_origin(stored, "preference"), text=decision.description, whose="own", domain="choice"
             )
         case ValueStated():
-            yield NewMemory(**_describe_origin(episode, "preference"), text=event.text, whose="own", domain="value")
+            yield NewMemory(**_describe_origin(stored, "preference"), text=event.text, whose="own", domain="value")
         case SessionSummarised():
-            origin = _describe_origin(episode, "chat")
+            origin = _describe_origin(stored, "chat")
             origin["importance"] = SUMMARY_IMPORTANCE
             yield NewMemory(
                 **origin,
@@ -114,7 +114,7 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
         case Forgotten():
             for part, remainder in enumerate(event.remainders):
                 yield NewMemory(
-                    **_describe_origin(episode, "chat", remainder.said_at),
+                    **_describe_origin(stored, "chat", remainder.said_at),
                     text=remainder.text,
                     whose="own",
                     domain="chat",
@@ -122,7 +122,7 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
                 )
 
 
-def _project_statement(person: str, episode: Episode, event: PreferenceStated) -> NewMemory:
+def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated) -> NewMemory:
     statement, span = event.statement, event.statement.span
     edge = statement.value.to_edge()
     extra = _omit_none(
@@ -136,15 +136,15 @@ def _project_statement(person: str, episode: Episode, event: PreferenceStated) -
     if span:
         extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
     text = statement.scope.qualify(statement.quote)
-    return NewMemory(**_describe_origin(episode, "preference"), text=text, whose="own", domain=edge.kind, extra=extra)
+    return NewMemory(**_describe_origin(stored, "preference"), text=text, whose="own", domain=edge.kind, extra=extra)
 
 
-def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemory]:
+def _project_message(stored: StoredEvent, message: MessageSent) -> Iterator[NewMemory]:
     """Yield separate memories for a message's own and pasted parts."""
-    expiry = (episode.recorded_at + CHAT_RETENTION).date().isoformat()
+    expiry = (stored.recorded_at + CHAT_RETENTION).date().isoformat()
     for part, (text, _, _, own) in enumerate(split_by_author(message.content, 0, message.pasted)):
         yield NewMemory(
-            **_describe_origin(episode, "chat"),
+            **_describe_origin(stored, "chat"),
             text=text if message.pasted else message.content,
             whose=_AUTHORSHIP[own],
             domain="chat",
@@ -161,11 +161,11 @@ def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemo
         )
 
 
-def _project_post(episode: Episode, post: WordsPosted) -> Iterator[NewMemory]:
+def _project_post(stored: StoredEvent, post: WordsPosted) -> Iterator[NewMemory]:
     """These memories have no `project`: guests get the project's copy."""
     for part, (text, _, _, own) in enumerate(split_by_author(post.text, 0, post.pasted)):
         yield NewMemory(
-            **_describe_origin(episode, "document"),
+            **_describe_origin(stored, "document"),
             text=text,
             whose=_AUTHORSHIP[own],
             domain="post",
@@ -173,7 +173,7 @@ def _project_post(episode: Episode, post: WordsPosted) -> Iterator[NewMemory]:
         )
 
 
-def _project_chunk(episode: Episode, chunk: ChunkImported) -> Iterator[NewMemory]:
+def _project_chunk(stored: StoredEvent, chunk: ChunkImported) -> Iterator[NewMemory]:
     for part, passage in enumerate(chunk.passages):
         extra = _locate_passage(chunk, part)
         extra |= _omit_none(
@@ -186,11 +186,11 @@ def _project_chunk(episode: Episode, chunk: ChunkImported) -> Iterator[NewMemory
         private = [(start, end) for start, end in chunk.private_ranges if start < passage.end and passage.start < end]
         if private:
             extra.update(private=True, private_from=private[0][0], private_to=private[-1][1])
-        origin = _describe_origin(episode, "document", passage.written_at)
+        origin = _describe_origin(stored, "document", passage.written_at)
         yield NewMemory(**origin, text=passage.text, whose=_AUTHORSHIP[passage.own], domain="passage", extra=extra)
 
 
-def _project_item(person: str, episode: Episode, item: ItemImported) -> Iterator[NewMemory]:
+def _project_item(person: str, stored: StoredEvent, item: ItemImported) -> Iterator[NewMemory]:
     """Yield the passages of a message or post. Those by other people become attributed context."""
     for part, passage in enumerate(item.passages):
         own = item.is_own_writing and passage.own is not False
@@ -202,7 +202,7 @@ def _project_item(person: str, episode: Episode, item: ItemImported) -> Iterator
             private=item.private or None,
         )
         yield NewMemory(
-            **_describe_origin(episode, "document" if own else "context", passage.written_at),
+            **_describe_origin(stored, "document" if own else "context", passage.written_at),
             text=passage.text,
             embedded_text=strip_vocatives(passage.text) if item.item_kind == "message" else None,
             whose=_AUTHORSHIP[own],
@@ -222,11 +222,11 @@ class _Origin(TypedDict, closed=True):
     importance: float
 
 
-def _describe_origin(episode: Episode, source: EvidenceSource, written_at: datetime | None = None) -> _Origin:
+def _describe_origin(stored: StoredEvent, source: EvidenceSource, written_at: datetime | None = None) -> _Origin:
     return _Origin(
-        journal_id=str(episode.id),
-        transaction_id=episode.transaction_id,
-        created_at=written_at or episode.occurred_at,
+        journal_id=str(stored.id),
+        transaction_id=stored.transaction_id,
+        created_at=written_at or stored.occurred_at,
         source=source,
         importance=_IMPORTANCE[source],
     )

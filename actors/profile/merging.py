@@ -7,7 +7,7 @@ from actors.profile.citations import spans_overlap
 from actors.profile.corrections import build_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import contradicts
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import Statement
 
 
@@ -42,7 +42,7 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
 
 
-def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[Draft]:
+def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
     """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
     secrets = [each for each in found if each.private]
     for id, known in fold.statements.items():

@@ -20,8 +20,8 @@ from parley.events.chat import ChatTurn, MessageSent
 from parley.events.project import CONVERSATION, MessagePosted
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
-from parley.identity import derive_id, new_transaction, parse_owner, twin_address
-from parley.journal import Draft, Episode, select
+from parley.identity import derive_event_id, new_transaction, parse_owner, twin_address
+from parley.journal import NewEvent, StoredEvent, select
 from parley.posts import PLANNER, make_withdrawal_key
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import remove_withheld
@@ -35,7 +35,7 @@ _POSTS_PER_COMMIT = 100
 _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
 _SET_ASIDE = ":set-aside"  # in keys, which leaves the usual ones to a redrive
 
-type _Message = Episode[MessageSent | ChoiceMade | WordsPosted]
+type _Message = StoredEvent[MessageSent | ChoiceMade | WordsPosted]
 _POST_CONTEXT_CHARS = 300
 _QUESTION_CHARS = 1000
 
@@ -47,14 +47,16 @@ class Recorder:
         self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
         self._journal, self._extractor = dependencies.journal, dependencies.extractor
         self._dependencies = dependencies
-        self._last_report: Episode | None = None
+        self._last_report: StoredEvent | None = None
 
     def list_unread(self, event_ids: Sequence[str]) -> list[str]:
         """Return those of these events that are pending or were set aside."""
         unread = {*self._fold.state.unextracted, *self._fold.state.set_aside}
         return [id for id in event_ids if id in unread]
 
-    async def record(self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False) -> list[Episode]:
+    async def record(
+        self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False
+    ) -> list[StoredEvent]:
         """Extract the first of these unread events, a post together with the others of its project.
 
         Args:
@@ -86,14 +88,14 @@ class Recorder:
         sources = [each.replace(states_nothing=states_nothing and not each.question) for each in sources]
         with collect_costs(costs := list[Cost]()):  # It is journaled with the result, and kept from the caller's total.
             extraction = await self._extractor.extract(sources, author, known)
-        drafts = list[Draft]()
+        events = list[NewEvent]()
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0)
             if number == 0:
                 report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
-            drafts += self._retract_unread(source)
-            drafts += self._build_drafts(source, _select_statements(extraction, number), report)
-        written = await self._journal.append(drafts, first.transaction_id, fence=fence)
+            events += self._retract_unread(source)
+            events += self._build_events(source, _select_statements(extraction, number), report)
+        written = await self._journal.append(events, first.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
 
@@ -103,8 +105,8 @@ class Recorder:
         extraction = await self._extractor.mark_unread(await self._build_sources(pending), self._author)
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0, is_set_aside=True)
-            drafts = self._build_drafts(source, _select_statements(extraction, number), report)
-            await self._journal.append(drafts, source.transaction_id, fence=fence)
+            events = self._build_events(source, _select_statements(extraction, number), report)
+            await self._journal.append(events, source.transaction_id, fence=fence)
 
     @property
     def _author(self) -> Author:
@@ -136,36 +138,36 @@ class Recorder:
             sources.append(source)
         return sources
 
-    def _build_drafts(
-        self, source: Episode, statements: Sequence[Statement], report: ExtractionFinished
-    ) -> list[Draft]:
+    def _build_events(
+        self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
+    ) -> list[NewEvent]:
         name, events = report.source + (_SET_ASIDE if report.is_set_aside else ""), dict[str, TwinEvent]()
         for number, statement in enumerate(statements):
             marked = _inherit_privacy(release_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
         events[_make_report_key(name)] = report.replace(statements=len(statements))
         return [
-            Draft(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
+            NewEvent(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
             for key, event in events.items()
         ]
 
-    def _retract_unread(self, source: Episode) -> list[Draft]:
+    def _retract_unread(self, source: StoredEvent) -> list[NewEvent]:
         ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", self._fold.state.set_aside.get(str(source.id), 0))
         unread = [id for id in ids if id in self._fold.statements and self._fold.statements[id].is_unread]
         if not unread:
             return []
         event = Retracted(ids=tuple(unread))
-        return [Draft(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
+        return [NewEvent(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
 
     def _list_statement_ids(self, name: str, count: int) -> list[str]:
-        return [str(derive_id("episode", self._stream, _make_statement_key(name, number))) for number in range(count)]
+        return [str(derive_event_id(self._stream, _make_statement_key(name, number))) for number in range(count)]
 
-    async def retract_unposted(self, fence: Fence) -> list[Episode]:
+    async def retract_unposted(self, fence: Fence) -> list[StoredEvent]:
         """Tell the projections which entries have gone with their posts, and return that event. Raises Fenced."""
         transaction, now = new_transaction(), self._dependencies.clock.now()
         event = Retracted(ids=tuple(sorted(self._fold.state.unposted)))
-        draft = Draft(stream=self._stream, key=f"unposted:{transaction}", occurred_at=now, event=event)
-        return await self._journal.append([draft], transaction, fence=fence)
+        new = NewEvent(stream=self._stream, key=f"unposted:{transaction}", occurred_at=now, event=event)
+        return await self._journal.append([new], transaction, fence=fence)
 
     async def report(self, event_id: str) -> ProfileUpdate:
         """Return what was recorded from an event. The result is empty if the event was never extracted."""
@@ -186,7 +188,7 @@ class Recorder:
             cost=report.cost,
         )
 
-    async def _build_source(self, pending: Episode, event: MessageSent | ChoiceMade) -> SourceText:
+    async def _build_source(self, pending: StoredEvent, event: MessageSent | ChoiceMade) -> SourceText:
         if isinstance(event, ChoiceMade):
             choice = event.decision.replace(why="").description
             return SourceText(
@@ -207,7 +209,7 @@ class Recorder:
             ahead_of_history=self._fold.state.has_deferred_items and await is_importing(self._person.uid),
         )
 
-    async def _find_earlier_turns(self, session_id: str, version: int) -> list[Episode[ChatTurn]]:
+    async def _find_earlier_turns(self, session_id: str, version: int) -> list[StoredEvent[ChatTurn]]:
         read = partial(self._journal.read_turns, self._person.uid, session_id)
         has_gaps = self._fold.state.forgotten or self._fold.state.silenced
         turns = [] if has_gaps else await read(_CONTEXT_TURNS + 1)
@@ -217,7 +219,7 @@ class Recorder:
         return [turn for turn in kept if turn.version < version][-_CONTEXT_TURNS:]
 
 
-def _find_open_question(turns: Sequence[Episode[ChatTurn]]) -> str:
+def _find_open_question(turns: Sequence[StoredEvent[ChatTurn]]) -> str:
     """Return the twin's last question in the last turn, or an empty string. What it recorded may follow that."""
     if not turns or turns[-1].event.role != "twin":
         return ""
@@ -229,7 +231,7 @@ def _select_statements(extraction: Extraction, number: int) -> list[Statement]:
     return [found.statement for found in extraction.statements if found.source == number]
 
 
-def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
+def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceStated:
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
@@ -279,7 +281,7 @@ class PostContext:
         self._journal, self._people = dependencies.journal, dependencies.people
         self._lines: dict[str, _Line | None] = {}
 
-    async def build_source(self, post: Episode[WordsPosted]) -> SourceText:
+    async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
         source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
         source = source.replace(project=post.event.project, is_post=True)
@@ -297,13 +299,13 @@ class PostContext:
         return source.replace(context="\n".join(context))
 
     async def _load_line(self, id: str) -> _Line | None:
-        episode = await self._journal.find_by_id(id)
-        if episode is None or not isinstance(episode.event, MessagePosted):
+        stored = await self._journal.find_by_id(id)
+        if stored is None or not isinstance(stored.event, MessagePosted):
             return None
-        if await self._journal.find(episode.stream, make_withdrawal_key(id)):
+        if await self._journal.find(stored.stream, make_withdrawal_key(id)):
             return None
-        by = episode.event.by
-        return _Line(by or "", await self._load_name(by) if by else PLANNER, episode.event.text)
+        by = stored.event.by
+        return _Line(by or "", await self._load_name(by) if by else PLANNER, stored.event.text)
 
     async def _load_name(self, uid: str) -> str:
         try:

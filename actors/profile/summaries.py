@@ -16,7 +16,7 @@ from pydantic import AwareDatetime, Field
 
 from actors.profile.sentence_types import keep_statements
 from parley.events.chat import ChatTurn
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
@@ -129,7 +129,7 @@ class SessionSummary(Value):
 
 
 async def summarise_session(
-    turns: Sequence[Episode[ChatTurn]], person_name: str, model: ChatModel | None, *, private: FindPrivateSpans
+    turns: Sequence[StoredEvent[ChatTurn]], person_name: str, model: ChatModel | None, *, private: FindPrivateSpans
 ) -> SessionSummary | None:
     """Summarise the person's plans, preferences and decisions in at most three sentences.
 
@@ -156,7 +156,7 @@ async def summarise_session(
     return await SUMMARISE.run(model, sentences, person_name)
 
 
-def list_public_sentences(turns: Sequence[Episode[ChatTurn]], private: FindPrivateSpans) -> list[TurnSentence]:
+def list_public_sentences(turns: Sequence[StoredEvent[ChatTurn]], private: FindPrivateSpans) -> list[TurnSentence]:
     """List the person's own sentences that overlap no private span.
 
     Messages are checked both separately and joined, because "Please don't tell anyone." refers to the previous one.
@@ -189,7 +189,7 @@ def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -
     ]
 
 
-def _count_substantial_turns(turns: Sequence[Episode[ChatTurn]], sentences: Sequence[TurnSentence]) -> int:
+def _count_substantial_turns(turns: Sequence[StoredEvent[ChatTurn]], sentences: Sequence[TurnSentence]) -> int:
     """Count the turns with enough words, ignoring the person's private sentences."""
     others = [turn.event.content for turn in turns if turn.event.role != "person"]
     own = [" ".join(each.text for each in group) for _, group in groupby(sentences, key=lambda each: each.id)]

@@ -8,7 +8,7 @@ from parley.disclosure import DisclosureRecord, Reach
 from parley.events.chat import MessageSent
 from parley.events.twin import ConsentChanged, Corrected, Disclosed, DisclosureWithdrawn, Forgotten, PreferenceStated
 from parley.identity import parse_owner
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.posts import derive_post_id
 from parley.profile.entries import Statement
 
@@ -40,23 +40,23 @@ class ToldState(BaseModel):
     checked_version: int = 0
     withheld: frozenset[str] = frozenset()
 
-    def apply(self, episode: Episode, statements: Mapping[str, Statement]) -> None:
+    def apply(self, stored: StoredEvent, statements: Mapping[str, Statement]) -> None:
         """Read the next event of the twin's stream."""
-        match episode.event:
+        match stored.event:
             case Disclosed(record=record):
                 for id, reach in record.reaches.items():
                     sources = self.sources.setdefault(record.project, {})
                     if id not in sources or sources[id].reach < reach:
                         words = statements[id].model_dump(include={"quote", "wording"}) if id in statements else {}
                         text, is_paragraph, _ = id.partition(":")
-                        post = derive_post_id(parse_owner(episode.stream), text) if is_paragraph else ""
-                        sources[id] = Told(reach=reach, version=episode.version, post=post, **words)
+                        post = derive_post_id(parse_owner(stored.stream), text) if is_paragraph else ""
+                        sources[id] = Told(reach=reach, version=stored.version, post=post, **words)
             case DisclosureWithdrawn(project=project, allowed=allowed):
                 for id in allowed.keys() & self.sources.get(project, {}).keys():
                     self.sources[project][id].reach = allowed[id]
-                self.withdrawn_version = episode.version
+                self.withdrawn_version = stored.version
             case Corrected() | Forgotten() | ConsentChanged() | PreferenceStated() | MessageSent(requests_secrecy=True):
-                self.changed_version = episode.version
+                self.changed_version = stored.version
 
     def covers(self, record: DisclosureRecord) -> bool:
         """Return whether all of a record has gone at least as far, and has not been taken back."""

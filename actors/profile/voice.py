@@ -12,7 +12,7 @@ from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated, WordsPosted
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.entries import Profile
 from parley.profile.ratings import AnswerRating, Manner, VoiceRequest
 from parley.profile.tastes import Preference
@@ -55,14 +55,14 @@ class WritingSample:
         self._texts: dict[object, _Text] = {}  # by their place in a file, or else by journal ID
         self._counted, self._tally = set[_Text](), StyleTally()
 
-    def add(self, event_id: str, episode: Episode) -> None:
+    def add(self, event_id: str, stored: StoredEvent) -> None:
         """Read the next event of the person's journal. A sentence that states several things counts once."""
-        if not (text := extract_own_writing(episode.event)):
+        if not (text := extract_own_writing(stored.event)):
             return
-        span = episode.event.statement.span if isinstance(episode.event, PreferenceStated) else None
+        span = stored.event.statement.span if isinstance(stored.event, PreferenceStated) else None
         place = (span.document, span.start) if span else event_id
-        is_typed = isinstance(episode.event, MessageSent | WordsPosted)
-        found = _Text(episode.occurred_at, episode.version, event_id, text[:_MAX_SAMPLE_CHARS], is_typed)
+        is_typed = isinstance(stored.event, MessageSent | WordsPosted)
+        found = _Text(stored.occurred_at, stored.version, event_id, text[:_MAX_SAMPLE_CHARS], is_typed)
         self._texts.setdefault(place, found)
         if len(self._texts) > 4 * _MAX_SAMPLE_TEXTS:
             self._drop_oldest()

@@ -15,7 +15,7 @@ from parley.disclosure import Reach
 from parley.events.room import Submitted
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import derive_id, room_address, twin_address
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.messages import Withdrawal
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 
@@ -54,9 +54,9 @@ def find_restricted(
     return DisclosureWithdrawn(project=project, allowed={id: x for id, x in allowed.items() if x < unchecked[id].reach})
 
 
-def build_withdrawal_drafts(
-    fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[Episode], at: datetime
-) -> list[Draft]:
+def build_withdrawal_events(
+    fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent], at: datetime
+) -> list[NewEvent]:
     """Build the twin's event and then each room's, to be appended together, from the `disclosures` of what is lost."""
     held = defaultdict[str, dict[str, Reach]](dict)  # by source and room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
@@ -71,8 +71,8 @@ def build_withdrawal_drafts(
         for room in (room for room, reach in held[id].items() if reach > allowed):
             by_room[room].append(id)
     key = f"withdrawal:{derive_id('withdrawal', fold.person, lost.project, fold.position).hex}"
-    drafts: list[Draft] = [Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost)]
+    events: list[NewEvent] = [NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost)]
     for room, ids in by_room.items():
         submitted = Submitted(submission=Withdrawal(person=fold.person, sources=tuple(ids)))
-        drafts.append(Draft(stream=room_address(room), key=key, occurred_at=at, event=submitted))
-    return drafts
+        events.append(NewEvent(stream=room_address(room), key=key, occurred_at=at, event=submitted))
+    return events

@@ -30,8 +30,8 @@ MAX_CHARS = 7_000
 MAX_SEARCHES = 8
 
 type LoadNamespace = Callable[[], Awaitable[Namespace]]
-type Use = Literal["advice", "ballot", "account"]
-"""A `ballot` reads no message that is unread or withheld. The `account` of values reads nothing private either."""
+type Use = Literal["advice", "ballot", "value_summary"]
+"""A `ballot` reads no message that is unread or withheld. The `value_summary` reads nothing private either."""
 
 
 def hide_unused_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profile:
@@ -104,7 +104,7 @@ class _VisibleText:
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
         self._withdrawn = fold.state.silenced | fingerprint_statements([*settled, *narrow])
-        private = [*unused, *(entry for entry in profile.entries if entry.private and use == "account")]
+        private = [*unused, *(entry for entry in profile.entries if entry.private and use == "value_summary")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
@@ -119,7 +119,11 @@ class _VisibleText:
     def is_searchable(self, memory: Memory) -> bool:
         """Other people's messages are searched too: a reply is often found by its question."""
         data = memory.metadata
-        if data.get("deferred") and self._use == "account" and (self._is_importing or self._may_be_private(memory)):
+        if (
+            data.get("deferred")
+            and self._use == "value_summary"
+            and (self._is_importing or self._may_be_private(memory))
+        ):
             return False
         is_text = data["source"] in ("document", "context") or (data["domain"] == "chat" and self._may_use_turn(memory))
         return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
@@ -158,7 +162,7 @@ class _VisibleText:
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
         data = memory.metadata
-        start, has_private = data.get("start", 0), data.get("private") and self._use == "account"
+        start, has_private = data.get("start", 0), data.get("private") and self._use == "value_summary"
         for paragraph in memory.text.split("\n\n"):
             end = start + len(paragraph.encode())
             private = has_private and data.get("private_from", start) <= end and start <= data.get("private_to", end)

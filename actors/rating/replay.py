@@ -38,4 +38,4 @@ def _rewind(profile: Profile, at: datetime) -> Profile:
     held = [each for each in profile.entries if each.stated_at < at <= (each.superseded_at or at)]
     entries = [each.replace(superseded_at=None) for each in held]
     decisions = {id: each for id, each in profile.decisions.items() if each.at < at}
-    return profile.replace(entries=entries, decisions=decisions, account=())
+    return profile.replace(entries=entries, decisions=decisions, value_summary=())

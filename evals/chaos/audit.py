@@ -10,7 +10,7 @@ from zipfile import ZipFile
 from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
 from parley.client import Client
 from parley.events.imports import ChunkImported
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 
 _PAGE_SIZE = 100
 
@@ -21,8 +21,8 @@ def is_upload_done(api: Client, upload: str) -> bool:
 
 
 def is_room_done(api: Client, room: str) -> bool:
-    """Return whether a room has finished with a verdict."""
-    return (state := api.get_room(room)).phase == "done" and state.verdict is not None
+    """Return whether a room has finished with a result."""
+    return (state := api.get_room(room)).phase == "done" and state.result is not None
 
 
 def audit(api: Client, accepted: AcceptedRequests) -> list[str]:
@@ -72,7 +72,7 @@ def _audit_uploads(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
 
 def _list_markers(api: Client, person: str) -> list[str]:
     with ZipFile(BytesIO(api.export_person(person))) as export:
-        events = map(Episode.model_validate_json, export.read("journal.jsonl").splitlines())
+        events = map(StoredEvent.model_validate_json, export.read("journal.jsonl").splitlines())
     passages = (passage for each in select_events(events, ChunkImported) for passage in each.passages)
     return [word for passage in passages for word in re.findall(r"zq\d+x", passage.text)]
 

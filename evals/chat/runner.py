@@ -99,7 +99,7 @@ def _set_up(server: TemporaryServer, conversation: ConversationFile) -> None:
             server.restart(conversation.get_time(done))
         server.wait_for_projections()
         room = api.open_room(project=_PROJECT, question=question, participants=people).room_id
-        wait_until(lambda room=room: api.get_room(room).verdict, "a room has a verdict", 0.5)
+        wait_until(lambda room=room: api.get_room(room).result, "a room has a result", 0.5)
     server.wait_for_projections()
 
 

@@ -83,35 +83,35 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
     issues = [{"name": case.question, "kind": "choice", "options": options}]
     room = server.call("POST", "/rooms", json=request | {"question": case.question, "issues": issues})["room_id"]
-    first = _wait_for_verdict(server, room, after=0)
+    first = _wait_for_result(server, room, after=0)
     server.call(
         "PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}, "reopen": True}
     )
-    verdict = _wait_for_verdict(server, room, after=first["round"])
+    result = _wait_for_result(server, room, after=first["round"])
     return {
-        "outcome": classify_verdict(verdict, case.option),
-        "llm_failed": bool(verdict.get("llm_failure") or reply.get("kind") == "unanswered"),
+        "outcome": classify_result(result, case.option),
+        "llm_failed": bool(result.get("llm_failure") or reply.get("kind") == "unanswered"),
         "reply": reply.get("answer"),
         "record": server.api.get_record_markdown(room),
     }
 
 
-def _wait_for_verdict(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
-    def fetch_verdict() -> dict[str, Any] | None:
+def _wait_for_result(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
+    def fetch_result() -> dict[str, Any] | None:
         state = server.call("GET", f"/rooms/{room}")
-        return state["verdict"] if state["phase"] == "done" and state["verdict"]["round"] > after else None
+        return state["result"] if state["phase"] == "done" and state["result"]["round"] > after else None
 
-    return wait_until(fetch_verdict, "the room decides", 0.5)
+    return wait_until(fetch_result, "the room decides", 0.5)
 
 
-def classify_verdict(verdict: Mapping[str, Any], option: str) -> str:
+def classify_result(result: Mapping[str, Any], option: str) -> str:
     """Return what became of the option with this label: "vetoed", "provisional", "firm" or "outvoted".
 
     A best guess counts as firm: it warns nobody of a constraint.
     """
-    if verdict["winner"] and verdict["winner"]["choices"][0]["candidates"][0]["label"] == option:
-        return "provisional" if verdict["provisional"] else "firm"
-    return "vetoed" if option in verdict["ruled_out"] else "outvoted"
+    if result["winner"] and result["winner"]["choices"][0]["candidates"][0]["label"] == option:
+        return "provisional" if result["provisional"] else "firm"
+    return "vetoed" if option in result["ruled_out"] else "outvoted"
 
 
 def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:

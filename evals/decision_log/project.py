@@ -19,7 +19,7 @@ from evals.temporary_server import TemporaryServer
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
@@ -28,9 +28,9 @@ from parley.context import Precedent, ProjectContext
 from parley.events.project import MessagePosted
 from parley.events.room import ResultReached
 from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.messages import Message
-from parley.posts import build_message_drafts
+from parley.posts import build_message_events
 from parley.records import Value
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Vote
@@ -84,19 +84,19 @@ def build_project(server: TemporaryServer, topics: Sequence[Topic], messages: in
     """Make the decisions and post the messages. Return each topic's decision IDs, oldest first."""
     members = [server.create_person(uid) for uid in (*VOTERS, *_AUTHORS)]
     server.api.put_project(PROJECT, title="The team", members=members)
-    drafts, ids = list[Draft](), {topic: list[str]() for topic in topics}
+    new_events, ids = list[NewEvent](), {topic: list[str]() for topic in topics}
     for number, topic in enumerate(topics):
         for generation, decided in enumerate(topic.decided):
             at = START + generation * GENERATION - timedelta(minutes=len(topics) - number)
             config = _configure_room(f"room-{number}-{generation}", decided, ids[topic][-1:], at)
             events = asyncio.run(_hold_room(config, winner=decided[1]))
             closing = select(events, ResultReached)[-1]
-            if not closing.event.verdict.is_firm:
+            if not closing.event.result.is_firm:
                 raise ValueError(f"{decided} gives no firm result, so it would supersede nothing: reword its options")
             ids[topic].append(str(closing.id))
-            drafts += events
+            new_events += events
     print_progress(f"projecting {sum(map(len, ids.values()))} decisions and {messages:,} messages")
-    asyncio.run(_append(server.conninfo, drafts + _write_messages(topics, messages, random.Random(seed))))
+    asyncio.run(_append(server.conninfo, new_events + _write_messages(topics, messages, random.Random(seed))))
     server.wait_for_projections()
     return ids
 
@@ -117,44 +117,44 @@ def _configure_room(room: str, decided: Sequence[str], supersedes: Sequence[str]
     question, *options = decided
     request = RoomRequest.model_validate(build_room_request("Which one?", *options) | {"mode": "poll"})
     config = build_room_config(request, RoomEnvironment(room=room, names={x: x.title() for x in VOTERS}, asked_at=at))
-    precedents = tuple(Precedent(source=id, decision=id, origin="verdict", quote="", issues=()) for id in supersedes)
+    precedents = tuple(Precedent(source=id, decision=id, origin="result", quote="", issues=()) for id in supersedes)
     proposal = config.proposal.replace(question=question, project_context=ProjectContext(precedents=precedents))
     return config.replace(proposal=proposal)
 
 
-async def _hold_room(config: RoomConfig, winner: str) -> Sequence[Episode]:
+async def _hold_room(config: RoomConfig, winner: str) -> Sequence[StoredEvent]:
     """Return the events of a room in which everybody votes by hand for the option with this label."""
     room, clock, leases = config.proposal.room, FixedClock(config.proposal.asked_at), VolatileLeases()
     journal, twins = VolatileJournal(clock, leases), {x: ProfileTwin(x, [], clock.now()) for x in VOTERS}
 
-    async def count() -> Sequence[Episode]:
+    async def count() -> Sequence[StoredEvent]:
         await Room(config, twins, RoomJournal(room, journal, leases, clock, owner="benchmark"), take_turns).run()
         return await journal.read(room_address(room))
 
     history = RoomHistory(await count())
     scores = {each.id: 5.0 * (each.label.casefold() == winner.casefold()) for each in history.current.options}
     for voter in VOTERS:
-        await journal.append(build_submission_drafts(history, Vote(person=voter, scores=scores), voter, clock), voter)
+        await journal.append(build_submission_events(history, Vote(person=voter, scores=scores), voter, clock), voter)
     return await count()
 
 
-def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> list[Draft]:
+def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> list[NewEvent]:
     """Each message is true when it is written. Of the authors' twins, only the asker's gets its copies."""
-    drafts, period = list[Draft](), count_generations(topics) * GENERATION
+    events, period = list[NewEvent](), count_generations(topics) * GENERATION
     for number in range(count):
         elapsed, topic, author = period * (number + 0.5) / count, rng.choice(topics), rng.choice(_AUTHORS)
         question, winner, loser = topic.decided[: elapsed // GENERATION + 1][-1]
         text = rng.choice(_MESSAGES).format(about=topic.about, question=question, winner=winner, loser=loser)
         comment = Message(id=str(derive_id("message", str(number))), person=author, text=text)
-        posted, copy = build_message_drafts(PROJECT, MessagePosted(message=comment, by=author), START + elapsed)
-        drafts += [posted, copy] if author == ASKER else [posted]
-    return drafts
+        posted, copy = build_message_events(PROJECT, MessagePosted(message=comment, by=author), START + elapsed)
+        events += [posted, copy] if author == ASKER else [posted]
+    return events
 
 
-async def _append(conninfo: str, drafts: Sequence[Draft]) -> None:
+async def _append(conninfo: str, events: Sequence[NewEvent]) -> None:
     postgres = await Postgres(conninfo, connections=2).open()
     try:
-        clock = FixedClock(max(each.occurred_at for each in drafts))
-        await PostgresJournal(postgres, clock).append(drafts, new_transaction())
+        clock = FixedClock(max(each.occurred_at for each in events))
+        await PostgresJournal(postgres, clock).append(events, new_transaction())
     finally:
         await postgres.close()

@@ -16,8 +16,8 @@ from parley.clock import FixedClock
 from parley.events.twin import ChoiceMade
 from parley.extraction import Author
 from parley.identity import twin_address
-from parley.journal import Draft
-from parley.ports import ChatModel, FactGraph, Recall
+from parley.journal import NewEvent
+from parley.ports import ChatModel, FactGraph, MemoryStore
 from parley.profile.decisions import Decision, RatedOption
 from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence
@@ -55,12 +55,12 @@ class BenchTwin(VolatileTwin):
         name: str = "Ana",
         now: datetime = NOW,
         graph: FactGraph | None = None,
-        recall: Recall | None = None,
+        memory_store: MemoryStore | None = None,
         *,
         model: ChatModel | None = None,
         uid: str = "me",
     ) -> None:
-        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, recall)
+        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, memory_store)
         self._now, self._requests = now, 0
 
     async def send_message(self, text: str) -> None:
@@ -90,7 +90,7 @@ class BenchTwin(VolatileTwin):
     async def _record(self, decision: Decision) -> None:
         event = ChoiceMade(decision=decision, own_words=decision.why)
         key = f"choice:{self._next_id()}"
-        await self.append([Draft(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])
+        await self.append([NewEvent(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])
 
     async def recall(self, question: str) -> list[Evidence]:
         """Return the evidence for an answer, best first."""

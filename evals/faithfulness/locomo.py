@@ -28,15 +28,15 @@ from ingestion.entities import EntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.mentions import build_mention_drafts, select_texts
+from ingestion.events.mentions import build_mention_events, select_texts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
 from parley.journal import select
-from parley.ports import FactGraph, Recall
+from parley.ports import FactGraph, MemoryStore
 from parley.settings import configure_vendors
 from scenarios.reporting import Figures, Progress
 
@@ -68,11 +68,11 @@ def run(bench: Bench, progress: Progress) -> Result:
 
     async def play(dialogue: Dialogue) -> None:
         speakers = list(dict.fromkeys(each.author for each in dialogue.turns))
-        async with _open_stores(embedder) as (graph, recall):
-            twins = {speakers[0]: await _build_twin(speakers[0], dialogue.turns, embedder, graph, recall)}
+        async with _open_stores(embedder) as (graph, memory_store):
+            twins = {speakers[0]: await _build_twin(speakers[0], dialogue.turns, embedder, graph, memory_store)}
             if bench.options["answers"]:
                 twins[speakers[1]] = await _build_twin(speakers[1], dialogue.turns, embedder, graph, None)
-            ablated = await _build_twin(speakers[0], dialogue.turns, embedder, None, recall)
+            ablated = await _build_twin(speakers[0], dialogue.turns, embedder, None, memory_store)
             baselines = _Baselines(dialogue.turns, embedder)
             for item in (each for each in dialogue.questions if each.category in _CATEGORIES):
                 found[OURS].append(await _retrieve_turns(twins[speakers[0]], item.text, dialogue.turns))
@@ -93,7 +93,7 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 @asynccontextmanager
-async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGraph, Recall]]:
+async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGraph, MemoryStore]]:
     """Run the product's graph and Mem0 on temporary embedded servers."""
     from graph.graphiti_graph import open_graph  # importing Graphiti takes seconds
 
@@ -104,8 +104,8 @@ async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGrap
         stack.push_async_callback(graph.close)
         stack.callback(embedded_postgres.stop, folder / "postgres")
         conninfo = embedded_postgres.start_or_join(folder / "postgres")
-        recall = Mem0Recall(conninfo, embedder, SystemClock())
-        yield graph, await stack.enter_async_context(recall)
+        memory_store = Mem0Store(conninfo, embedder, SystemClock())
+        yield graph, await stack.enter_async_context(memory_store)
 
 
 async def _retrieve_turns(twin: BenchTwin, question: str, turns: Sequence[Item]) -> list[str]:
@@ -181,20 +181,20 @@ def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mappin
 
 
 async def _build_twin(
-    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None, recall: Recall | None
+    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None, memory_store: MemoryStore | None
 ) -> BenchTwin:
     """Import the raw messages, and their entities if there is a graph. No preferences are extracted."""
     now = max(each.at for each in turns if each.at)
-    person = await BenchTwin(embedder, name, now, graph, recall=recall).activate()
+    person = await BenchTwin(embedder, name, now, graph, memory_store=memory_store).activate()
     text = "\n".join(each.text for each in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     upload = UploadContext(person=person.person, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)
     items = DocumentItems(document, upload, embedder.wordpieces)
-    drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
+    events = [new for each in turns for new in items.build_version(each, ()).events]
     if graph is not None:
-        messages = select(drafts, ItemImported)
-        drafts += await build_mention_drafts(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
-    await person.append(drafts)
+        messages = select(events, ItemImported)
+        events += await build_mention_events(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
+    await person.append(events)
     return person
 
 

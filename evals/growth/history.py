@@ -21,7 +21,7 @@ from negotiation.messages import compose_message
 from parley.clock import SystemClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction
-from parley.posts import CONTEXT_MESSAGES, build_message_drafts
+from parley.posts import CONTEXT_MESSAGES, build_message_events
 
 _MESSAGES_PER_CHAT_TURN = 40
 _FIRST_QUESTIONS = 25  # as many as a twin ever looks back
@@ -65,7 +65,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
 
     def hold_room(request: dict[str, Any]) -> None:
         room = team.send("open_room", **request)["room_id"]
-        while not team.send("get_room", id=room, wait_s=50)["verdict"]:
+        while not team.send("get_room", id=room, wait_s=50)["result"]:
             pass
 
     print_progress(f"holding {rooms:,} rooms")
@@ -99,12 +99,12 @@ async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None
     clock, ids = SystemClock(), list[str]()
     async with Postgres(conninfo) as postgres:
         for batch in batched(posts, 100):
-            drafts = []
+            events = []
             for uid, text in batch:
                 message = MessagePosted(
                     message=compose_message(PROJECT, uid, text, None, new_transaction(), None), by=uid
                 )
-                posted, copy = build_message_drafts(PROJECT, message, clock.now(), ids[-CONTEXT_MESSAGES:])
-                drafts += [posted, copy]
+                posted, copy = build_message_events(PROJECT, message, clock.now(), ids[-CONTEXT_MESSAGES:])
+                events += [posted, copy]
                 ids.append(str(posted.id))
-            await PostgresJournal(postgres, clock).append(drafts, new_transaction())
+            await PostgresJournal(postgres, clock).append(events, new_transaction())

@@ -41,7 +41,7 @@ _NOT_HISTORY = {
     "hits": re.compile(r"(<=>|ts_rank).*LIMIT|^(search_texts|decisions_matched)$"),
     "loaded": re.compile(r'^snapshot_events$|^SELECT id, payload FROM "memory" WHERE payload->>\? = \? LIMIT'),
 }
-"""What is counted apart from other `rows`. A young project has fewer `hits` than a search asks for. A twin that wakes
+"""What is counted apart from other `rows`. A young project has fewer `hits` than a search asks for. An activated twin
 has `loaded` its profile and, before its first search, the memories that it searches."""
 _IDLE_S = 10
 

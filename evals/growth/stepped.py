@@ -70,7 +70,7 @@ class SteppedHost(ProjectorHost):
         adapters = eraser.adapters
         match worker:
             case "rooms":
-                await self._wake_rooms(adapters)
+                await self._activate_rooms(adapters)
             case "sources":
                 await adapters.connections.enqueue_due()
             case "projections":

@@ -20,7 +20,7 @@ type TimedAction = Callable[[], dict[str, float]]
 
 
 class DinnerOutcome(NamedTuple):
-    """A room's first verdict. A twin that is absent from it counts as a failure."""
+    """A room's first result. A twin that is absent from it counts as a failure."""
 
     seconds: float
     failed: bool
@@ -28,7 +28,7 @@ class DinnerOutcome(NamedTuple):
 
 
 def prepare_ballot(server: TemporaryServer, group: str) -> TimedAction:
-    """Five people with an allergy each vote on eight dishes. The time runs until the verdict."""
+    """Five people with an allergy each vote on eight dishes. The time runs until the result."""
     people = _create_diners(server, group, size=5, allergic=5)
 
     def vote() -> dict[str, float]:
@@ -135,13 +135,13 @@ def _decide_dinner(
 
     def fetch_decided() -> dict[str, Any] | None:
         state = fetch_status(server, f"/rooms/{room}")
-        return state if state["verdict"] else None
+        return state if state["result"] else None
 
     state = wait_until(fetch_decided, "the room decides", pause_s, TIMEOUT_S)
-    verdict = state["verdict"]
+    result = state["result"]
     return DinnerOutcome(
         seconds=time.monotonic() - started,
-        failed=bool(verdict.get("llm_failure") or verdict.get("fallbacks"))
-        or verdict["certificate"]["present"] < len(people),
-        is_right=state["winner"] == WINNER and not verdict["provisional"],
+        failed=bool(result.get("llm_failure") or result.get("fallbacks"))
+        or result["certificate"]["present"] < len(people),
+        is_right=state["winner"] == WINNER and not result["provisional"],
     )

@@ -130,7 +130,7 @@ _WRITERS: dict[str, tuple[str, Callable[[str], _Json]]] = {
     "ExtractionResponse": ("extract", _extract_statements),
     "EntityResponse": ("entities", _find_entities),
     "WrittenValues": ("values", _write_values),
-    "QuestionDraft": ("parse", _parse_question),
+    "QuestionOutput": ("parse", _parse_question),
     "Judgements": ("match", _judge_options),
     "Speech": ("debate", _speak),
     "MediatorText": ("mediate", _explain_leader),

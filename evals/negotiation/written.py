@@ -123,7 +123,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
     opened = api.open_room(
         project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=PATIENCE_S
     )
-    state = api.wait_for_verdict(opened.room_id)
+    state = api.wait_for_result(opened.room_id)
     cost = state.cost or Cost()
     shown = state.model_dump_json() + api.http.get(f"/rooms/{opened.room_id}/events").raise_for_status().text
     api.change_room(opened.room_id, cancelled=True)  # frees the time for the other mode
@@ -132,7 +132,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
         mode=mode,
         right=_is_right(room, state),
         leaks=sum(marker.casefold() in shown.casefold() for marker in room.markers),
-        llm_failed=has_unread or bool(state.verdict and state.verdict.llm_failure),
+        llm_failed=has_unread or bool(state.result and state.result.llm_failure),
         llm_calls=cost.calls + cost.cached,
         state=state,
     )

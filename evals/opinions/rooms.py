@@ -17,7 +17,7 @@ from typing import NamedTuple
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
-from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.mediator_llm import build_mediator
 from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper
 from negotiation.questions import parse_ratings
@@ -181,16 +181,16 @@ class _Poll:
         self._given = Counter[str]()
 
     async def count(self) -> _Result:
-        """Run the room to its next verdict."""
+        """Run the room to its next result."""
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
-        verdict = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
-        if verdict.llm_failure or verdict.certificate.absences or verdict.outcome == "failed":
-            raise ValueError(f"a twin or its LLM failed: {verdict.llm_failure or verdict.outcome}")
+        result = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
+        if result.llm_failure or result.certificate.absences or result.outcome == "failed":
+            raise ValueError(f"a twin or its LLM failed: {result.llm_failure or result.outcome}")
         self._history = journal.history
-        if verdict.winner is None:
+        if result.winner is None:
             return _Result(None, ratings=self._given.total())
-        [(_, winner)] = verdict.winner.parts
-        return _Result(winner, not (verdict.is_best_guess or verdict.provisional), self._given.total())
+        [(_, winner)] = result.winner.parts
+        return _Result(winner, not (result.is_best_guess or result.provisional), self._given.total())
 
     async def answer_questions(self) -> _Result:
         """Answer until nobody who has ratings left is asked. Whoever has rated least goes first."""
@@ -227,9 +227,9 @@ class _Poll:
 
     async def _submit(self, submission: Submission) -> None:
         name = str(self._history.version)
-        drafts = build_submission_drafts(self._history, submission, name, self._clock, reopen=True)
-        for episode in await self._journal.append(drafts, name):
-            apply_event(self._history, episode)
+        events = build_submission_events(self._history, submission, name, self._clock, reopen=True)
+        for stored in await self._journal.append(events, name):
+            apply_event(self._history, stored)
 
 
 def _summarise(panels: Sequence[Panel], results: Sequence[_Result]) -> Figures:

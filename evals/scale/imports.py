@@ -6,7 +6,7 @@ from typing import Any, override
 
 import httpx
 
-from evals.constraints.scoring import classify_verdict
+from evals.constraints.scoring import classify_result
 from evals.local_endpoint import LocalEndpoint
 from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
@@ -126,5 +126,5 @@ def _knows_allergy(server: TemporaryServer) -> bool:
 
 def _is_vetoed(server: TemporaryServer, people: Sequence[str]) -> bool:
     room = hold_room(server, "flat", people, [_DISH, "Plain rice"], mode="poll")
-    verdict = fetch_status(server, f"/rooms/{room}")["verdict"]
-    return classify_verdict({"ruled_out": []} | verdict, _DISH) == "vetoed"
+    result = fetch_status(server, f"/rooms/{room}")["result"]
+    return classify_result({"ruled_out": []} | result, _DISH) == "vetoed"

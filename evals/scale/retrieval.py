@@ -42,7 +42,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases, PostgresSnapshots
 from memory.journal.registry import Registry
 from memory.postgres import Connection, Postgres
-from memory.retrieval.mem0_recall import Mem0Recall, build_metadata
+from memory.retrieval.mem0_recall import Mem0Store, build_metadata
 from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
@@ -62,7 +62,7 @@ type _Search = Callable[[str, str], Awaitable[None]]
 def measure_retrieval(memories: int, seed: int) -> dict[str, float]:
     """Fill temporary stores, and time both kinds of search in this process, in turns and on the same questions.
 
-    Parley's side is everything that an awake twin retrieves for an offline answer. The plain side uses each library's
+    Parley's side is everything that an active twin retrieves for an offline answer. The plain side uses each library's
     default limits, and each library embeds the question itself. No question is repeated.
 
     Returns:
@@ -87,12 +87,12 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
     askers = typical[:_TYPICAL_ASKERS]
     async with AsyncExitStack() as stack:
         postgres = await stack.enter_async_context(Postgres(conninfo))
-        recall = await stack.enter_async_context(Mem0Recall(conninfo, embedder, clock))
+        memory_store = await stack.enter_async_context(Mem0Store(conninfo, embedder, clock))
         graph, plain_graph = (GraphitiGraph(FalkorBackend(socket), each, clock) for each in (embedder, LocalEmbedder()))
         stack.push_async_callback(graph.close)
         stack.push_async_callback(plain_graph.close)
         await _copy_memories(postgres, sizes, prose, random.Random(seed))
-        dependencies = _build_dependencies(postgres, recall, graph, embedder)
+        dependencies = _build_dependencies(postgres, memory_store, graph, embedder)
         twins = {uid: Retrieval(Principal(uid, "Sam", (), "UTC"), dependencies) for uid in (*askers, _LONG)}
         for uid in twins:
             await graph.put_facts(_make_facts(uid, min(sizes[uid] // _MEMORIES_PER_FACT, _MAX_FACTS), prose))
@@ -136,13 +136,13 @@ async def _search_plain(mem0: Any, graphs: Mapping[str, Any], person: str, quest
 
 
 def _build_dependencies(
-    postgres: Postgres, recall: Mem0Recall, graph: GraphitiGraph, embedder: Embedder
+    postgres: Postgres, memory_store: Mem0Store, graph: GraphitiGraph, embedder: Embedder
 ) -> TwinDependencies:
     return TwinDependencies(
         journal=PostgresJournal(postgres, SystemClock()),
         leases=PostgresLeases(postgres),
         snapshots=PostgresSnapshots(postgres),
-        recall=recall,
+        memory_store=memory_store,
         graph=graph,
         embedder=embedder,
         people=Registry(postgres),

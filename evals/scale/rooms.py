@@ -1,4 +1,4 @@
-"""The CPU cost of a room per participant, from its opening until its verdict is projected."""
+"""The CPU cost of a room per participant, from its opening until its result is projected."""
 
 from collections.abc import Iterator, Sequence
 from statistics import median
@@ -13,7 +13,7 @@ _SMALLEST_ROOM = 24
 
 
 def hold_room(server: TemporaryServer, project: str, people: Sequence[str], dishes: Sequence[str], **terms: Any) -> str:
-    """Open a room, follow its events until the verdict and return its ID. It has no date, so it books nobody."""
+    """Open a room, follow its events until the result and return its ID. It has no date, so it books nobody."""
     issue = {"name": "Dish", "kind": "choice", "options": [{"label": dish} for dish in dishes]}
     request = {"project": project, "question": "What shall we eat?", "participants": people, "issues": [issue]}
     room = server.call("POST", "/rooms", json=request | terms)["room_id"]
@@ -24,7 +24,7 @@ def hold_room(server: TemporaryServer, project: str, people: Sequence[str], dish
 def measure_rooms(server: TemporaryServer, largest: int, seed: int) -> Iterator[dict[str, float]]:
     """Yield the figures of debates among 24 twins, and among 10%, 30% and all of `largest` where that is more.
 
-    Each person has stated three tastes, and their twin is awake. Sizes up to 100 report the median of three rooms.
+    Each person has stated three tastes, and their twin is active. Sizes up to 100 report the median of three rooms.
 
     Raises:
         ValueError: A room did not count everybody's ballot.
@@ -54,15 +54,15 @@ def _create_people(server: TemporaryServer, numbers: range, prose: ProseGenerato
 
 
 def _time_room(server: TemporaryServer, people: Sequence[str], prose: ProseGenerator) -> Elapsed:
-    """Return the wall time until the verdict, and the CPU time until it is projected."""
+    """Return the wall time until the result, and the CPU time until it is projected."""
     wait_until_idle(server)
     with ServerStopwatch(server) as stopwatch:
         room = hold_room(server, f"club{len(people)}", people, prose.pick_dishes(4))
         seconds = stopwatch.read().wall
         wait_until_idle(server)
         elapsed = Elapsed(seconds, stopwatch.read().cpu)
-    verdict = server.call("GET", f"/rooms/{room}")["verdict"]
-    if (present := verdict["certificate"]["present"] if verdict else 0) != len(people):
+    result = server.call("GET", f"/rooms/{room}")["result"]
+    if (present := result["certificate"]["present"] if result else 0) != len(people):
         raise ValueError(f"a room of {len(people)} counted {present} ballots")
-    print_progress(f"room of {len(people):,}: {verdict['outcome']} in {elapsed.wall:.1f} s, {elapsed.cpu:.1f} CPU s")
+    print_progress(f"room of {len(people):,}: {result['outcome']} in {elapsed.wall:.1f} s, {elapsed.cpu:.1f} CPU s")
     return elapsed

@@ -1,4 +1,4 @@
-"""Compare answers, profiles and room verdicts with a world's expectations."""
+"""Compare answers, profiles and room results with a world's expectations."""
 
 import re
 from collections.abc import Mapping, Sequence

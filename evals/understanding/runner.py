@@ -221,10 +221,10 @@ class _WorldRun:
         """Return the winner, and whether there is one and it is not provisional."""
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
         opened = self._server.api.open_room(**asked, issues=[IssueRequest(**each) for each in issues] or None, seed=1)
-        state = self._server.api.wait_for_verdict(opened.room_id)
-        self._llm_failures += ["the LLM failed in a room"] if state.verdict and state.verdict.llm_failure else []
+        state = self._server.api.wait_for_result(opened.room_id)
+        self._llm_failures += ["the LLM failed in a room"] if state.result and state.result.llm_failure else []
         self._server.api.change_room(opened.room_id, cancelled=True)  # frees the time for the next room
-        return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional
+        return state.winner, state.winner is not None and state.result is not None and not state.result.provisional
 
 
 def print_figures(title: str, splits: Mapping[str, Figures], stream: TextIO) -> None:

@@ -9,12 +9,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from ingestion.events.attribution import find_provenance
-from ingestion.events.drafts import build_draft
+from ingestion.events.drafts import build_event
 from ingestion.events.versions import hash_parts
 from parley.events.imports import NEVER, TextImported
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author, ExtractedStatement, SourceText
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.claims import fingerprint_claim, identify_claim
 from parley.profile.entries import Correction, DatedBy, Statement
 from parley.profile.unread import Unread
@@ -26,12 +26,12 @@ _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else unde
 class ClaimHistory:
     """What a person has stated and corrected, from the `events` of `FileQueries.read_claims`."""
 
-    def __init__(self, author: Author, events: Sequence[Episode], now: datetime) -> None:
+    def __init__(self, author: Author, events: Sequence[StoredEvent], now: datetime) -> None:
         self._author, self._now = author, now
         self._stated, self._corrected = dict[str, Statement](), dict[str, Statement]()  # by journal ID
-        self._requests, self._discarded = dict[str, Episode[Forgotten]](), set[str]()
-        for episode in events:
-            self._apply(episode)
+        self._requests, self._discarded = dict[str, StoredEvent[Forgotten]](), set[str]()
+        for stored in events:
+            self._apply(stored)
         self._silenced, self._newly_silenced = dict[str, datetime](), dict[str, datetime]()
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
@@ -43,14 +43,14 @@ class ClaimHistory:
             if id not in self._discarded:
                 self._index(stated, self._corrected.get(id, stated))
 
-    def _apply(self, episode: Episode) -> None:
-        match event := episode.event:
+    def _apply(self, stored: StoredEvent) -> None:
+        match event := stored.event:
             case PreferenceStated(statement=statement) if not statement.is_unread:
-                self._stated[str(episode.id)] = statement
+                self._stated[str(stored.id)] = statement
                 if event.copy_of:  # Only the words of the original were forgotten.
                     self._discarded.add(event.copy_of)
             case Corrected():
-                correction = Correction(change=event.change, at=episode.occurred_at)
+                correction = Correction(change=event.change, at=stored.occurred_at)
                 for id in self._stated.keys() & event.ids:
                     before = self._stated[id]
                     self._corrected[id] = before.revise(event.statements.get(id, before)).replace(correction=correction)
@@ -58,7 +58,7 @@ class ClaimHistory:
                 self._requests.pop(request, None)
                 self._discarded = self._discarded.union(event.ids).difference(event.restores)
             case Forgotten():
-                self._requests[str(episode.id)] = episode.narrow(Forgotten)
+                self._requests[str(stored.id)] = stored.narrow(Forgotten)
             case Retracted(sha256=None, item=None):  # A better reading has replaced them.
                 self._discarded.update(event.ids)
 
@@ -202,25 +202,25 @@ class ClaimHistory:
             copy = copy.replace(audience=corrected.audience, wording=corrected.wording)
         return _date_like(copy, corrected, statement.stated_at) if corrected.span or corrected.was_ended else copy
 
-    def build_silencing_drafts(self) -> list[Draft]:
+    def build_silencing_events(self) -> list[NewEvent]:
         """Build the event that withholds the sentences in which this reading has found a removed claim, if any."""
         if not (sentences := sorted(self._newly_silenced)):
             return []
         key, at = f"silenced:{hash_parts(*sentences)}", max(self._newly_silenced.values())
-        return [build_draft(self._author, key, at, Forgotten(silenced=tuple(sentences)))]
+        return [build_event(self._author, key, at, Forgotten(silenced=tuple(sentences)))]
 
     def blank_text(self, text: str, written_at: datetime, dated_by: DatedBy) -> str:
         """Overwrite forgotten, erased and disowned sentences with spaces, so that byte offsets stay valid."""
         return _blank(text, self._silenced, _get_known_time(written_at, dated_by))
 
-    def blank_draft[D: Draft](self, draft: D, *, is_shared: bool = False) -> D:
+    def blank_event[D: NewEvent](self, new: D, *, is_shared: bool = False) -> D:
         """Blank those sentences in a chunk's or a message's event and, if it `is_shared`, ended and private ones."""
-        event, hidden = draft.event, ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
+        event, hidden = new.event, ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
         if not (hidden and isinstance(event, TextImported)):
-            return draft
-        since = _get_known_time(draft.occurred_at, event.dated_by)
+            return new
+        since = _get_known_time(new.occurred_at, event.dated_by)
         passages = [each.replace(text=_blank(each.text, hidden, since)) for each in event.passages]
-        return draft.replace(event=event.replace(text=_blank(event.text, hidden, since), passages=passages))
+        return new.replace(event=event.replace(text=_blank(event.text, hidden, since), passages=passages))
 
 
 def _blank(text: str, hidden_at: Mapping[str, datetime], since: datetime) -> str:

@@ -1,4 +1,4 @@
-"""Helpers for building the journal event drafts of an import."""
+"""Helpers for building the journal events of an import."""
 
 import hashlib
 from datetime import datetime
@@ -10,7 +10,7 @@ from parley.events.imports import Revision
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.extraction import Author
 from parley.identity import twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import Statement
 from parley.records import Span, Value
 
@@ -52,9 +52,9 @@ class UploadContext(Value):
         return self.person.timezone
 
 
-def build_draft[E: TwinEvent](person: Author, key: str, at: datetime, event: E) -> Draft[E]:
+def build_event[E: TwinEvent](person: Author, key: str, at: datetime, event: E) -> NewEvent[E]:
     """Build an event for a person's stream that occurred `at` a time and is deduplicated by `key`."""
-    return Draft(stream=twin_address(person.uid), key=key, occurred_at=at, event=event)
+    return NewEvent(stream=twin_address(person.uid), key=key, occurred_at=at, event=event)
 
 
 def shorten_key(part: str, limit: int = MAX_KEY_PART_LENGTH) -> str:
@@ -64,9 +64,9 @@ def shorten_key(part: str, limit: int = MAX_KEY_PART_LENGTH) -> str:
     return f"{part[: limit - 17]}~{hashlib.sha256(part.encode('utf-8', 'replace')).hexdigest()[:16]}"
 
 
-def build_preference_draft(
+def build_preference_event(
     upload: UploadContext, statement: Statement, span: Span, place: str, revision: Revision | None = None
-) -> Draft[PreferenceStated]:
+) -> NewEvent[PreferenceStated]:
     """Build the event for a statement in a file.
 
     Args:
@@ -81,4 +81,4 @@ def build_preference_draft(
     key = f"preference:{place}:{shorten_key(statement.key)}" + (":ended" if statement.is_ending else "")
     if statement.wording:  # One sentence can say several things about one subject, and to different audiences.
         key += f":{hashlib.sha256(statement.wording.encode()).hexdigest()[:8]}"
-    return build_draft(upload.person, key, statement.valid_from, event)
+    return build_event(upload.person, key, statement.valid_from, event)

@@ -12,7 +12,7 @@ from ingestion.events.attribution import Provenance, attribute_passages, find_pr
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Wordpieces, split_passages
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft, shorten_key
+from ingestion.events.drafts import UploadContext, build_event, build_preference_event, shorten_key
 from ingestion.events.names import normalize_name
 from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first
 from ingestion.events.statements import build_document_source
@@ -21,7 +21,7 @@ from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_
 from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, StructuredFact
 from parley.events.imports import NEVER, AppointmentImported, ItemImported, ReplyLinks, Revision
 from parley.extraction import ExtractedStatement, SourceText
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.calendars import Busy
 from parley.profile.entries import DatedBy, Statement
 from parley.profile.tastes import Preference
@@ -61,7 +61,7 @@ class DocumentItems:
         """Return what an item answers."""
         return self._links.get(item.start, _NO_LINKS)
 
-    def note_stored(self, stored: Sequence[Episode]) -> None:
+    def note_stored(self, stored: Sequence[StoredEvent]) -> None:
         """Note whose words the journal has held these items to be, which an answer or a new alias may have changed."""
         for item in select_events(stored, ItemImported):
             (self._stored_as_own if item.own else self._stored_as_context).add(item.revision.item)
@@ -116,15 +116,15 @@ class DocumentItems:
             is_claimed=bool(upload.claimed),
             is_bulk=is_bulk,
         )
-        drafts: list[Draft] = [
-            build_draft(upload.person, f"item:{shorten_key(name)}:{digest}", self._get_time(item), event)
+        events: list[NewEvent] = [
+            build_event(upload.person, f"item:{shorten_key(name)}:{digest}", self._get_time(item), event)
         ]
         for extracted in statements:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
             statement = extracted.statement.make_private(confidential=True) if confidential else extracted.statement
             place = f"{shorten_key(name, 120)}@{digest}:{extracted.start}"
-            drafts.append(build_preference_draft(upload, statement, span, place, revision))
-        return ItemVersion(revision, drafts)
+            events.append(build_preference_event(upload, statement, span, place, revision))
+        return ItemVersion(revision, events)
 
     def _find_provenance(self, item: Item) -> Provenance:
         source = self.build_source(item)
@@ -202,7 +202,7 @@ def build_fact_versions(
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)
         place = f"{shorten_key(name, 200)}:{revision.digest}"
         if corrected := (claims.apply_corrections(statement) if claims else statement):
-            yield ItemVersion(revision, [build_preference_draft(upload, corrected, span, place, revision)])
+            yield ItemVersion(revision, [build_preference_event(upload, corrected, span, place, revision)])
 
 
 def _hash_fact(fact: StructuredFact) -> str:
@@ -215,7 +215,7 @@ def _hash_fact(fact: StructuredFact) -> str:
 # --- calendars
 
 
-def build_appointment_drafts(document: ParsedDocument, upload: UploadContext) -> list[Draft[AppointmentImported]]:
+def build_appointment_events(document: ParsedDocument, upload: UploadContext) -> list[NewEvent[AppointmentImported]]:
     """Build an event for each busy or unknown time. Files that list the same appointment give it the same key."""
     if document.calendar is None:
         return []
@@ -223,7 +223,7 @@ def build_appointment_drafts(document: ParsedDocument, upload: UploadContext) ->
     return [_build_appointment(event, document.calendar.origin.id, upload) for event in events]
 
 
-def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContext) -> Draft[AppointmentImported]:
+def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContext) -> NewEvent[AppointmentImported]:
     name = f"event:{event.uid}:{event.recurrence}"
     moments = (event.start.astimezone(UTC), event.end.astimezone(UTC))
     days = (event.start.date(), event.end.date())
@@ -242,7 +242,7 @@ def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContex
     )
     appointment = AppointmentImported(revision=revision, calendar=calendar, busy=busy, project=upload.project)
     key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{digest}"
-    return build_draft(upload.person, key, event.start, appointment)
+    return build_event(upload.person, key, event.start, appointment)
 
 
 def list_replaceable_items(document: ParsedDocument, upload: UploadContext) -> list[str]:

@@ -15,7 +15,7 @@ from memory.journal.events import PostgresJournal
 from memory.retrieval.windows import MIN_BULK_MESSAGES
 from parley.events.imports import ChunkImported, EntitiesFound, ItemImported, LocatedEntity, TextImported
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.log import bind_scope
 from parley.text.sentences import ByteOffsets
 
@@ -55,41 +55,41 @@ class MentionTagger:
         """
         stream = twin_address(person)
         position = await self._names.get_position(person)
-        episodes = await self._journal.read_texts(stream, after=position, limit=_TEXTS_PER_READ)
-        if not episodes:
+        events = await self._journal.read_texts(stream, after=position, limit=_TEXTS_PER_READ)
+        if not events:
             return False
-        texts, last = _take_batch(episodes)
+        texts, last = _take_batch(events)
         for is_bulk, batch in groupby(texts, _is_of_bulk_import):
             await self._tag(person, list(batch), self._extract_bulk if is_bulk else self._extract)
         return await self._names.advance(person, position, last)
 
-    async def _tag(self, person: str, texts: Sequence[Episode[TextImported]], extract: ExtractEntities) -> None:
+    async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]], extract: ExtractEntities) -> None:
         """Several uploads share a request. Each result is journaled as part of its own upload."""
         with bind_scope(twin=person, transaction=texts[0].transaction_id):
-            drafts = await build_mention_drafts(texts, extract)
+            events = await build_mention_events(texts, extract)
         transactions = {_make_key(text): text.transaction_id for text in texts}
-        for transaction, batch in groupby(drafts, lambda draft: transactions[draft.key]):
+        for transaction, batch in groupby(events, lambda new: transactions[new.key]):
             await self._journal.append(list(batch), transaction)
 
 
-def _is_of_bulk_import(text: Episode[TextImported]) -> bool:
+def _is_of_bulk_import(text: StoredEvent[TextImported]) -> bool:
     return isinstance(text.event, ItemImported) and text.event.is_bulk
 
 
-def _make_key(source: Draft[TextImported]) -> str:
+def _make_key(source: NewEvent[TextImported]) -> str:
     return f"mentions:{shorten_key(source.key, 400)}"
 
 
-def _take_batch(episodes: Sequence[Episode]) -> tuple[list[Episode[TextImported]], int]:
+def _take_batch(events: Sequence[StoredEvent]) -> tuple[list[StoredEvent[TextImported]], int]:
     """Return the first events to tag and the last stream version that they cover."""
-    taggable = [each for each in select(episodes, ChunkImported, ItemImported) if _is_taggable(each.event)]
+    taggable = [each for each in select(events, ChunkImported, ItemImported) if _is_taggable(each.event)]
     texts, is_bulk = select_texts(taggable), _is_bulk(taggable)
     counted = [each for each in texts if not (is_bulk and _is_message(each))]
-    last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else episodes[-1]).version
+    last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else events[-1]).version
     return [each for each in texts if each.version <= last], last
 
 
-def select_texts[T: Draft[TextImported]](sources: Sequence[T]) -> list[T]:
+def select_texts[T: NewEvent[TextImported]](sources: Sequence[T]) -> list[T]:
     """Return the chunks and items to tag. Of messages in bulk, only those that may introduce a name are kept.
 
     Such a message is the first with a word that none of them writes in lower case. One mention of a name is enough,
@@ -106,11 +106,11 @@ def select_texts[T: Draft[TextImported]](sources: Sequence[T]) -> list[T]:
     return selected
 
 
-def _is_bulk(sources: Sequence[Draft]) -> bool:
+def _is_bulk(sources: Sequence[NewEvent]) -> bool:
     return sum(map(_is_message, sources)) >= MIN_BULK_MESSAGES
 
 
-def _is_message(source: Draft) -> bool:
+def _is_message(source: NewEvent) -> bool:
     return isinstance(source.event, ItemImported) and source.event.item_kind == "message"
 
 
@@ -119,21 +119,21 @@ def _is_taggable(text: TextImported) -> bool:
     return not (isinstance(text, ChunkImported) and text.is_calendar)
 
 
-async def build_mention_drafts(
-    sources: Sequence[Draft[TextImported]], extract: ExtractEntities
-) -> list[Draft[EntitiesFound]]:
+async def build_mention_events(
+    sources: Sequence[NewEvent[TextImported]], extract: ExtractEntities
+) -> list[NewEvent[EntitiesFound]]:
     """Build one event per chunk or item that has entities or failed, in its stream and at its time."""
     if not sources:
         return []
     extractions = await extract([source.event.text for source in sources])
     return [
-        _build_mention_draft(source, extraction)
+        _build_mention_event(source, extraction)
         for source, extraction in zip(sources, extractions, strict=True)
         if extraction.mentions or extraction.failed
     ]
 
 
-def _build_mention_draft(source: Draft[TextImported], extraction: EntityExtraction) -> Draft[EntitiesFound]:
+def _build_mention_event(source: NewEvent[TextImported], extraction: EntityExtraction) -> NewEvent[EntitiesFound]:
     """Build the event, converting character offsets to document bytes."""
     text = source.event
     offsets = ByteOffsets(text.text)
@@ -149,4 +149,4 @@ def _build_mention_draft(source: Draft[TextImported], extraction: EntityExtracti
         failed=extraction.failed,
         mentions=tuple(mentions),
     )
-    return Draft(stream=source.stream, key=_make_key(source), occurred_at=source.occurred_at, event=event)
+    return NewEvent(stream=source.stream, key=_make_key(source), occurred_at=source.occurred_at, event=event)

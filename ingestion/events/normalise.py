@@ -13,8 +13,8 @@ from pydantic import AwareDatetime
 from ingestion.events.attribution import attribute_passages, find_provenance
 from ingestion.events.authorship import find_document_provenance
 from ingestion.events.chunking import Wordpieces, split_chunks
-from ingestion.events.drafts import UploadContext, build_draft
-from ingestion.events.items import DocumentItems, build_appointment_drafts, list_replaceable_items
+from ingestion.events.drafts import UploadContext, build_event
+from ingestion.events.items import DocumentItems, build_appointment_events, list_replaceable_items
 from ingestion.events.statements import build_document_source, locate_notes
 from ingestion.extraction.privacy import find_private_spans, is_amendment, is_private, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
@@ -26,7 +26,7 @@ from parley.events.chat import ButtonCall, MessageSent
 from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported
 from parley.extraction import Author, SourceText
 from parley.identity import make_chat_key
-from parley.journal import Draft, select_events
+from parley.journal import NewEvent, select_events
 from parley.records import Value
 from parley.text.sentences import ByteOffsets
 from parley.text.temporal.written_dates import to_aware_datetime
@@ -62,9 +62,9 @@ class ChatTurnInput(Value):
     tool: ButtonCall | None = None
 
 
-def build_document_drafts(
+def build_document_events(
     document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, previous_ends: Sequence[int] = ()
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Build the document event, followed by its chunks (unless it has items) and any calendar window.
 
     Statements are built by `events.statements`, and versioned items by `events.items`.
@@ -83,9 +83,9 @@ def build_document_drafts(
         is_dated=document.dated is not None,
         items=list_replaceable_items(document, upload),
     )
-    drafts: list[Draft] = [build_draft(upload.person, f"document:{upload.sha256}", source.written_at, imported)]
+    events: list[NewEvent] = [build_event(upload.person, f"document:{upload.sha256}", source.written_at, imported)]
     if document.items:
-        return drafts
+        return events
     private, origin = _PrivateSpans(document), find_document_provenance(document, upload, source)
     calendar, notes = document.calendar, locate_notes(document, upload)
     for chunk in split_chunks(document.text, wordpieces, document.pages, previous_ends):
@@ -106,9 +106,9 @@ def build_document_drafts(
             is_calendar=calendar is not None,
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )
-        drafts.append(build_draft(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event))
+        events.append(build_event(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event))
     if calendar is not None:
-        stamps = {str(each.id): each.event.revision.stated_at for each in build_appointment_drafts(document, upload)}
+        stamps = {str(each.id): each.event.revision.stated_at for each in build_appointment_events(document, upload)}
         covered = CalendarCovered(
             project=upload.project,
             sha256=upload.sha256,
@@ -120,11 +120,11 @@ def build_document_drafts(
             appointments={id: None if stamp == NEVER else stamp for id, stamp in stamps.items()},
             cancelled=document.cancelled,
         )
-        drafts.append(build_draft(upload.person, f"calendar:{upload.sha256}", upload.uploaded_at, covered))
-    return drafts
+        events.append(build_event(upload.person, f"calendar:{upload.sha256}", upload.uploaded_at, covered))
+    return events
 
 
-def mark_private(chunk: Draft[ChunkImported], spans: Iterable[ByteRange]) -> Draft[ChunkImported]:
+def mark_private(chunk: NewEvent[ChunkImported], spans: Iterable[ByteRange]) -> NewEvent[ChunkImported]:
     """Add byte ranges of the document to what is private in one of its chunks."""
     first, last = chunk.event.start, chunk.event.end
     inside = [(max(start, first), min(end, last)) for start, end in spans if start < last and first < end]
@@ -134,7 +134,7 @@ def mark_private(chunk: Draft[ChunkImported], spans: Iterable[ByteRange]) -> Dra
     return chunk.replace(event=chunk.event.replace(private_ranges=merged))
 
 
-def build_message_draft(turn: ChatTurnInput) -> Draft[MessageSent]:
+def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
     """Build the event for a chat message. Only what the twin's owner writes is interpreted.
 
     Chatting about a project shares nothing with its members; only uploads do.
@@ -160,7 +160,7 @@ def build_message_draft(turn: ChatTurnInput) -> Draft[MessageSent]:
         is_follow_up=turn.is_follow_up,
         tool=turn.tool,
     )
-    return build_draft(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)
+    return build_event(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)
 
 
 class _PrivateSpans:
@@ -185,22 +185,22 @@ class _PrivateSpans:
 
 
 def summarize_contents(
-    document: ParsedDocument, upload: UploadContext, items: DocumentItems, drafts: Sequence[Draft]
+    document: ParsedDocument, upload: UploadContext, items: DocumentItems, events: Sequence[NewEvent]
 ) -> FileContents:
     """Count a file's records and how many are the user's, and find its date range.
 
-    Calendar events and profile fields are the user's. For continuous text, the chunks in `drafts` are counted.
+    Calendar events and profile fields are the user's. For continuous text, the chunks in `events` are counted.
 
     Args:
         items: Tells which of the document's messages or posts the user wrote.
-        drafts: The events from `build_document_drafts`.
+        events: The events from `build_document_events`.
     """
     fields = len(document.events or document.cancelled) + len(document.stated)
     written = sum(items.is_own(item) for item in document.items if item.kind != "repost")
     owned = written + (fields if items.authorship.owns_fields else 0)
     found = fields + len(document.items)
     if not found and document.calendar is None:
-        chunks = select_events(drafts, ChunkImported)
+        chunks = select_events(events, ChunkImported)
         found, owned = len(chunks), sum(map(_has_own, chunks))
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):

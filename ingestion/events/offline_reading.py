@@ -6,10 +6,10 @@ from ingestion.extraction.job import build_extractor
 from ingestion.extraction.offline.extractor import link_endings
 from memory.journal.file_queries import FileQueries
 from parley.extraction import Author, Extraction, SourceText
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.entries import ProfileEntry
 
-type FoldEntries = Callable[[Author, Sequence[Episode]], Sequence[ProfileEntry]]
+type FoldEntries = Callable[[Author, Sequence[StoredEvent]], Sequence[ProfileEntry]]
 """Folds a person's events into their current entries."""
 
 

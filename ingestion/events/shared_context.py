@@ -8,21 +8,21 @@ from ingestion.events.drafts import shorten_key
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported, TextImported
 from parley.events.project import DocumentShared, PassageShared
 from parley.identity import project_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.text.quotation import split_by_author
 
 
-def build_shared_drafts(project: str, person: str, drafts: Sequence[Draft]) -> list[Draft]:
+def build_shared_events(project: str, person: str, events: Sequence[NewEvent]) -> list[NewEvent]:
     """Build a project's events from a person's, leaving out private items and sentences."""
-    stream, shared = project_address(project), list[Draft]()
-    for draft in drafts:
-        match draft.event:
+    stream, shared = project_address(project), list[NewEvent]()
+    for new in events:
+        match new.event:
             case DocumentImported(sha256=sha256, name=name, is_dated=is_dated):
                 event = DocumentShared(person=person, sha256=sha256, name=name, is_dated=is_dated)
                 key = f"document:{person}:{sha256}"
-                shared.append(Draft(stream=stream, key=key, occurred_at=draft.occurred_at, event=event))
+                shared.append(NewEvent(stream=stream, key=key, occurred_at=new.occurred_at, event=event))
             case ChunkImported() | ItemImported(private=False) as source:
-                shared += _share_text(stream, person, draft, source)
+                shared += _share_text(stream, person, new, source)
     return shared
 
 
@@ -33,14 +33,14 @@ def build_passage_key(person: str, source: TextImported) -> str:
     return f"context:{person}:item:{shorten_key(source.revision.item)}:{source.revision.digest}"
 
 
-def _share_text(stream: str, person: str, draft: Draft, source: TextImported) -> Iterator[Draft]:
+def _share_text(stream: str, person: str, new: NewEvent, source: TextImported) -> Iterator[NewEvent]:
     if isinstance(source, ChunkImported):
         page, author = source.page, None
     else:
         page, author = None, source.other_author
     dates = _find_date_changes(source)
     for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
-        at = next((at for begin, at in reversed(dates.items()) if begin <= start), draft.occurred_at)
+        at = next((at for begin, at in reversed(dates.items()) if begin <= start), new.occurred_at)
         event = PassageShared(
             person=person,
             speaker=person if own else author,
@@ -50,10 +50,10 @@ def _share_text(stream: str, person: str, draft: Draft, source: TextImported) ->
             start=start,
             end=end,
             page=page,
-            dated_by=source.dated_by if at == draft.occurred_at else "header",
+            dated_by=source.dated_by if at == new.occurred_at else "header",
         )
         key = build_passage_key(person, source) + (f":{number}" if number else "")
-        yield Draft(stream=stream, key=key[:512], occurred_at=at, event=event)
+        yield NewEvent(stream=stream, key=key[:512], occurred_at=at, event=event)
 
 
 def _find_date_changes(source: TextImported) -> dict[int, datetime]:

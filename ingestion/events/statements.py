@@ -5,12 +5,12 @@ from datetime import datetime
 
 from ingestion.events.authorship import is_own_text
 from ingestion.events.chunking import find_page
-from ingestion.events.drafts import UploadContext, build_preference_draft
+from ingestion.events.drafts import UploadContext, build_preference_event
 from ingestion.parsers.base import CalendarNote, ParsedDocument
 from parley.events.imports import NoteRange
 from parley.events.twin import PreferenceStated
 from parley.extraction import ExtractedStatement, SourceText
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.access import AccessNeed
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
@@ -57,9 +57,9 @@ def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRa
     ]
 
 
-def build_statement_drafts(
+def build_statement_events(
     document: ParsedDocument, upload: UploadContext, extracted: Sequence[ExtractedStatement]
-) -> list[Draft[PreferenceStated]]:
+) -> list[NewEvent[PreferenceStated]]:
     """Build the events for the statements that were extracted from `collect_sources`."""
     if document.calendar is not None:
         notes = _list_distinct_notes(document)
@@ -67,11 +67,11 @@ def build_statement_drafts(
             _place_in_calendar(each, notes[each.source]) for each in extracted if outlasts_event(each.statement)
         ]
         upload = upload.replace(project=None)
-    drafts: list[Draft[PreferenceStated]] = []
+    events: list[NewEvent[PreferenceStated]] = []
     for each in extracted:
         span = Span(document=upload.sha256, start=each.start, end=each.end, page=find_page(each.start, document.pages))
-        drafts.append(build_preference_draft(upload, each.statement, span, f"{upload.sha256}:{each.start}"))
-    return drafts
+        events.append(build_preference_event(upload, each.statement, span, f"{upload.sha256}:{each.start}"))
+    return events
 
 
 def _date_note(note: CalendarNote, upload: UploadContext) -> datetime:

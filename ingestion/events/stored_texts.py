@@ -6,17 +6,17 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_preference_draft
+from ingestion.events.drafts import UploadContext, build_preference_event
 from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
 from ingestion.events.replies import EarlierMessage, add_context
-from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.shared_context import build_shared_events
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
 from parley.events.twin import PreferenceStated
 from parley.extraction import ExtractedStatement, SourceText
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement
 from parley.records import Span
 
@@ -27,32 +27,32 @@ class StoredText:
 
     source: SourceText
     start: int
-    episode: Episode[TextImported]
+    stored: StoredEvent[TextImported]
 
     @property
     def id(self) -> str:
         """Its ID in the journal and in the queue. The notes in one chunk of a calendar share it."""
-        return str(self.episode.id)
+        return str(self.stored.id)
 
     @property
     def sha256(self) -> str:
         """The hash of its file."""
-        return self.episode.event.sha256
+        return self.stored.event.sha256
 
     @property
     def is_bulk(self) -> bool:
         """Whether it is a message of a bulk import."""
-        return isinstance(self.episode.event, ItemImported) and self.episode.event.is_bulk
+        return isinstance(self.stored.event, ItemImported) and self.stored.event.is_bulk
 
     @property
     def revision(self) -> Revision | None:
         """What ties a statement to an item, so that an edit of the item retracts it. None for a document."""
-        return get_revision(self.episode.event)
+        return get_revision(self.stored.event)
 
     @property
     def is_calendar_note(self) -> bool:
         """Whether it is a note on an event. Those are shared with nobody, and neither is what they state."""
-        stored = self.episode.event
+        stored = self.stored.event
         return isinstance(stored, ChunkImported) and stored.is_calendar
 
     def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
@@ -60,12 +60,12 @@ class StoredText:
         lasting = [each for each in found if not self.is_calendar_note or outlasts_event(each.statement)]
         return [self._locate(each) for each in claims.settle(self.source, lasting)]
 
-    def build_draft(self, statement: Statement, upload: UploadContext) -> Draft[PreferenceStated]:
+    def build_event(self, statement: Statement, upload: UploadContext) -> NewEvent[PreferenceStated]:
         """Build the event for one of `list_statements`."""
         assert statement.span is not None
         place = f"{self.sha256}:{statement.origin}:{statement.span.start}"
         upload = upload.replace(project=None) if self.is_calendar_note else upload
-        return build_preference_draft(upload, statement, statement.span, place, self.revision)
+        return build_preference_event(upload, statement, statement.span, place, self.revision)
 
     def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
         """Return the statements, by ID, that come from a part of this text that is still there."""
@@ -75,22 +75,22 @@ class StoredText:
 
     def build_project_copies(
         self, upload: UploadContext, withheld: Sequence[Statement], claims: ClaimHistory
-    ) -> list[Draft]:
+    ) -> list[NewEvent]:
         """Share what was held back until it was read. A message with anything `withheld` is not shared."""
-        if not (upload.project and self.episode.event.deferred):
+        if not (upload.project and self.stored.event.deferred):
             return []
-        text = claims.blank_draft(self.episode, is_shared=True)
+        text = claims.blank_event(self.stored, is_shared=True)
         if isinstance(text.event, ChunkImported):
             quotes = [(each.span.start, each.span.end) for each in withheld if each.span]
             text = mark_private(text.narrow(ChunkImported), quotes)
         elif withheld:
             return []
-        return build_shared_drafts(upload.project, upload.person.uid, [text])
+        return build_shared_events(upload.project, upload.person.uid, [text])
 
     def _locate(self, extracted: ExtractedStatement) -> Statement:
         """Give a statement its place in the file, and the privacy of its item."""
         start, end = self.start + extracted.start, self.start + extracted.end
-        stored = self.episode.event
+        stored = self.stored.event
         statement = extracted.statement.make_private() if self.is_calendar_note else extracted.statement
         if isinstance(stored, ChunkImported):
             page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
@@ -113,25 +113,25 @@ class StatementIndex:
         return self._located[bisect_left(self._places, (sha256, start)) : bisect_left(self._places, (sha256, end))]
 
 
-def rebuild_texts(events: Sequence[Episode], ids: Set[str], claims: ClaimHistory) -> list[StoredText]:
+def rebuild_texts(events: Sequence[StoredEvent], ids: Set[str], claims: ClaimHistory) -> list[StoredText]:
     """Rebuild the texts with these IDs that are not retracted, file by file and oldest first."""
     retracted = collect_retracted_ids(events)
-    active = [claims.blank_draft(each) for each in events if not (retracted and str(each.id) in retracted)]
+    active = [claims.blank_event(each) for each in events if not (retracted and str(each.id) in retracted)]
     items = [each for each in select(active, ItemImported) if not each.event.revision.arrived_late]
     texts = list(_rebuild_items(items, ids, claims))
-    documents = defaultdict[str, list[Episode[ChunkImported]]](list)
+    documents = defaultdict[str, list[StoredEvent[ChunkImported]]](list)
     for chunk in select(active, ChunkImported):
         documents[chunk.event.sha256].append(chunk)
     for chunks in documents.values():
         texts += _rebuild_document(chunks, ids, claims)
     files = defaultdict[str, list[StoredText]](list)
-    for text in sorted(texts, key=lambda text: (text.source.written_at, text.episode.event.name)):
+    for text in sorted(texts, key=lambda text: (text.source.written_at, text.stored.event.name)):
         files[text.sha256].append(text)
     return [text for file in files.values() for text in file]
 
 
 def _rebuild_document(
-    chunks: Sequence[Episode[ChunkImported]], ids: Set[str], claims: ClaimHistory
+    chunks: Sequence[StoredEvent[ChunkImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
     """Each chunk is read as a part of the whole, which tells whose words it holds."""
     data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
@@ -151,7 +151,9 @@ def _rebuild_document(
         yield StoredText(source.replace(is_claimed=chunk.event.is_claimed), 0, chunk)
 
 
-def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], claims: ClaimHistory) -> Iterator[StoredText]:
+def _rebuild_notes(
+    data: bytes, chunks: Sequence[StoredEvent[ChunkImported]], claims: ClaimHistory
+) -> Iterator[StoredText]:
     notes = {note: chunk for chunk in chunks for note in chunk.event.notes}
     for note in sorted(notes, key=lambda note: note.written_at):
         text = claims.blank_text(data[note.start : note.end].decode(errors="ignore"), note.written_at, "header")
@@ -159,23 +161,23 @@ def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], claims
 
 
 def _rebuild_items(
-    events: Sequence[Episode[ItemImported]], ids: Set[str], claims: ClaimHistory
+    events: Sequence[StoredEvent[ItemImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
     messages: dict[str, EarlierMessage] = {}
-    for episode in events:
-        item = episode.event
+    for stored in events:
+        item = stored.event
         messages[item.revision.item] = EarlierMessage(item.author, item.text, item.own)
-    for episode in events:
-        item = episode.event
-        if str(episode.id) in ids:
+    for stored in events:
+        item = stored.event
+        if str(stored.id) in ids:
             text = messages[item.revision.item].text
             source = SourceText(
-                text=text, written_at=episode.occurred_at, dated_by=item.dated_by, is_claimed=item.is_claimed
+                text=text, written_at=stored.occurred_at, dated_by=item.dated_by, is_claimed=item.is_claimed
             )
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
             source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
-            links = item.links.replace(quote=claims.blank_text(item.links.quote, episode.occurred_at, "upload"))
-            yield StoredText(add_context(source, links, messages), item.start, episode)
+            links = item.links.replace(quote=claims.blank_text(item.links.quote, stored.occurred_at, "upload"))
+            yield StoredText(add_context(source, links, messages), item.start, stored)
 
 
 def _describe_kind(item: ItemImported) -> str:

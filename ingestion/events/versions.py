@@ -13,14 +13,14 @@ from parley.events.base import Event
 from parley.events.chat import SessionSummarised
 from parley.events.imports import AppointmentImported, CalendarCovered, EntitiesFound, FileEvent, ItemImported, Revision
 from parley.events.twin import Forgotten, PreferenceStated, Retracted
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 
 
 class ItemVersion(NamedTuple):
     """One version of an item with the events it produces, the item's own event first."""
 
     revision: Revision
-    drafts: Sequence[Draft]
+    events: Sequence[NewEvent]
 
 
 def get_revision(event: Event) -> Revision | None:
@@ -49,7 +49,7 @@ def get_file_hash(event: Event) -> str | None:
             return None
 
 
-def collect_retracted_ids(stored: Iterable[Episode]) -> set[str]:
+def collect_retracted_ids(stored: Iterable[StoredEvent]) -> set[str]:
     """Return the IDs that these events retract or forget, and do not restore afterwards."""
     ids: set[str] = set()
     for removal in select_events(stored, Retracted, Forgotten):
@@ -63,20 +63,20 @@ def hash_parts(*parts: object) -> str:
     return sha256("\x1f".join(str(part) for part in parts).encode("utf-8", "surrogatepass")).hexdigest()[:16]
 
 
-def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[Episode]) -> list[Draft]:
+def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[StoredEvent]) -> list[NewEvent]:
     """Return the events and retractions that make each item's highest-ranked version current.
 
     Args:
         versions: Newly parsed versions.
         stored: All journaled events of those items.
     """
-    known: dict[str | None, list[Episode]] = {}
-    for episode in stored:
-        known.setdefault(get_item_id(episode.event), []).append(episode)
-    drafts: list[Draft] = []
+    known: dict[str | None, list[StoredEvent]] = {}
+    for stored_event in stored:
+        known.setdefault(get_item_id(stored_event.event), []).append(stored_event)
+    events: list[NewEvent] = []
     for version in _select_latest(versions):
-        drafts += _reconcile_item(version, known.get(version.revision.item, []))
-    return drafts
+        events += _reconcile_item(version, known.get(version.revision.item, []))
+    return events
 
 
 def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
@@ -89,37 +89,37 @@ def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
     return list(best.values())
 
 
-def _reconcile_item(version: ItemVersion, stored: Sequence[Episode]) -> list[Draft]:
-    revision, drafts = version
+def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list[NewEvent]:
+    revision, events = version
     active = _find_active(stored)
     current = max(active.values(), key=lambda each: each.rank, default=None)
     if current and current.digest == revision.digest:
         return []
-    first = drafts[0]
+    first = events[0]
     if current and current.rank > revision.rank:  # It is kept, but without its derived events.
         late = first.event.replace(revision=revision.replace(arrived_late=True))
         return [first.replace(event=late)]
 
     times = [at.astimezone(UTC).isoformat() for at in revision.rank]
-    earlier = [get_revision(episode.event) for episode in stored]
+    earlier = [get_revision(stored_event.event) for stored_event in stored]
     if any(each and each.digest == revision.digest for each in earlier):  # A revert: its old keys were retracted.
-        drafts = [draft.replace(key=f"{draft.key}:{hash_parts(*times)[:8]}") for draft in drafts]
+        events = [new.replace(key=f"{new.key}:{hash_parts(*times)[:8]}") for new in events]
     if not active:
-        return list(drafts)
+        return list(events)
     cause = hash_parts(revision.digest, *times)
     file = get_file_hash(first.event)
     replaces_other_file = any(get_file_hash(each.event) != file for each in stored if str(each.id) in active)
     event = Retracted(item=revision.item, ids=tuple(active), sha256=file if replaces_other_file else None)
     key = f"retracted:{hash_parts(revision.item)}:{cause}"
-    return [Draft(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *drafts]
+    return [NewEvent(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *events]
 
 
-def find_settled(stored: Sequence[Episode]) -> set[tuple[str, str]]:
+def find_settled(stored: Sequence[StoredEvent]) -> set[tuple[str, str]]:
     """Return (item, digest) of the current revisions. Importing one again adds nothing."""
     return {(revision.item, revision.digest) for revision in _find_active(stored).values()}
 
 
-def find_private_items(stored: Sequence[Episode], unread: Set[str] = frozenset()) -> set[tuple[str, str]]:
+def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozenset()) -> set[tuple[str, str]]:
     """Return the (item, text) pairs that a later export must not make public.
 
     These are private, have a private statement, or their journal ID is among the `unread`.
@@ -130,19 +130,19 @@ def find_private_items(stored: Sequence[Episode], unread: Set[str] = frozenset()
         if is_private and event.revision:
             marked.add((event.revision.item, event.revision.digest))
     active, private = _find_active(stored), set[tuple[str, str]]()
-    for episode in select(stored, ItemImported):
-        item, revision = episode.event, episode.event.revision
-        is_unread = str(episode.id) in unread
-        if str(episode.id) in active and (is_unread or (revision.item, revision.digest) in marked):
+    for stored_event in select(stored, ItemImported):
+        item, revision = stored_event.event, stored_event.event.revision
+        is_unread = str(stored_event.id) in unread
+        if str(stored_event.id) in active and (is_unread or (revision.item, revision.digest) in marked):
             private.add((revision.item, item.text))
     return private
 
 
-def _find_active(stored: Sequence[Episode]) -> dict[str, Revision]:
+def _find_active(stored: Sequence[StoredEvent]) -> dict[str, Revision]:
     """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival."""
     retracted_ids, active = collect_retracted_ids(stored), dict[str, Revision]()
-    for episode in stored:
-        event_id, revision = str(episode.id), get_revision(episode.event)
+    for stored_event in stored:
+        event_id, revision = str(stored_event.id), get_revision(stored_event.event)
         if revision and not revision.arrived_late and event_id not in retracted_ids:
             active[event_id] = revision
     return active

@@ -14,7 +14,7 @@ from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_
 from ingestion.parsers.calendars.cancellations import Cancellation, CancellationIndex, get_occurrence_date
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import Retracted
-from parley.journal import Episode, select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.profile.calendars import Busy, hash_uid
 from parley.text.quotation import split_quotable
 
@@ -31,9 +31,9 @@ class ImportedFile:
         appointments: Those that it lists, by journal ID. Files that list the same appointment share its event.
     """
 
-    document: Episode[DocumentImported]
+    document: StoredEvent[DocumentImported]
     calendar: CalendarCovered | None = None
-    events: dict[str, Episode] = field(default_factory=dict)
+    events: dict[str, StoredEvent] = field(default_factory=dict)
     appointments: dict[str, AppointmentImported] = field(default_factory=dict)
 
     @property
@@ -96,22 +96,22 @@ class FileComparison(NamedTuple):
         return self.replaceable if answer else frozenset()
 
 
-def group_by_file(stored: Sequence[Episode]) -> dict[str, ImportedFile]:
+def group_by_file(stored: Sequence[StoredEvent]) -> dict[str, ImportedFile]:
     """Return the files whose `DocumentImported` is among these events, by SHA-256."""
     files = {each.event.sha256: ImportedFile(each) for each in select(stored, DocumentImported)}
     appointments = {str(each.id): each.event for each in select(stored, AppointmentImported)}
     edited = collect_retracted_ids(stored)
-    items = defaultdict[str, dict[str, Episode]](dict)
-    for episode in stored:
-        if isinstance(episode.event, Retracted):
+    items = defaultdict[str, dict[str, StoredEvent]](dict)
+    for stored_event in stored:
+        if isinstance(stored_event.event, Retracted):
             continue
-        file = files.get(get_file_hash(episode.event) or "")
-        if file and isinstance(episode.event, AppointmentImported):
-            file.appointments[str(episode.id)] = episode.event
-        elif item := get_item_id(episode.event):
-            items[item][str(episode.id)] = episode
+        file = files.get(get_file_hash(stored_event.event) or "")
+        if file and isinstance(stored_event.event, AppointmentImported):
+            file.appointments[str(stored_event.id)] = stored_event.event
+        elif item := get_item_id(stored_event.event):
+            items[item][str(stored_event.id)] = stored_event
         elif file:
-            file.events[str(episode.id)] = episode
+            file.events[str(stored_event.id)] = stored_event
     for file in files.values():
         for item in file.document.event.items:
             file.events |= {id: each for id, each in items[item].items() if id not in edited}

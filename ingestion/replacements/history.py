@@ -12,7 +12,7 @@ from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.files import CalendarPair, FileComparison, ImportedFile, compare_notes, group_by_file
 from parley.events.imports import FilesLinked
 from parley.events.twin import Corrected, PreferenceStated, Retracted
-from parley.journal import Episode, select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.profile.claims import identify_claim
 
 
@@ -32,12 +32,12 @@ class FileHistory:
     """
 
     def __init__(self, reviewed: Set[str], zone: ZoneInfo) -> None:
-        self._reviewed, self._zone, self._rulings = reviewed, zone, dict[int, Episode]()
+        self._reviewed, self._zone, self._rulings = reviewed, zone, dict[int, StoredEvent]()
         self.files: dict[str, ImportedFile] = {}
         self.answers: dict[tuple[str, str], bool | None] = {}
         self.add_rulings([])
 
-    def add_rulings(self, stored: Sequence[Episode]) -> None:
+    def add_rulings(self, stored: Sequence[StoredEvent]) -> None:
         """Take in all links of some files, or all retractions and corrections of some events."""
         self._rulings |= {each.version: each for each in stored}
         rulings = [self._rulings[version] for version in sorted(self._rulings)]
@@ -45,9 +45,9 @@ class FileHistory:
         self.answers = linked | self.answers
         self.edits: list[Retracted] = []
         self.hidden: dict[str, str] = {}
-        self._confirmed, others = set[str](), list[Episode]()
-        for episode in rulings:
-            match event := episode.event:
+        self._confirmed, others = set[str](), list[StoredEvent]()
+        for stored_event in rulings:
+            match event := stored_event.event:
                 case Retracted(item=str()) if event.sha256 not in self._reviewed:
                     continue
                 case Retracted(sha256=str(cause)):
@@ -59,10 +59,10 @@ class FileHistory:
                 case Corrected(change="confirm"):
                     self._confirmed.update(event.ids)
                 case _:
-                    others.append(episode)
+                    others.append(stored_event)
         self.gone = collect_retracted_ids(others)
 
-    def add_files(self, stored: Sequence[Episode]) -> None:
+    def add_files(self, stored: Sequence[StoredEvent]) -> None:
         """Take in all events of some files."""
         self.files |= group_by_file(stored)
 

@@ -20,12 +20,12 @@ from parley.events.imports import ChunkImported, FilesLinked, ItemImported
 from parley.events.project import PassagesReplaced
 from parley.events.twin import Retracted
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 
 _SAMPLE_SENTENCES = 8
 _SIMILAR_TRANSCRIPTS = 4
 
-type Edits = dict[tuple[str, str], list[Episode]]
+type Edits = dict[tuple[str, str], list[StoredEvent]]
 """The outdated events of edited messages and fields, by the newer and the earlier file."""
 
 
@@ -38,7 +38,7 @@ class ReplacementStore:
     zone: ZoneInfo
     now: datetime
 
-    async def link_file(self, sha256: str, transaction_id: str) -> list[Episode]:
+    async def link_file(self, sha256: str, transaction_id: str) -> list[StoredEvent]:
         """Compare an imported file with the others, remove what is shown to be outdated, and return the new events."""
         return await self._transact(sha256, _FileUpdate.link, transaction_id)
 
@@ -61,28 +61,28 @@ class ReplacementStore:
 
     async def _transact(
         self, sha256: str, change: Callable[["_FileUpdate"], Awaitable[None]], transaction_id: str
-    ) -> list[Episode]:
-        async def decide(run: EventQuery) -> list[Draft]:
+    ) -> list[StoredEvent]:
+        async def decide(run: EventQuery) -> list[NewEvent]:
             query = FileQueries(run, self.person)
             history = FileHistory({sha256}, self.zone)
             history.add_rulings(await query.read_links({sha256}))
             update = _FileUpdate(self.person, sha256, self.now, query, history)
             await change(update)
-            return update.drafts
+            return update.events
 
         return await self.journal.transact(twin_address(self.person), decide, transaction_id)
 
 
 @dataclass
 class _FileUpdate:
-    """Collects the `drafts` that follow from the import of the file `sha256`, or from an answer about it."""
+    """Collects the `events` that follow from the import of the file `sha256`, or from an answer about it."""
 
     person: str
     sha256: str
     now: datetime
     query: FileQueries
     history: FileHistory
-    drafts: list[Draft] = field(default_factory=list)
+    events: list[NewEvent] = field(default_factory=list)
 
     async def link(self) -> None:
         history, sha256 = self.history, self.sha256
@@ -147,14 +147,14 @@ class _FileUpdate:
                 changed = [stored[id] for id in (*ids, *restores) if id in stored]
                 await self._notify_projects(replacer, changed, set(ids))
 
-    async def _answer_edits(self, edits: list[Episode], *, replaces: bool) -> None:
+    async def _answer_edits(self, edits: list[StoredEvent], *, replaces: bool) -> None:
         changed = {str(each.id): each for each in edits if (str(each.id) in self.history.hidden) != replaces}
         await self._notify_projects(self.sha256, changed.values(), changed.keys() if replaces else set())
         for id, each in changed.items():
             event = Retracted(sha256=self.sha256, item=get_item_id(each.event), ids=())
             self._append(event.replace(ids=[id]) if replaces else event.replace(restores=[id]))
 
-    async def _notify_projects(self, cause: str, events: Iterable[Episode], hidden: Set[str]) -> None:
+    async def _notify_projects(self, cause: str, events: Iterable[StoredEvent], hidden: Set[str]) -> None:
         """Take the shared copies of those `events` that are `hidden` out of their projects, and restore the others'."""
         texts = select(events, ChunkImported, ItemImported)
         keys = {str(each.id): build_passage_key(self.person, each.event) for each in texts}
@@ -170,7 +170,7 @@ class _FileUpdate:
     def _append(self, event: JournalEvent, stream: str | None = None) -> None:
         """It needs no natural key, because it is derived from the locked stream."""
         stream, key = stream or twin_address(self.person), f"{event.kind}:{uuid4().hex}"
-        self.drafts.append(Draft(stream=stream, key=key, occurred_at=self.now, event=event))
+        self.events.append(NewEvent(stream=stream, key=key, occurred_at=self.now, event=event))
 
 
 async def _load_files(query: FileQueries, history: FileHistory, files: set[str]) -> None:
@@ -180,23 +180,23 @@ async def _load_files(query: FileQueries, history: FileHistory, files: set[str])
         history.add_rulings([*await query.read_links(missing), *await query.read_rulings(stored)])
 
 
-async def _read_edited_items(query: FileQueries, history: FileHistory) -> list[Episode]:
+async def _read_edited_items(query: FileQueries, history: FileHistory) -> list[StoredEvent]:
     if items := await query.read_items({each.item for each in history.edits if each.item}):
         history.add_rulings(await query.read_rulings(items))
     return items
 
 
-def _group_edits(history: FileHistory, items: list[Episode]) -> Edits:
+def _group_edits(history: FileHistory, items: list[StoredEvent]) -> Edits:
     """The same text under a new revision is no edit. Nor may the open version of a confidential message come back."""
     versions = select_events(items, ItemImported)
     wordings = Counter(item for item, _ in {(each.revision.item, each.text) for each in versions})
     ignored = {each.revision.item for each in versions if each.confidential or wordings[each.revision.item] == 1}
     replacers = {id: each.sha256 for each in history.edits if each.item not in ignored for id in each.ids}
     edits: Edits = defaultdict(list)
-    for episode in items:
-        newer, earlier = replacers.get(str(episode.id)), get_file_hash(episode.event)
-        if newer and earlier and str(episode.id) not in history.gone:
-            edits[newer, earlier].append(episode)
+    for stored in items:
+        newer, earlier = replacers.get(str(stored.id)), get_file_hash(stored.event)
+        if newer and earlier and str(stored.id) not in history.gone:
+            edits[newer, earlier].append(stored)
     return edits
 
 

@@ -12,11 +12,11 @@ from typing import Any
 from psycopg.types.multirange import TimestamptzMultirange
 from psycopg.types.range import Range
 
-from memory.journal.rows import parse_valid_episodes
+from memory.journal.rows import parse_valid_events
 from memory.postgres import SQL, Connection, Postgres
 from parley.decisions import LogEntry
 from parley.identity import new_transaction
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.succession import LinkedDecision
 
 
@@ -29,7 +29,7 @@ class DecisionStore:
     """
 
     postgres: Postgres
-    derive: Callable[[Sequence[Episode]], list[LogEntry]]
+    derive: Callable[[Sequence[StoredEvent]], list[LogEntry]]
 
     async def catch_up(self, project: str) -> tuple[int, dict[int, LinkedDecision]]:
         """Work off a project's backlog. Return its latest revision, and the unprojected decisions by theirs."""
@@ -54,8 +54,8 @@ class DecisionStore:
         await _run(connection, "lock_decisions", project=project)
         for (source,) in await _run(connection, "take_decision_source", project=project):
             rows = await _run(connection, "events_of_decision_source", source=source)
-            episodes = list(parse_valid_episodes(rows))  # An invalid event must not stop the project's other rooms.
-            entries = self.derive(episodes) if rows and len(episodes) == len(rows) else []
+            events = list(parse_valid_events(rows))  # An invalid event must not stop the project's other rooms.
+            entries = self.derive(events) if rows and len(events) == len(rows) else []
             await _replace_entries(connection, project, source, entries)
 
 

@@ -6,7 +6,7 @@ from memory.erasure.inventory import PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
 from memory.postgres import Connection
 from parley.identity import twin_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 
 type RowsByTable = dict[str, list[dict[str, Any]]]
 
@@ -22,7 +22,7 @@ async def export_rows(person: str, connection: Connection) -> RowsByTable:
     return tables
 
 
-async def export_shared_events(person: str, connection: Connection) -> tuple[list[Episode], list[Episode]]:
+async def export_shared_events(person: str, connection: Connection) -> tuple[list[StoredEvent], list[StoredEvent]]:
     """Read a person's notes and messages in projects, chats with other twins and contributions to rooms.
 
     Returns:

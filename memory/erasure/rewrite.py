@@ -11,14 +11,14 @@ from psycopg import AsyncCursor
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
 from memory.journal.events import append_within
-from memory.journal.rows import encode_payload, normalise_event, parse_episode, parse_valid_episodes
+from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
 from memory.journal.uploads import FileKey
 from memory.postgres import SQL, Connection, parse_statements
 from memory.text_queue.store import move_texts
 from parley.events.base import Event
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text()) | {
     "events_by_id": SQL["events_by_id"]
@@ -50,7 +50,7 @@ class JournalRewrite:
         self.blanked: set[str] = set()
         self.blanked_keys: set[str] = set()
         self.since = sys.maxsize
-        self.replaced: dict[str, Episode] = {}
+        self.replaced: dict[str, StoredEvent] = {}
         self.removed = Counter[str]()
         self.fenced: set[str] = set()
 
@@ -71,15 +71,15 @@ class JournalRewrite:
         """Run a named statement that selects one column, and return its values as strings."""
         return [str(id) for (id,) in await self.fetch_all(name, **parameters)]
 
-    async def fetch_events(self, name: str, /, **parameters: object) -> list[Episode]:
+    async def fetch_events(self, name: str, /, **parameters: object) -> list[StoredEvent]:
         """Run a named statement that selects event IDs, and return those events."""
         return await self.load_events(await self.fetch_ids(name, **parameters))
 
-    async def load_events(self, ids: Collection[str]) -> list[Episode]:
+    async def load_events(self, ids: Collection[str]) -> list[StoredEvent]:
         """Return the existing events with these IDs, ordered by stream and version."""
         if not ids:
             return []
-        return [parse_episode(row) for row in await self.fetch_all("events_by_id", ids=list(ids))]
+        return [parse_stored_event(row) for row in await self.fetch_all("events_by_id", ids=list(ids))]
 
     async def find_file_events(
         self, person: str, files: Iterable[str], kind: str | None = None, transactions: Iterable[str] = ()
@@ -99,9 +99,9 @@ class JournalRewrite:
         self.fenced.update(addresses)
         await self.run("fence", addresses=list(addresses))
 
-    async def append(self, draft: Draft) -> Episode:
+    async def append(self, new: NewEvent) -> StoredEvent:
         """Add an event to the end of its stream."""
-        return await append_within(self._connection, draft, self.transaction_id)
+        return await append_within(self._connection, new, self.transaction_id)
 
     async def blank(self, ids: Collection[str]) -> None:
         """Replace events, and the answers to chat messages among them, with empty placeholders."""
@@ -109,15 +109,15 @@ class JournalRewrite:
             return
         erased = list({*ids, *await self.fetch_ids("answers_to", ids=list(ids))})
         await self.run("drop_messages", ids=erased)
-        statements = parse_valid_episodes(await self.fetch_all("statements_among", ids=erased))
+        statements = parse_valid_events(await self.fetch_all("statements_among", ids=erased))
         self.blanked_keys.update(each.statement.key for each in select_events(statements, PreferenceStated))
         for stream, ordinal, id, kind in await self.fetch_all("blank", ids=erased):
             self.touched[stream][id], self.since = kind, min(self.since, ordinal)
             self.blanked.add(id)
             self.removed["journal"] += 1
 
-    async def replace(self, original: Episode, event: Event) -> None:
-        """Overwrite an episode's event, unless nothing changes. Raises ValidationError if it could not be read back."""
+    async def replace(self, original: StoredEvent, event: Event) -> None:
+        """Overwrite an event's event, unless nothing changes. Raises ValidationError if it could not be read back."""
         if event == original.event:
             return
         updated = original.replace(event=normalise_event(event))

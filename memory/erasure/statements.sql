@@ -6,12 +6,12 @@
 UPDATE lease SET epoch = epoch + 1 WHERE address = ANY(%(addresses)s);
 
 -- Rooms that may wait for people run at once, and then set their own alarm again.
--- name: wake_rooms
+-- name: activate_rooms
 UPDATE lease SET alarm = 'erasure', alarm_at = now()
 WHERE address = ANY(%(rooms)s)
   AND (alarm IS NOT NULL
        OR EXISTS (SELECT FROM event e
-                  WHERE e.stream = lease.address AND e.kind = 'verdict' AND e.payload #>> '{verdict,provisional}' = 'true'));
+                  WHERE e.stream = lease.address AND e.kind = 'result' AND e.payload #>> '{result,provisional}' = 'true'));
 
 -- name: lock_leases
 SELECT FROM lease WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE;
@@ -170,7 +170,7 @@ SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s;
 -- name: stream_events
 SELECT id FROM event WHERE stream = %(stream)s;
 
--- A room's events in twins' streams: its verdicts and people's own votes.
+-- A room's events in twins' streams: its results and people's own votes.
 -- name: twin_events_of_room
 SELECT id FROM referring_to(%(stream)s) WHERE stream IN (SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s);
 

@@ -12,7 +12,7 @@ from typing import Any, Literal, cast, get_args
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
 
-from memory.journal.rows import encode_payload, normalise_event, parse_episode, parse_valid_episodes
+from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import Fenced, RequestError
@@ -22,7 +22,7 @@ from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, Q
 from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
@@ -43,13 +43,13 @@ PROJECTED_KINDS: frozenset[str] = frozenset(
 """The event kinds that get an outbox row."""
 
 
-type AfterAppend = Callable[[Connection, Sequence[Episode]], Awaitable[None]]
+type AfterAppend = Callable[[Connection, Sequence[StoredEvent]], Awaitable[None]]
 """A write that takes the appended events and commits with them."""
 
 type _EventKey = tuple[str, str]
 """An event's stream and key."""
 
-type EventQuery = Callable[..., Awaitable[list[Episode]]]
+type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 """Runs a named statement that selects events, with its parameters as keywords."""
 
 type RoomQuery = (
@@ -73,12 +73,12 @@ class PostgresJournal:
         self._appends = Batcher(self._append_batch)
 
     async def append(
-        self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
-    ) -> list[Episode]:
+        self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
         """Write events, to one or several streams, and their outbox rows in one transaction.
 
         Args:
-            drafts: The events. A stream and key that already exist are not written again.
+            events: The events. A stream and key that already exist are not written again.
             transaction_id: The correlation ID stored with every row.
             fence: The lease that must still be current, if any.
 
@@ -90,36 +90,38 @@ class PostgresJournal:
             BookingConflict: A booking overlaps one that its twin did not know.
             RequestError: An event holds text that cannot be stored.
         """
-        return await self._append(drafts, transaction_id, [fence] if fence else []) if drafts else []
+        return await self._append(events, transaction_id, [fence] if fence else []) if events else []
 
-    async def _append(self, drafts: Sequence[Draft], transaction_id: str, fences: Sequence[Fence]) -> list[Episode]:
+    async def _append(
+        self, events: Sequence[NewEvent], transaction_id: str, fences: Sequence[Fence]
+    ) -> list[StoredEvent]:
         writer = _EventWriter(transaction_id, self._clock.now())
-        batch = _DraftBatch.from_drafts(drafts)
+        batch = _EventBatch.from_events(events)
         if written := await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, fences)):
             return written
 
-        async def work(connection: Connection) -> list[Episode]:
+        async def work(connection: Connection) -> list[StoredEvent]:
             await _check_fences(connection, fences)
             return await writer.append(connection, batch)
 
         return await self._postgres.run(work)
 
-    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+    async def append_batched(self, new: NewEvent, fence: Fence) -> None:
         """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
-        await self._appends((draft, fence))
+        await self._appends((new, fence))
 
-    async def _append_batch(self, calls: Sequence[tuple[Draft, Fence]]) -> Sequence[object]:
+    async def _append_batch(self, calls: Sequence[tuple[NewEvent, Fence]]) -> Sequence[object]:
         if len(calls) > 1:
             with suppress(Fenced, RequestError):  # only the caller at fault may fail
-                drafts, fences = zip(*calls, strict=True)
-                return await self._append(drafts, new_transaction(), fences)
-        alone = (self.append([draft], new_transaction(), fence=fence) for draft, fence in calls)
+                events, fences = zip(*calls, strict=True)
+                return await self._append(events, new_transaction(), fences)
+        alone = (self.append([new], new_transaction(), fence=fence) for new, fence in calls)
         return await asyncio.gather(*alone, return_exceptions=True)
 
-    async def append_if_new(self, drafts: Sequence[Draft], transaction_id: str) -> bool:
-        """Append all drafts, unless the first one's key exists. Return whether they were appended."""
+    async def append_if_new(self, events: Sequence[NewEvent], transaction_id: str) -> bool:
+        """Append all events, unless the first one's key exists. Return whether they were appended."""
         writer = _EventWriter(transaction_id, self._clock.now())
-        batch, first = _DraftBatch.from_drafts(drafts), drafts[0]
+        batch, first = _EventBatch.from_events(events), events[0]
         if await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, ())):
             return True
 
@@ -136,16 +138,16 @@ class PostgresJournal:
         self,
         stream: str,
         items: Sequence[str],
-        decide: Callable[[Sequence[Episode]], Sequence[Draft]],
+        decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
         transaction_id: str,
         after: AfterAppend | None = None,
-    ) -> list[Episode]:
+    ) -> list[StoredEvent]:
         """Read the events of some items and append their updates, with the stream locked in between.
 
         Args:
             stream: The stream's address.
             items: The IDs of the items whose events are read.
-            decide: Maps those events to new drafts. It must be pure, because it may be retried.
+            decide: Maps those events to new events. It must be pure, because it may be retried.
             transaction_id: The correlation ID stored with every row.
             after: Runs in the same transaction, even if nothing is appended.
 
@@ -153,7 +155,7 @@ class PostgresJournal:
             The stored event for each new draft.
         """
 
-        async def read_and_decide(query: EventQuery) -> Sequence[Draft]:
+        async def read_and_decide(query: EventQuery) -> Sequence[NewEvent]:
             return decide(await query("events_of_items", stream=stream, items=list(items)))
 
         return await self.transact(stream, read_and_decide, transaction_id, after)
@@ -161,36 +163,36 @@ class PostgresJournal:
     async def transact(
         self,
         stream: str,
-        decide: Callable[[EventQuery], Awaitable[Sequence[Draft]]],
+        decide: Callable[[EventQuery], Awaitable[Sequence[NewEvent]]],
         transaction_id: str,
         after: AfterAppend | None = None,
-    ) -> list[Episode]:
+    ) -> list[StoredEvent]:
         """Like `reconcile`, but `decide` runs its own queries while the stream is locked."""
         writer = _EventWriter(transaction_id, self._clock.now())
 
-        async def work(connection: Connection) -> list[Episode]:
-            async def query(name: str, **parameters: object) -> list[Episode]:
+        async def work(connection: Connection) -> list[StoredEvent]:
+            async def query(name: str, **parameters: object) -> list[StoredEvent]:
                 return await _fetch_events(connection, name, parameters)
 
             await _lock_streams(connection, [stream], transaction_id)
-            drafts = await decide(query)
-            events = await writer.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
+            new_events = await decide(query)
+            events = await writer.append(connection, _EventBatch.from_events(new_events)) if new_events else []
             if after is not None:
                 await after(connection, events)
             return events
 
         return await self._postgres.run(work)
 
-    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
+    async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[StoredEvent]:
         """Return up to `limit` events with a version above `after`, oldest first.
 
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
         rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
-        return list(map(parse_episode, rows))
+        return list(map(parse_stored_event, rows))
 
-    async def read_room(self, stream: str) -> list[Episode]:
+    async def read_room(self, stream: str) -> list[StoredEvent]:
         """Return a room's events without the counted ballots, cards and summaries of superseded counts."""
         return await self.query_events("room_events", stream=stream)
 
@@ -200,16 +202,16 @@ class PostgresJournal:
 
     async def read_kinds[E: JournalEvent](
         self, stream: str, kinds: Sequence[type[E]], after: int = 0
-    ) -> list[Episode[E]]:
+    ) -> list[StoredEvent[E]]:
         """Return the events of these classes after a version of a stream such as "twin/ana", oldest first."""
         tags = [kind.get_kind() for kind in kinds]
         return select(await self.query_events("events_of_kinds", stream=stream, kinds=tags, after=after), *kinds)
 
-    async def read_unwithdrawn(self, ids: Sequence[str]) -> list[Episode]:
+    async def read_unwithdrawn(self, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the events with these IDs, except for messages that have been withdrawn."""
         return await self.query_events("unwithdrawn_events", ids=list(ids))
 
-    async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
+    async def read_items(self, stream: str, items: Sequence[str]) -> list[StoredEvent]:
         """Return all events that belong to these items, oldest first.
 
         Args:
@@ -227,7 +229,7 @@ class PostgresJournal:
         rows = await self._postgres.fetch_all("stream_totals", address=stream)
         return rows[0] if rows else (0, 0)
 
-    async def find(self, stream: str, key: str) -> Episode | None:
+    async def find(self, stream: str, key: str) -> StoredEvent | None:
         """Return the stream's event with this natural key, or None.
 
         Args:
@@ -236,12 +238,12 @@ class PostgresJournal:
         events = await self.query_events("events_by_key", streams=[stream], keys=[key])
         return events[0] if events else None
 
-    async def find_by_id(self, id: str) -> Episode | None:
+    async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this journal ID, as cited by `Evidence`, or None."""
         events = await self.query_events("events_by_id", ids=[id])
         return events[0] if events else None
 
-    async def read_trail(self, id: str) -> list[Episode]:
+    async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
         return await self.query_events("trail_of_entry", id=id)
 
@@ -249,19 +251,21 @@ class PostgresJournal:
         """Search a project's notes, passages and messages."""
         rows = await self._postgres.fetch_all("search_texts", **query._replace(ids=list(query.ids))._asdict())
         return [
-            FoundText(cast("Episode[ProjectText]", parse_episode(row)), score, is_common, set(withheld))
+            FoundText(cast("StoredEvent[ProjectText]", parse_stored_event(row)), score, is_common, set(withheld))
             for *row, score, is_common, withheld in rows
         ]
 
-    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the events in which a twin used or took back any of these entries and posts, oldest first."""
         return await self.query_events("disclosures_of_sources", stream=stream, ids=list(ids))
 
-    async def read_texts(self, stream: str, after: int, limit: int) -> list[Episode]:
+    async def read_texts(self, stream: str, after: int, limit: int) -> list[StoredEvent]:
         """Return the next `limit` texts after the version `after`, for entity extraction."""
         return await self.query_events("texts_after", stream=stream, after=after, limit=limit)
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6, offset: int = 0) -> list[Episode[ChatTurn]]:
+    async def read_turns(
+        self, person: str, session_id: str, last: int = 6, offset: int = 0
+    ) -> list[StoredEvent[ChatTurn]]:
         """Return the last turns of a chat session, oldest first, leaving out the newest `offset`."""
         turns = await self.query_events("last_turns", person=person, session_id=session_id, last=last, offset=offset)
         return select(reversed(turns), MessageSent, MessageAnswered)
@@ -278,10 +282,12 @@ class PostgresJournal:
         )
         return rows[0]
 
-    async def read_about[E: Explained | ChoiceMade](self, stream: str, kind: type[E], subject: str) -> list[Episode[E]]:
+    async def read_about[E: Explained | ChoiceMade](
+        self, stream: str, kind: type[E], subject: str
+    ) -> list[StoredEvent[E]]:
         """Return the explanations for a room's ID, or the choices on a subject without its "#issue", oldest first."""
         rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
-        return select(map(parse_episode, rows), kind)
+        return select(map(parse_stored_event, rows), kind)
 
     async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""
@@ -299,42 +305,42 @@ class PostgresJournal:
         """Return the rows of `listed_rooms` for those of these rooms that exist, in order."""
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
-    async def list_ballots_awaiting_import(self) -> list[Episode[BallotCast]]:
+    async def list_ballots_awaiting_import(self) -> list[StoredEvent[BallotCast]]:
         """List the ballots of open rooms that were cast during an import, and have not been asked for again."""
-        return select(parse_valid_episodes(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
+        return select(parse_valid_events(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
 
     def listen(self) -> AsyncGenerator[str]:
         """Yield a stream's address after each append that somebody may wait for, and "" if any may have been missed."""
         return self._postgres.listen("journal")
 
-    async def query_events(self, name: str, **parameters: object) -> list[Episode]:
+    async def query_events(self, name: str, **parameters: object) -> list[StoredEvent]:
         """Run a statement of `queries.sql` that selects events."""
-        return [parse_episode(row) for row in await self._postgres.fetch_all(name, **parameters)]
+        return [parse_stored_event(row) for row in await self._postgres.fetch_all(name, **parameters)]
 
 
-async def append_within(connection: Connection, draft: Draft, transaction_id: str) -> Episode:
+async def append_within(connection: Connection, new: NewEvent, transaction_id: str) -> StoredEvent:
     """Append an event in the caller's transaction, recorded at the time at which it occurred."""
-    writer = _EventWriter(transaction_id, draft.occurred_at)
-    return (await writer.append(connection, _DraftBatch.from_drafts([draft])))[0]
+    writer = _EventWriter(transaction_id, new.occurred_at)
+    return (await writer.append(connection, _EventBatch.from_events([new])))[0]
 
 
 @dataclass(frozen=True)
-class _DraftBatch:
-    """Validated drafts. `first` holds the first draft of each key, as it will be read back."""
+class _EventBatch:
+    """Validated events. `first` holds the first draft of each key, as it will be read back."""
 
-    drafts: Sequence[Draft]
-    first: dict[_EventKey, Draft]
+    events: Sequence[NewEvent]
+    first: dict[_EventKey, NewEvent]
 
     @classmethod
-    def from_drafts(cls, drafts: Sequence[Draft]) -> "_DraftBatch":
-        first: dict[_EventKey, Draft] = {}
-        for draft in drafts:
-            if (draft.stream, draft.key) not in first:
-                first[draft.stream, draft.key] = draft.replace(event=normalise_event(draft.event))
-        return cls(drafts, first)
+    def from_events(cls, events: Sequence[NewEvent]) -> "_EventBatch":
+        first: dict[_EventKey, NewEvent] = {}
+        for new in events:
+            if (new.stream, new.key) not in first:
+                first[new.stream, new.key] = new.replace(event=normalise_event(new.event))
+        return cls(events, first)
 
-    def order_like_drafts(self, stored: Mapping[_EventKey, Episode]) -> list[Episode]:
-        return [stored[draft.stream, draft.key] for draft in self.drafts]
+    def order_like_events(self, stored: Mapping[_EventKey, StoredEvent]) -> list[StoredEvent]:
+        return [stored[new.stream, new.key] for new in self.events]
 
 
 @dataclass(frozen=True)
@@ -344,29 +350,29 @@ class _EventWriter:
     transaction_id: str
     at: datetime
 
-    async def append(self, connection: Connection, batch: _DraftBatch) -> list[Episode]:
-        """Write the new drafts in the caller's transaction, and return the stored events of all."""
-        await _lock_streams(connection, sorted({draft.stream for draft in batch.drafts}), self.transaction_id)
+    async def append(self, connection: Connection, batch: _EventBatch) -> list[StoredEvent]:
+        """Write the new events in the caller's transaction, and return the stored events of all."""
+        await _lock_streams(connection, sorted({new.stream for new in batch.events}), self.transaction_id)
         stored = await _fetch_by_key(connection, list(batch.first))
-        if new_drafts := [draft for name, draft in batch.first.items() if name not in stored]:
-            stored |= await self._write(connection, new_drafts, ())
-        return batch.order_like_drafts(stored)
+        if new_events := [new for name, new in batch.first.items() if name not in stored]:
+            stored |= await self._write(connection, new_events, ())
+        return batch.order_like_events(stored)
 
     async def try_fast_append(
-        self, batch: _DraftBatch, fences: Sequence[Fence], connection: Connection
-    ) -> list[Episode]:
+        self, batch: _EventBatch, fences: Sequence[Fence], connection: Connection
+    ) -> list[StoredEvent]:
         """Append in one round trip. Write and return nothing if a key exists or a fence is stale."""
         try:
             written = await self._write(connection, list(batch.first.values()), fences)
         except UniqueViolation:  # a concurrent writer used one of the keys
             return []
-        return batch.order_like_drafts(written) if written else []
+        return batch.order_like_events(written) if written else []
 
     async def _write(
-        self, connection: Connection, new_drafts: Sequence[Draft], fences: Sequence[Fence]
-    ) -> dict[_EventKey, Episode]:
-        counters = {draft.stream: count(1) for draft in new_drafts}
-        numbered = [(draft, next(counters[draft.stream])) for draft in new_drafts]
+        self, connection: Connection, new_events: Sequence[NewEvent], fences: Sequence[Fence]
+    ) -> dict[_EventKey, StoredEvent]:
+        counters = {new.stream: count(1) for new in new_events}
+        numbered = [(new, next(counters[new.stream])) for new in new_events]
         parameters = {
             "events": Jsonb([_build_row(*each) for each in numbered]),
             "at": self.at,
@@ -375,26 +381,26 @@ class _EventWriter:
         }
         heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
         return {
-            (draft.stream, draft.key): draft.to_episode(
-                version=heads[draft.stream] + offset,
+            (new.stream, new.key): new.to_stored(
+                version=heads[new.stream] + offset,
                 recorded_at=self.at,
                 transaction_id=self.transaction_id,
             )
-            for draft, offset in numbered
+            for new, offset in numbered
             if heads
         }
 
 
-def _build_row(draft: Draft, offset: int) -> dict[str, object]:
+def _build_row(new: NewEvent, offset: int) -> dict[str, object]:
     return {
-        "stream": draft.stream,
+        "stream": new.stream,
         "place": offset,
-        "id": str(draft.id),
-        "kind": draft.event.kind,
-        "key": draft.key,
-        "occurred_at": draft.occurred_at.isoformat(),
-        "payload": encode_payload(draft.event),
-        "projected": draft.event.kind in PROJECTED_KINDS,
+        "id": str(new.id),
+        "kind": new.event.kind,
+        "key": new.key,
+        "occurred_at": new.occurred_at.isoformat(),
+        "payload": encode_payload(new.event),
+        "projected": new.event.kind in PROJECTED_KINDS,
     }
 
 
@@ -411,13 +417,13 @@ async def _lock_streams(connection: Connection, addresses: list[str], transactio
     await connection.execute(SQL["lock_streams"], {"addresses": addresses, "transaction_id": transaction_id})
 
 
-async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, Episode]:
+async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, StoredEvent]:
     parameters = {"streams": [stream for stream, _ in names], "keys": [key for _, key in names]}
     return {
         (events.stream, events.key): events for events in await _fetch_events(connection, "events_by_key", parameters)
     }
 
 
-async def _fetch_events(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[Episode]:
+async def _fetch_events(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[StoredEvent]:
     cursor = await connection.execute(SQL[name], parameters)
-    return [parse_episode(row) for row in await cursor.fetchall()]
+    return [parse_stored_event(row) for row in await cursor.fetchall()]

@@ -6,7 +6,7 @@ from memory.journal.events import EventQuery
 from parley.events.imports import DocumentImported
 from parley.extraction import SourceText
 from parley.identity import twin_address
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 from parley.profile.entries import Statement
 from parley.profile.withheld import fingerprint_texts
 
@@ -23,7 +23,7 @@ class FileQueries:
         texts: Iterable[SourceText] = (),
         files: Collection[str] = (),
         keys: Collection[str] = (),
-    ) -> list[Episode]:
+    ) -> list[StoredEvent]:
         """Return what hides a sentence or bears on a new reading, with its corrections, oldest first.
 
         Args:
@@ -42,24 +42,24 @@ class FileQueries:
             keys=list(keys),
         )
 
-    async def read_keys(self, keys: Collection[str]) -> list[Episode]:
+    async def read_keys(self, keys: Collection[str]) -> list[StoredEvent]:
         """Return the events with these keys, oldest first."""
         found = await self._query("events_by_key", streams=[self._stream] * len(keys), keys=list(keys))
         return sorted(found, key=lambda each: each.version)
 
-    async def read_links(self, files: Collection[str]) -> list[Episode]:
+    async def read_links(self, files: Collection[str]) -> list[StoredEvent]:
         """Return the links of these files, those that the person has answered, and these files' edits of items."""
         return await self._query("links_of_files", stream=self._stream, files=list(files))
 
-    async def read_rulings(self, events: Iterable[Episode]) -> list[Episode]:
+    async def read_rulings(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
         """Return what retracts, restores, forgets or corrects these events."""
         return await self._query("rulings_on_events", ids=[str(each.id) for each in events])
 
-    async def read_files(self, files: Collection[str]) -> list[Episode]:
+    async def read_files(self, files: Collection[str]) -> list[StoredEvent]:
         """Return the events of calendars and notes."""
         return await self._query("events_of_files", stream=self._stream, files=list(files))
 
-    async def read_items(self, items: Collection[str]) -> list[Episode]:
+    async def read_items(self, items: Collection[str]) -> list[StoredEvent]:
         """Return the events of all versions of the items with these IDs."""
         return await self._query("events_of_items", stream=self._stream, items=list(items)) if items else []
 
@@ -79,6 +79,6 @@ class FileQueries:
         found = await self._query(statement, stream=self._stream, **parameters)
         return {each.sha256 for each in select_events(found, DocumentImported)}
 
-    async def find_shared_copies(self, keys: Collection[str]) -> list[Episode]:
+    async def find_shared_copies(self, keys: Collection[str]) -> list[StoredEvent]:
         """Return the passages of the texts that were shared under these keys, in any project."""
         return await self._query("shared_copies", keys=list(keys)) if keys else []

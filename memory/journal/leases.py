@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from functools import partial
 
-from memory.journal.rows import parse_episode
+from memory.journal.rows import parse_stored_event
 from memory.postgres import SQL, Connection, Postgres, PostgresStore
 from parley.batching import Batcher
 from parley.errors import Fenced
 from parley.identity import new_transaction, twin_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.records import Fence
 
 
@@ -111,10 +111,12 @@ class PostgresLeases:
 class PostgresSnapshots(PostgresStore):
     """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
 
-    async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
+    async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
         """Return the state of a stream such as "twin/ana" as JSON, and its events, or None if none has `schema`."""
         for (state,) in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
-            return state, list(map(parse_episode, await self._postgres.fetch_all("snapshot_events", address=address)))
+            return state, list(
+                map(parse_stored_event, await self._postgres.fetch_all("snapshot_events", address=address))
+            )
         return None
 
     async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:

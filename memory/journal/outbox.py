@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from itertools import groupby
 
 from memory.journal.events import PROJECTED_KINDS
-from memory.journal.rows import InvalidEventError, parse_episode
+from memory.journal.rows import InvalidEventError, parse_stored_event
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.records import Value
 
 log = logging.getLogger(__name__)
@@ -21,7 +21,7 @@ class OutboxRow(Value):
 
     id: int
     attempts: int
-    episode: Episode
+    stored: StoredEvent
 
 
 class OutboxBatch(Value):
@@ -31,9 +31,9 @@ class OutboxBatch(Value):
     rows: tuple[OutboxRow, ...]
 
     @property
-    def episodes(self) -> tuple[Episode, ...]:
+    def events(self) -> tuple[StoredEvent, ...]:
         """The rows' events."""
-        return tuple(row.episode for row in self.rows)
+        return tuple(row.stored for row in self.rows)
 
     @property
     def ids(self) -> tuple[int, ...]:
@@ -83,15 +83,15 @@ class Outbox:
             if stream in held_back:
                 continue
             try:
-                rows.append(OutboxRow(id=id, attempts=attempts, episode=parse_episode([stream, *columns])))
+                rows.append(OutboxRow(id=id, attempts=attempts, stored=parse_stored_event([stream, *columns])))
             except InvalidEventError as error:  # It must not stop the other streams.
                 log.warning("%s; its stream stays in the outbox", error)
                 held_back.add(stream)
                 await self.record_failure(id, f"{error.code}: {error}")
-        rows.sort(key=lambda row: (row.episode.stream, row.episode.version))
+        rows.sort(key=lambda row: (row.stored.stream, row.stored.version))
         batches = [
             OutboxBatch(stream=stream, rows=tuple(group))
-            for stream, group in groupby(rows, lambda row: row.episode.stream)
+            for stream, group in groupby(rows, lambda row: row.stored.stream)
         ]
         return sorted(batches, key=lambda batch: batch.rows[0].id)
 

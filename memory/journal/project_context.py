@@ -6,15 +6,15 @@ from uuid import UUID
 from pydantic import Field
 
 from memory.journal.events import EventQuery
-from memory.journal.rows import parse_episode
+from memory.journal.rows import parse_stored_event
 from memory.postgres import Postgres, PostgresStore
 from parley.context import ContextValue
 from parley.events.project import MessagePosted, NoteAdded
 from parley.identity import project_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.records import Value
 
-type StoredMessage = Episode[MessagePosted]
+type StoredMessage = StoredEvent[MessagePosted]
 
 DESCRIPTION = "description"  # the slot of a project's description
 
@@ -46,10 +46,10 @@ class ContextStore(PostgresStore):
         page = {"stream": project_address(project), "limit": limit, "offset": offset, "superseded": superseded}
         return (await self._postgres.fetch_records(ProjectNote, "list_notes", **page))[::-1]
 
-    async def list_descriptions(self, project: str) -> list[Episode[NoteAdded]]:
+    async def list_descriptions(self, project: str) -> list[StoredEvent[NoteAdded]]:
         """List the current entry that describes the project, if there is one."""
         rows = await self._postgres.fetch_all("current_notes", stream=project_address(project), slot=DESCRIPTION, id="")
-        return select(map(parse_episode, rows), NoteAdded)
+        return select(map(parse_stored_event, rows), NoteAdded)
 
     async def get_description(self, project: str) -> str:
         """Return what the project is about, or "" if nobody has said."""
@@ -77,9 +77,9 @@ class MessageStore:
         found = select(await self._read("events_by_id", ids=[parsed]), MessagePosted)
         return found[0] if found and found[0].stream == self._stream else None
 
-    async def list_updates(self, messages: Sequence[StoredMessage]) -> list[Episode]:
+    async def list_updates(self, messages: Sequence[StoredMessage]) -> list[StoredEvent]:
         """Return the withdrawals of these messages and the questions raised from them, oldest first."""
         return await self._read("message_updates", ids=[str(each.id) for each in messages])
 
-    async def _read(self, query: str, **parameters: object) -> list[Episode]:
-        return list(map(parse_episode, await self._postgres.fetch_all(query, stream=self._stream, **parameters)))
+    async def _read(self, query: str, **parameters: object) -> list[StoredEvent]:
+        return list(map(parse_stored_event, await self._postgres.fetch_all(query, stream=self._stream, **parameters)))

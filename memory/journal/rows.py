@@ -10,7 +10,7 @@ from pydantic_core import PydanticSerializationError
 from parley.errors import RequestError, SyncError
 from parley.events import JournalEvent
 from parley.events.base import Event
-from parley.journal import Episode
+from parley.journal import StoredEvent
 
 log = logging.getLogger(__name__)
 
@@ -22,7 +22,7 @@ class InvalidEventError(SyncError):
     """A stored event does not match its type. The message names the event and its fields, but no values."""
 
 
-def parse_episode(row: Sequence[Any]) -> Episode:
+def parse_stored_event(row: Sequence[Any]) -> StoredEvent:
     """Parse the columns stream, version, kind, key, occurred_at, recorded_at, transaction_id and payload.
 
     Raises:
@@ -34,7 +34,7 @@ def parse_episode(row: Sequence[Any]) -> Episode:
     except ValidationError as error:
         message = f"Event {version} of {stream} is not a valid {kind!r} event ({_describe_problems(error)})"
         raise InvalidEventError(message) from None  # The cause quotes the payload, which must not be logged.
-    return Episode(
+    return StoredEvent(
         stream=stream,
         version=version,
         key=key,
@@ -45,11 +45,11 @@ def parse_episode(row: Sequence[Any]) -> Episode:
     )
 
 
-def parse_valid_episodes(rows: Iterable[Sequence[Any]]) -> Iterator[Episode]:
+def parse_valid_events(rows: Iterable[Sequence[Any]]) -> Iterator[StoredEvent]:
     """Parse rows from many streams. An invalid event is logged and left out, so that it does not hide the others."""
     for row in rows:
         try:
-            yield parse_episode(row)
+            yield parse_stored_event(row)
         except InvalidEventError as error:
             log.warning("%s; it is left out", error)
 

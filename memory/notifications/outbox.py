@@ -20,7 +20,7 @@ class QueuedRoom(Value):
     version: int
 
 
-class NotificationDraft(Value):
+class NewNotification(Value):
     """A notification that applies now. It is new if `version`, of the event that caused it, has increased."""
 
     person: str
@@ -33,11 +33,11 @@ class RoomNotifications(Value):
 
     Attributes:
         remind_in_s: The seconds until a reminder is due, if one is.
-        closing: The stream version of the verdict, while the room is closed. Requests to reopen others have lapsed.
+        closing: The stream version of the result, while the room is closed. Requests to reopen others have lapsed.
     """
 
     project: str
-    drafts: tuple[NotificationDraft, ...]
+    notifications: tuple[NewNotification, ...]
     remind_in_s: float | None = None
     closing: int | None = None
 
@@ -84,9 +84,9 @@ class NotificationOutbox:
         """Store a room's notifications, hide its other ones, and queue the new ones for e-mail in `delay_s`."""
         values = room.model_dump() | {
             "project": current.project,
-            "people": [each.person for each in current.drafts],
-            "kinds": [each.kind for each in current.drafts],
-            "versions": [each.version for each in current.drafts],
+            "people": [each.person for each in current.notifications],
+            "kinds": [each.kind for each in current.notifications],
+            "versions": [each.version for each in current.notifications],
             "again_s": current.remind_in_s,
             "closing": current.closing,
             "delay_s": delay_s,
@@ -99,9 +99,9 @@ class NotificationOutbox:
 
         await self._postgres.run(work)
 
-    async def put(self, stream: str, project: str, draft: NotificationDraft) -> None:
+    async def put(self, stream: str, project: str, notification: NewNotification) -> None:
         """Store a notification about the room at the address `stream` that does not follow from its events."""
-        due = {"people": [draft.person], "kinds": [draft.kind], "versions": [draft.version]}
+        due = {"people": [notification.person], "kinds": [notification.kind], "versions": [notification.version]}
         await self._postgres.execute("put_notifications", **due, stream=stream, project=project, delay_s=0)
 
     async def claim_email(self) -> Notification | None:

@@ -38,7 +38,7 @@ type Row = dict[str, Any]
 
 
 class Mem0Cloud:
-    """A `Recall` on Mem0 Cloud. It connects on first use and stores texts verbatim (`infer=False`)."""
+    """A `MemoryStore` on Mem0 Cloud. It connects on first use and stores texts verbatim (`infer=False`)."""
 
     def __init__(self, api_key: str, settings: Mem0Settings, clock: Clock, cooldown_s: float = COOLDOWN_S) -> None:
         self._api_key, self._settings, self._clock = api_key, settings, clock

@@ -65,8 +65,8 @@ def _build_embedder_config() -> dict[str, Any]:
     return {"provider": "langchain", "config": {"model": ParleyEmbeddings()}}
 
 
-class Mem0Recall:
-    """A `Recall` on Mem0's open-source library. It connects on first use.
+class Mem0Store:
+    """A `MemoryStore` on Mem0's open-source library. It connects on first use.
 
     Args:
         source: A Postgres connection string, or a function that starts the server and returns one.

@@ -20,7 +20,7 @@ from memory.retrieval.conversations import (
 )
 from memory.retrieval.keyword_index import KeywordIndex, tokenize
 from memory.retrieval.query import find_names, find_subjects, strip_names, to_first_person
-from parley.ports import Recall
+from parley.ports import MemoryStore
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
 
@@ -64,8 +64,8 @@ class Namespace:
         known: All memories by ID.
     """
 
-    def __init__(self, person: str, recall: Recall, memories: Iterable[Memory]) -> None:
-        self._person, self._recall = person, recall
+    def __init__(self, person: str, memory_store: MemoryStore, memories: Iterable[Memory]) -> None:
+        self._person, self._memory_store = person, memory_store
         self.known: dict[str, Memory] = {}
         self._index, self._question_index = KeywordIndex(), KeywordIndex()
         self._questions: dict[str, Memory] = {}
@@ -175,7 +175,7 @@ class Namespace:
             RetrievalError: The store is unavailable.
         """
         question = to_first_person(search.text, search.names)
-        nearest = await self._recall.search(self._person, question, limit=_MAX_CANDIDATES, questions=False)
+        nearest = await self._memory_store.search(self._person, question, limit=_MAX_CANDIDATES, questions=False)
         ranked = self._rank_memories(search, nearest)
         messages = iter(self._rank_messages(search, nearest) if self._sessions else ())
         return deduplicate(

@@ -1,4 +1,4 @@
-"""Webhooks and their deliveries. A trigger creates each delivery in its verdict's transaction."""
+"""Webhooks and their deliveries. A trigger creates each delivery in its result's transaction."""
 
 import base64
 import secrets
@@ -23,7 +23,7 @@ class Webhook(Value):
 
 
 class WebhookDelivery(Value):
-    """A verdict to send to a webhook. `event` is its journal ID; `attempts` includes the current one."""
+    """A result to send to a webhook. `event` is its journal ID; `attempts` includes the current one."""
 
     webhook: str
     event: str
@@ -47,7 +47,7 @@ class WebhookStore(PostgresStore):
 
         Args:
             project: The project's ID.
-            url: Where verdicts are posted.
+            url: Where results are posted.
             subject: The token subject of the caller.
             member: If set, the webhook is deleted when this person leaves the project.
             planner: If set, the webhook is deleted with this planner's admission.

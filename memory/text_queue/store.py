@@ -7,7 +7,7 @@ from typing import Literal
 from memory.jobs import NewJob, enqueue, expedite_job
 from memory.journal.uploads import FileKey
 from memory.postgres import SQL, Connection, Postgres, parse_row
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.records import Value
 
 READ_TEXT_TASK = "read_text"
@@ -132,7 +132,12 @@ class TextQueue:
         return await self._postgres.fetch_record(QueuedFile, "file_of_queued_text", person=self._person, id=id)
 
     async def finish(
-        self, file: FileKey, ids: Collection[str], state: TextState | None, connection: Connection, _: Sequence[Episode]
+        self,
+        file: FileKey,
+        ids: Collection[str],
+        state: TextState | None,
+        connection: Connection,
+        _: Sequence[StoredEvent],
     ) -> None:
         """Mark a file's texts like `mark_texts`, in the transaction that journals their statements."""
         await mark_texts(connection, ids, state)
@@ -146,7 +151,7 @@ class TextQueue:
         """Show on the unfinished files why they wait. None clears that."""
         await self._postgres.execute("report_llm_delay", person=self._person, reason=reason)
 
-    async def select_unread(self, events: Sequence[Episode]) -> set[str]:
+    async def select_unread(self, events: Sequence[StoredEvent]) -> set[str]:
         """Return the IDs of those events that have not been read for privacy."""
         return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[each.id for each in events])}
 

@@ -11,8 +11,8 @@ from negotiation.context.supersession import find_precedents, judge_answers
 from negotiation.parsing.context_draft import (
     CONTEXT_PROMPT,
     PLAN_CONTEXT_PROMPT,
-    ContextDraft,
-    DraftRule,
+    ContextOutput,
+    RuleOutput,
     write_sources,
 )
 from negotiation.parsing.llm import check_citations
@@ -75,27 +75,27 @@ class ContextReader:
             return context
         judged = (*context.judged, *new.values())
         try:
-            drafts = await READ_CONTEXT.run(self.model, proposal, asked)
+            outputs = await READ_CONTEXT.run(self.model, proposal, asked)
         except LlmError as error:
             return context.replace(llm_failure=error.failure)
 
         def extend(rule: ContextRule) -> ContextRule:
             judge = judge_answers if isinstance(rule, Precedent) else _list_judgements
-            own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
-            added = (each for draft in own for each in judge(draft, proposal) if each.label in new)
+            own = (output for output in outputs if rule in asked and output.source == asked.index(rule) + 1)
+            added = (each for output in own for each in judge(output, proposal) if each.label in new)
             return rule.replace(judgements=(*rule.judgements, *added))
 
         rules, precedents = tuple(map(extend, context.rules)), tuple(map(extend, context.precedents))
         return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
-async def _draft_rules(model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[DraftRule]:
+async def _output_rules(model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[RuleOutput]:
     return await _request_in_parts(model, proposal, sources, list(_hash_labels(proposal)))
 
 
 async def _request_in_parts(
     model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
-) -> Sequence[DraftRule]:
+) -> Sequence[RuleOutput]:
     """Halve the sources or the options of a request that is too large, whichever take more space."""
     ask = partial(_request_in_parts, model, proposal)
     try:
@@ -112,34 +112,34 @@ async def _request_in_parts(
     return [*earlier, *(each.replace(source=each.source + half) for each in later)]
 
 
-def _join_judgements(drafts: Sequence[DraftRule]) -> list[DraftRule]:
+def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
     """Merge the drafts of a rule that were written about different options."""
-    joined: dict[DraftRule, DraftRule] = {}
-    for draft in drafts:
-        rule = draft.replace(violated=(), met=())
+    joined: dict[RuleOutput, RuleOutput] = {}
+    for output in outputs:
+        rule = output.replace(violated=(), met=())
         known = joined.get(rule, rule)
-        joined[rule] = rule.replace(violated=known.violated + draft.violated, met=known.met + draft.met)
+        joined[rule] = rule.replace(violated=known.violated + output.violated, met=known.met + output.met)
     return list(joined.values())
 
 
 async def _request_rules(
     model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
-) -> Sequence[DraftRule]:
+) -> Sequence[RuleOutput]:
     prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
     messages = compose_prompt(PLAN_CONTEXT_PROMPT if proposal.plan else prompt, _write_input(proposal, sources, labels))
 
-    def read(draft: ContextDraft) -> Sequence[DraftRule]:
-        check_citations(draft.context, sources, len(proposal.issues))
+    def read(output: ContextOutput) -> Sequence[RuleOutput]:
+        check_citations(output.context, sources, len(proposal.issues))
         items = [split_words(each.label) for each in proposal.plan.items] if proposal.plan else []
-        for label in (label for rule in draft.context for label in rule.violated):
+        for label in (label for rule in output.context for label in rule.violated):
             if items and split_words(label) not in items:
                 raise ValueError(f"{label!r} is not the label of an option")
-        return draft.context
+        return output.context
 
-    return await ask_and_read(model, messages, ContextDraft, read)
+    return await ask_and_read(model, messages, ContextOutput, read)
 
 
-READ_CONTEXT = Job("parse", llm=_draft_rules, cached=False)
+READ_CONTEXT = Job("parse", llm=_output_rules, cached=False)
 
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
@@ -153,34 +153,34 @@ def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
 
 
 def build_context(
-    proposal: Proposal, sources: Sequence[ContextSource], drafts: Sequence[DraftRule] | None
+    proposal: Proposal, sources: Sequence[ContextSource], outputs: Sequence[RuleOutput] | None
 ) -> ProjectContext:
     """Combine typed entries with the LLM's verified rules. Text whose rule fails verification counts as unread.
 
     Args:
         proposal: The question and its issues.
         sources: The context, oldest first.
-        drafts: What the LLM found in `fit_prompt(sources)`, or None if none has read it.
+        outputs: What the LLM found in `fit_prompt(sources)`, or None if none has read it.
     """
-    given = () if drafts is None else fit_prompt(sources)
+    given = () if outputs is None else fit_prompt(sources)
 
-    def find_drafts(source: ContextSource) -> list[DraftRule] | None:
-        if drafts is None or source not in given:
+    def find_events(source: ContextSource) -> list[RuleOutput] | None:
+        if outputs is None or source not in given:
             return None
         number = given.index(source) + 1
-        return [each for each in drafts if each.source == number]
+        return [each for each in outputs if each.source == number]
 
-    precedents = find_precedents(proposal, {x: find_drafts(x) for x in sources if isinstance(x, DecisionSource)})
+    precedents = find_precedents(proposal, {x: find_events(x) for x in sources if isinstance(x, DecisionSource)})
     rules, unread = list[ContextRule](), list[ContextCitation]()
     for source in sources:
         is_unsettled = isinstance(source, DecisionSource) and not source.entry.decision.binding
         if is_unsettled or any(each.covers(source) for each in precedents):
             continue
-        own = find_drafts(source)
+        own = find_events(source)
         found, is_unread = list[ContextRule](), own is None and _is_worth_showing(source, proposal)
-        for draft in own or ():
+        for output in own or ():
             try:
-                found.append(_verify_rule(draft, source, proposal))
+                found.append(_verify_rule(output, source, proposal))
             except ValueError:
                 is_unread = True
         if source.value and (not found or _binds_everything(source.value)):
@@ -203,19 +203,19 @@ def build_context(
         rules=tuple(rules),
         unread=tuple(unread),
         precedents=tuple(precedents),
-        judged=None if drafts is None else tuple(_hash_labels(proposal).values()),
+        judged=None if outputs is None else tuple(_hash_labels(proposal).values()),
         group_size=len(proposal.participants),
     )
 
 
 def list_decision_ids(sources: Sequence[ContextSource]) -> tuple[str, ...]:
     """Return the IDs of the decisions among these sources."""
-    return tuple(dict.fromkeys(each.source for each in sources if each.origin == "verdict"))
+    return tuple(dict.fromkeys(each.source for each in sources if each.origin == "result"))
 
 
 def compute_digest(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
     """Hash what a reading depends on. Of decisions it notes only whether there are any."""
-    texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "verdict"]
+    texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "result"]
     names = (issue.name for issue in proposal.issues)
     return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if sources else ""
 
@@ -286,21 +286,21 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     return tuple(issue.name for issue in found if issue.judges_candidates)
 
 
-def _verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> ContextRule:
+def _verify_rule(output: RuleOutput, source: ContextSource, proposal: Proposal) -> ContextRule:
     """Convert a draft. A typed entry keeps its own value and text.
 
     Raises:
         ValueError: The draft is incomplete, or its source does not say it.
     """
     if source.value is None:
-        quote = " ".join(copy_quote(draft.quote, source.quote).split())
-        source = source.replace(quote=quote, value=_convert_value(draft.replace(quote=quote), source.quote))
-    issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in draft.issues)
+        quote = " ".join(copy_quote(output.quote, source.quote).split())
+        source = source.replace(quote=quote, value=_convert_value(output.replace(quote=quote), source.quote))
+    issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in output.issues)
     return ContextRule(
         **dict(source.to_citation()),
         value=source.value,
         issues=issues,
-        judgements=_list_judgements(draft, proposal),
+        judgements=_list_judgements(output, proposal),
     )
 
 
@@ -311,9 +311,9 @@ def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
     return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
 
 
-def _list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgement, ...]:
+def _list_judgements(output: RuleOutput, proposal: Proposal) -> tuple[RuleJudgement, ...]:
     """Return the draft's findings on options that exist."""
-    violated, met = ([split_words(label) for label in labels] for labels in (draft.violated, draft.met))
+    violated, met = ([split_words(label) for label in labels] for labels in (output.violated, output.met))
     return tuple(
         RuleJudgement(label=each.label, status="violated" if words in violated else "met")
         for issue in proposal.issues
@@ -322,31 +322,31 @@ def _list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgemen
     )
 
 
-def _convert_value(draft: DraftRule, text: str) -> ContextValue | None:
-    if draft.type in ("requirement", "revisited"):
+def _convert_value(output: RuleOutput, text: str) -> ContextValue | None:
+    if output.type in ("requirement", "revisited"):
         return None
-    if not all(word in fold_text(text) for name in draft.names for word in split_words(name)):
+    if not all(word in fold_text(text) for name in output.names for word in split_words(name)):
         raise ValueError("a name is not in its source")
-    match draft.type:
+    match output.type:
         case "budget":
-            return ProjectBudget(limit=_convert_price(draft))
+            return ProjectBudget(limit=_convert_price(output))
         case "shortlist":
-            return ProjectShortlist(options=draft.names)
+            return ProjectShortlist(options=output.names)
         case "exclusion":
-            return ProjectExclusion(options=draft.names, first_day=draft.first_day, last_day=draft.last_day)
+            return ProjectExclusion(options=output.names, first_day=output.first_day, last_day=output.last_day)
         case "fact":
-            (name,) = draft.names
-            prices = () if draft.amount is None else (_convert_price(draft),)
+            (name,) = output.names
+            prices = () if output.amount is None else (_convert_price(output),)
             return ProjectFact(option=name, attributes=OptionAttributes(prices=prices))
 
 
-def _convert_price(draft: DraftRule) -> Price:
+def _convert_price(output: RuleOutput) -> Price:
     """An amount is taken on trust only if the quote has no number that code can read."""
-    if draft.amount is None:
+    if output.amount is None:
         raise ValueError("the amount is missing")
-    amount = Decimal(f"{draft.amount:.15g}")
-    numbers = (f"€{word}" for word in COMPOUND.findall(digitise_numbers(draft.quote.lower())))
-    written = {price.amount for text in (draft.quote, *numbers) for price in parse_prices(text)}
+    amount = Decimal(f"{output.amount:.15g}")
+    numbers = (f"€{word}" for word in COMPOUND.findall(digitise_numbers(output.quote.lower())))
+    written = {price.amount for text in (output.quote, *numbers) for price in parse_prices(text)}
     if written and amount not in written:
         raise ValueError("the amount is not in the quote")
-    return Price(amount=amount, currency=draft.currency.upper() if draft.currency else None, per=draft.per)
+    return Price(amount=amount, currency=output.currency.upper() if output.currency else None, per=output.per)

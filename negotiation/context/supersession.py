@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from negotiation.context.guests import hide_context
-from negotiation.parsing.context_draft import DraftRule
+from negotiation.parsing.context_draft import RuleOutput
 from parley.context import UNCHECKED_DECISIONS, DecisionSource, Precedent, ProjectContext, RuleJudgement
 from parley.context_checks import fill_shortlists
 from parley.decisions import DecisionWarning, LogEntry
@@ -115,7 +115,7 @@ def _quote(precedent: Precedent) -> str:
 
 
 def find_precedents(
-    proposal: Proposal, readings: Mapping[DecisionSource, Sequence[DraftRule] | None]
+    proposal: Proposal, readings: Mapping[DecisionSource, Sequence[RuleOutput] | None]
 ) -> list[Precedent]:
     """Return what a question puts in doubt. A plan overturns nothing.
 
@@ -125,25 +125,25 @@ def find_precedents(
     if proposal.plan:
         return []
     repeated, judged, unread = dict[str, Precedent](), list[Precedent](), list[DecisionSource]()
-    for source, drafts in readings.items():
+    for source, outputs in readings.items():
         is_named = source.source in proposal.project_context.supersedes
-        if source.item is None and (is_named or _is_repeated(source.entry, proposal, is_read=drafts is not None)):
+        if source.item is None and (is_named or _is_repeated(source.entry, proposal, is_read=outputs is not None)):
             repeated[source.source] = _build_precedent(source)
-        elif drafts is None:
+        elif outputs is None:
             unread.append(source)
         else:
-            judged += _read_drafts(source, drafts, proposal)
+            judged += _read_outputs(source, outputs, proposal)
     partial = {each.decision for each in judged if each.item is not None}
     judged = [each for each in judged if each.item is not None or each.decision not in partial]
     others = (*judged, *_list_related(unread, proposal))
     return [*repeated.values(), *(each for each in others if each.decision not in repeated)]
 
 
-def judge_answers(draft: DraftRule, proposal: Proposal) -> list[RuleJudgement]:
+def judge_answers(output: RuleOutput, proposal: Proposal) -> list[RuleJudgement]:
     """Return whether each answer overturns a decision. Unlike a rule, a decision can also be broken by "no"."""
-    violated, judgements = [split_words(label) for label in draft.violated], []
+    violated, judgements = [split_words(label) for label in output.violated], []
     for number, issue in enumerate(proposal.issues, 1):
-        for answer in issue.candidates if number in draft.issues else ():
+        for answer in issue.candidates if number in output.issues else ():
             names = [answer.label, answer.original.label]
             if answer.is_choice and not issue.declines(answer):
                 names.append(issue.find_outcome(answer).label)
@@ -152,15 +152,15 @@ def judge_answers(draft: DraftRule, proposal: Proposal) -> list[RuleJudgement]:
     return judgements
 
 
-def _read_drafts(source: DecisionSource, drafts: Sequence[DraftRule], proposal: Proposal) -> list[Precedent]:
+def _read_outputs(source: DecisionSource, outputs: Sequence[RuleOutput], proposal: Proposal) -> list[Precedent]:
     """If the LLM names only answers that do not exist, people are asked."""
-    for draft in drafts:
-        issues = [issue.name for number, issue in enumerate(proposal.issues, 1) if number in draft.issues]
-        judgements = judge_answers(draft, proposal)
+    for output in outputs:
+        issues = [issue.name for number, issue in enumerate(proposal.issues, 1) if number in output.issues]
+        judgements = judge_answers(output, proposal)
         if any(each.status == "violated" for each in judgements):
             return [_build_precedent(source).replace(issues=issues, judgements=judgements)]
-        if draft.type == "revisited" and issues:
-            return [_build_precedent(source).replace(is_revisited=None if draft.violated else True)]
+        if output.type == "revisited" and issues:
+            return [_build_precedent(source).replace(is_revisited=None if output.violated else True)]
     return []
 
 

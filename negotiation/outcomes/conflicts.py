@@ -143,9 +143,9 @@ def add_margin(start: datetime, end: datetime) -> Span:
 
 def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
-    episode, asked = record.result_episode, history.get_config(record).proposal
-    assert episode is not None
-    result = episode.event.verdict
+    stored, asked = record.result_event, history.get_config(record).proposal
+    assert stored is not None
+    result = stored.event.result
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
     counted = history.build_proposal(record).issues if chosen else ()
     issues = {
@@ -155,10 +155,10 @@ def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
     departures = []
     for each in history.submissions:
         submission = each.event.submission
-        if isinstance(submission, Left | Removed) and episode.version < each.version <= end:
+        if isinstance(submission, Left | Removed) and stored.version < each.version <= end:
             departures.append(Departure(person=submission.person, at=each.occurred_at))
     return Closing(
-        at=episode.occurred_at,
+        at=stored.occurred_at,
         proposal=asked.replace(issues=tuple(issues.values()), context=(), description=""),
         winner=result.winner,
         provisional=result.provisional,
@@ -197,10 +197,10 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
 
 
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
-    for episode in reversed(history.submissions):
-        vote = episode.event.submission
+    for stored in reversed(history.submissions):
+        vote = stored.event.submission
         if vote.person == person and isinstance(vote, Vote) and not vote.card:  # a card settles no constraint
-            return episode.occurred_at
+            return stored.occurred_at
     return history.get_config().proposal.asked_at
 
 

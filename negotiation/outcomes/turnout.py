@@ -19,8 +19,8 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     """Return the turnout of a room's latest count, or None if the room does not wait for people."""
     config = history.get_config()
     for record in reversed(history.rounds):
-        if record.verdict and record.verdict.turnout:
-            return record.verdict.turnout
+        if record.result and record.result.turnout:
+            return record.result.turnout
     return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
 
 

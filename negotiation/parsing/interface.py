@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.parsing.context_draft import DraftRule
+from negotiation.parsing.context_draft import RuleOutput
 from parley.attributes import Price, RoomRules
 from parley.context import ContextSource
 from parley.questions import Issue
@@ -104,7 +104,7 @@ class ParsedQuestion(Value):
     optional: tuple[str, ...] = ()
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
-    context: tuple[DraftRule, ...] | None = None
+    context: tuple[RuleOutput, ...] | None = None
 
 
 class QuestionParser(Protocol):

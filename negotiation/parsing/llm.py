@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
+from negotiation.parsing.context_draft import CONTEXT_PROMPT, RuleOutput, write_sources
 from negotiation.parsing.given import (
     check_given,
     check_time,
@@ -85,7 +85,7 @@ time that is ambiguous (6/3, "IST", "my time") or that no field can hold ("excep
 
 Put in `unused` every requirement on the result that you could not express in the other fields, such as "Ana and \
 Ben must not share a shift", or "it must allow dogs" if the options do not say whether they do. This makes the \
-verdict provisional, so never list greetings, background, or a request to respect the participants' own tastes, \
+result provisional, so never list greetings, background, or a request to respect the participants' own tastes, \
 needs, skills and calendars, which always happens."""
 
 _Clock = Annotated[str, Field(pattern=r"^([01]?[0-9]|2[0-4]):[0-5][0-9](:00)?$", description="local time, HH:MM")]
@@ -93,7 +93,7 @@ _Quote = Annotated[str, Field(description="copied word for word from the input")
 _Name = Annotated[str, Field(min_length=1, max_length=200, description='short, such as "menu" or "day"')]
 
 
-class DraftTime(Value):
+class TimeOutput(Value):
     """A time."""
 
     first_day: date | None = Field(
@@ -114,7 +114,7 @@ class DraftTime(Value):
     timezone: str | None = Field(default=None, description="IANA name or UTC+2, only if this time names its own zone")
 
 
-class DraftPrice(Value):
+class PriceOutput(Value):
     """A price."""
 
     amount: float
@@ -146,16 +146,16 @@ class AccessClaim(Value):
     quote: _Quote
 
 
-class DraftOption(Value):
+class OptionOutput(Value):
     """An option, task or plan."""
 
     label: str = Field(description="its short name in the question's own words, without remarks")
     facts: list[_Quote] = Field(default=[], description="all else that the question says about it")
     categories: list[Category] = Field(default=[], description='a restaurant: food, place. A bare date: only "time"')
-    time: DraftTime | None = Field(
+    time: TimeOutput | None = Field(
         default=None, description="when it takes place; not opening hours, a deadline or the date of a document"
     )
-    prices: list[DraftPrice] = Field(
+    prices: list[PriceOutput] = Field(
         default=[],
         description="its full cost (0 if free): one sum, with compulsory extras. Several prices are alternatives, "
         "never summed. No deposits or former prices",
@@ -167,12 +167,12 @@ class DraftOption(Value):
     )
 
 
-class DraftChoice(Value):
+class ChoiceOutput(Value):
     """A choice among options."""
 
     type: Literal["choice"]
     name: _Name
-    options: tuple[DraftOption, ...] = ()
+    options: tuple[OptionOutput, ...] = ()
     pick: Literal["one", "some"] = Field(
         default="one",
         description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form. '
@@ -182,12 +182,12 @@ class DraftChoice(Value):
     seats: int | None = Field(default=None, ge=1, description='for "some": how many, if stated')
     personal: bool = Field(default=False, description="each person may leave a member out, as with profile fields")
     is_budget: bool = Field(default=False, description="the options are spending limits for the other issues")
-    time: DraftTime | None = Field(
+    time: TimeOutput | None = Field(
         default=None, description='the fixed time at which people attend any option; not a vague "in July"'
     )
 
 
-class DraftOpenTime(Value):
+class OpenTimeOutput(Value):
     """A time to be found, with no listed options."""
 
     type: Literal["open_time"]
@@ -205,11 +205,11 @@ class DraftOpenTime(Value):
     count: int | None = Field(default=None, ge=1, le=520, description="if it repeats: how many times, if stated")
 
 
-class DraftTask(Value):
+class TaskOutput(Value):
     """A task to assign."""
 
     type: Literal["task"]
-    task: DraftOption
+    task: OptionOutput
     hours: float | None = Field(default=None, gt=0, le=10_000, description="the stated effort")
     people: list[str] = Field(default=[], description="IDs of those who may do it, if the question restricts that")
     after: list[str] = Field(default=[], description="labels of the tasks that must be finished first")
@@ -217,38 +217,38 @@ class DraftTask(Value):
     due: date | None = Field(default=None, description="only if this task has its own deadline")
 
 
-class DraftYesNo(Value):
+class YesNoOutput(Value):
     """A plan to accept or decline."""
 
     type: Literal["yes_no"]
-    plan: DraftOption = Field(description='what happens on "yes"')
+    plan: OptionOutput = Field(description='what happens on "yes"')
     goal: Goal = Field(default="take", description='give_up only if "yes" drops or cancels a thing and starts nothing')
 
 
-class DraftHours(Value):
+class HoursOutput(Value):
     """A limit on hours of work."""
 
     person: str | None = Field(default=None, description="a participant's ID; null for everybody")
     hours: float = Field(ge=0, le=10_000)
 
 
-class DraftOptional(Value):
+class OptionalOutput(Value):
     """A participant who, as the question states, need not attend."""
 
     person: str = Field(description="their ID")
     quote: _Quote
 
 
-class DraftBudget(DraftPrice):
+class BudgetOutput(PriceOutput):
     """The group's spending limit."""
 
     quote: _Quote
 
 
-DraftIssue = DraftChoice | DraftOpenTime | DraftTask | DraftYesNo
+IssueOutput = ChoiceOutput | OpenTimeOutput | TaskOutput | YesNoOutput
 
 
-class QuestionDraft(Value):
+class QuestionOutput(Value):
     """The parsed question."""
 
     intent: Intent = Field(
@@ -256,26 +256,29 @@ class QuestionDraft(Value):
         description="proposal: it submits one plan of several parts for acceptance. revision: it changes an earlier "
         "proposal. feedback: it asks what to change in an earlier proposal. For these three, add no issues",
     )
-    issues: list[Annotated[DraftIssue, Field(discriminator="type")]]
+    issues: list[Annotated[IssueOutput, Field(discriminator="type")]]
     title: str | None = Field(
         default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
     )
     rules: RoomRules = RoomRules()
-    max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks, in all")
+    max_hours: list[HoursOutput] = Field(default=[], description="limits on one person's hours of tasks, in all")
     period: Period | None = Field(
         default=None,
         description="the stated days over which tasks are spread, by default from tomorrow; not their `time`",
     )
-    optional: list[DraftOptional] = Field(default=[], description="all other participants are required")
-    budget: DraftBudget | None = Field(default=None, description="the most that the group will spend")
+    optional: list[OptionalOutput] = Field(default=[], description="all other participants are required")
+    budget: BudgetOutput | None = Field(default=None, description="the most that the group will spend")
     timezone: str | None = Field(
         default=None, description="IANA name, only if the question's hours are in another zone"
     )
     unused: tuple[_Quote, ...] = ()
 
 
-_DraftWithContext = create_model(
-    "QuestionDraft", __base__=QuestionDraft, __doc__=QuestionDraft.__doc__, context=(tuple[DraftRule, ...] | None, None)
+_OutputWithContext = create_model(
+    "QuestionOutput",
+    __base__=QuestionOutput,
+    __doc__=QuestionOutput.__doc__,
+    context=(tuple[RuleOutput, ...] | None, None),
 )
 _PROMPT_WITH_CONTEXT = f"""{SYSTEM_PROMPT}
 
@@ -298,18 +301,18 @@ async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuest
 
 
 async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    prompt, schema = (_PROMPT_WITH_CONTEXT, _DraftWithContext) if request.context else (SYSTEM_PROMPT, QuestionDraft)
+    prompt, schema = (_PROMPT_WITH_CONTEXT, _OutputWithContext) if request.context else (SYSTEM_PROMPT, QuestionOutput)
     messages = compose_prompt(prompt, _write_input(request))
-    return await ask_and_read(model, messages, schema, lambda draft: _Converter(request).convert(draft))
+    return await ask_and_read(model, messages, schema, lambda output: _Converter(request).convert(output))
 
 
-def convert_option(draft: DraftOption, request: ParseRequest) -> Candidate:
+def convert_option(output: OptionOutput, request: ParseRequest) -> Candidate:
     """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
-    choice = DraftChoice(type="choice", name="option", options=(draft,))
-    return _Converter(request).convert(QuestionDraft(issues=[choice])).issues[0].candidates[0]
+    choice = ChoiceOutput(type="choice", name="option", options=(output,))
+    return _Converter(request).convert(QuestionOutput(issues=[choice])).issues[0].candidates[0]
 
 
-def check_citations(rules: Sequence[DraftRule], sources: Sequence[ContextSource], issues: int) -> None:
+def check_citations(rules: Sequence[RuleOutput], sources: Sequence[ContextSource], issues: int) -> None:
     """Raise ValueError if a rule misquotes its source, or has the number of no source or of none of the `issues`."""
     for rule in rules:
         source = get_numbered(sources, rule.source, "item of `context`")
@@ -374,97 +377,97 @@ class _Converter:
         self._request = request
         self._source = "\n".join([request.question, *(issue.name for issue in request.issues)])
 
-    def convert(self, draft: QuestionDraft) -> ParsedQuestion:
-        if draft.timezone:
-            self._request = self._request.in_zone(_load_zone(draft.timezone).key)
-        given, budget = self._request.issues, draft.budget
-        if draft.intent != "decision" and may_be_proposal(self._request):
-            return make_proposal_question(draft.intent, self._request, "model", draft.title or "")
-        if not draft.issues or (given and len(draft.issues) != len(given)):
+    def convert(self, output: QuestionOutput) -> ParsedQuestion:
+        if output.timezone:
+            self._request = self._request.in_zone(_load_zone(output.timezone).key)
+        given, budget = self._request.issues, output.budget
+        if output.intent != "decision" and may_be_proposal(self._request):
+            return make_proposal_question(output.intent, self._request, "model", output.title or "")
+        if not output.issues or (given and len(output.issues) != len(given)):
             raise ValueError(f"return {len(given) or 'one or more'} issues")
         if given:
-            issues = tuple(map(self._convert_given, draft.issues, given))
+            issues = tuple(map(self._convert_given, output.issues, given))
         else:
-            issues = number_duplicates(map(self._convert_issue, draft.issues))
-            link_tasks(issues, None, draft.period, self._request)  # so that the model can correct a name
-        context = getattr(draft, "context", None)
+            issues = number_duplicates(map(self._convert_issue, output.issues))
+            link_tasks(issues, None, output.period, self._request)  # so that the model can correct a name
+        context = getattr(output, "context", None)
         check_citations(context or (), self._request.context, len(issues))
         return ParsedQuestion(
             issues=issues,
             timezone=self._request.timezone,
             parsed_by="model",
-            title=draft.title or "",
-            rules=draft.rules,
-            period=draft.period,
-            optional=tuple(self._find_person(each.person) for each in draft.optional if self._quote(each.quote)),
-            hours=self._convert_hours(draft.max_hours),
+            title=output.title or "",
+            rules=output.rules,
+            period=output.period,
+            optional=tuple(self._find_person(each.person) for each in output.optional if self._quote(each.quote)),
+            hours=self._convert_hours(output.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
-            unused=tuple(self._quote(part) for part in draft.unused if not self._is_option_text(part)),
+            unused=tuple(self._quote(part) for part in output.unused if not self._is_option_text(part)),
             context=context,
         )
 
-    def _convert_given(self, draft: DraftIssue, given: IssueRequest) -> Issue:
-        if (wanted := _get_type(given, self._request)) not in (None, draft.type):
+    def _convert_given(self, output: IssueOutput, given: IssueRequest) -> Issue:
+        if (wanted := _get_type(given, self._request)) not in (None, output.type):
             raise ValueError(f"the type of {given.name!r} is {wanted!r}")
         labels = [split_words(option.label) for option in given.options]
-        if labels and draft.type == "choice":
-            written = [split_words(option.label) for option in draft.options]
+        if labels and output.type == "choice":
+            written = [split_words(option.label) for option in output.options]
             if written != labels:
                 if sorted(written) != sorted(labels) or max(map(labels.count, labels)) > 1:
                     raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
-                draft = draft.replace(options=[draft.options[written.index(label)] for label in labels])
-        return merge_issue(given, self._convert_issue(draft, given.options), self._request)
+                output = output.replace(options=[output.options[written.index(label)] for label in labels])
+        return merge_issue(given, self._convert_issue(output, given.options), self._request)
 
-    def _convert_issue(self, draft: DraftIssue, given: tuple[OptionRequest, ...] = ()) -> Issue:
-        match draft:
-            case DraftChoice():
-                return self._convert_choice(draft, given)
-            case DraftOpenTime():
-                return make_open_time(draft.name, _convert_window(draft), self._request)
-            case DraftTask():
-                people = map(self._find_person, draft.people)
-                task = make_task(self._convert_option(draft.task, self._source), draft.hours, people, self._request)
-                return task.replace(after=draft.after, not_same_person=draft.not_same_person, due=draft.due)
-            case DraftYesNo():
-                return make_yes_no(self._convert_option(draft.plan, self._source)).replace(goal=draft.goal)
+    def _convert_issue(self, output: IssueOutput, given: tuple[OptionRequest, ...] = ()) -> Issue:
+        match output:
+            case ChoiceOutput():
+                return self._convert_choice(output, given)
+            case OpenTimeOutput():
+                return make_open_time(output.name, _convert_window(output), self._request)
+            case TaskOutput():
+                people = map(self._find_person, output.people)
+                task = make_task(self._convert_option(output.task, self._source), output.hours, people, self._request)
+                return task.replace(after=output.after, not_same_person=output.not_same_person, due=output.due)
+            case YesNoOutput():
+                return make_yes_no(self._convert_option(output.plan, self._source)).replace(goal=output.goal)
 
-    def _convert_choice(self, draft: DraftChoice, given: tuple[OptionRequest, ...]) -> Issue:
+    def _convert_choice(self, output: ChoiceOutput, given: tuple[OptionRequest, ...]) -> Issue:
         """A given option is described by the question and its own text, never by another option's text."""
-        texts = ["\n".join((option.label, *option.facts)) for option in given] or [""] * len(draft.options)
-        shared = _convert_time(draft.time, self._request)
+        texts = ["\n".join((option.label, *option.facts)) for option in given] or [""] * len(output.options)
+        shared = _convert_time(output.time, self._request)
         candidates = [
             self._convert_option(option, f"{self._source}\n{text}", shared)
-            for option, text in zip(draft.options, texts, strict=True)
+            for option, text in zip(output.options, texts, strict=True)
         ]
-        if draft.pick == "some":
-            issue = make_subset(draft.name, candidates, shared, seats=draft.seats, personal=draft.personal)
+        if output.pick == "some":
+            issue = make_subset(output.name, candidates, shared, seats=output.seats, personal=output.personal)
         else:
-            issue = make_choice(draft.name, candidates, shared)
+            issue = make_choice(output.name, candidates, shared)
         if issue.is_reversible:
-            issue = issue.replace(goal=draft.goal)
-        return mark_as_budget(issue) if draft.is_budget else issue
+            issue = issue.replace(goal=output.goal)
+        return mark_as_budget(issue) if output.is_budget else issue
 
-    def _convert_option(self, draft: DraftOption, source: str, shared: When = None) -> Candidate:
+    def _convert_option(self, output: OptionOutput, source: str, shared: When = None) -> Candidate:
         """A label may combine words from several places, such as "Tuesday 3" and "March"."""
-        if not all(word in fold_text(source) for word in split_words(draft.label)):
-            raise ValueError(f"{draft.label!r} is not in the question; use only its words")
-        facts = [self._quote(fact, source) for fact in draft.facts]
-        claims = draft.claims
+        if not all(word in fold_text(source) for word in split_words(output.label)):
+            raise ValueError(f"{output.label!r} is not in the question; use only its words")
+        facts = [self._quote(fact, source) for fact in output.facts]
+        claims = output.claims
         for claim in claims:
             copy_quote(claim.quote, source)
         ingredients = [claim for claim in claims if isinstance(claim, IngredientClaim)]
         attributes = OptionAttributes(
-            categories=tuple(dict.fromkeys(draft.categories)),
-            prices=tuple(_convert_price(price, draft.nights) for price in draft.prices),
+            categories=tuple(dict.fromkeys(output.categories)),
+            prices=tuple(_convert_price(price, output.nights) for price in output.prices),
             contains=tuple(claim.ingredient for claim in ingredients if claim.present),
             free_from=tuple(claim.ingredient for claim in ingredients if not claim.present),
             diets={claim.diet: claim.suitable for claim in claims if isinstance(claim, DietClaim)},
             access={claim.access: claim.provided for claim in claims if isinstance(claim, AccessClaim)},
-            stands_for=draft.stands_for,
+            stands_for=output.stands_for,
         )
-        return make_candidate(draft.label, facts, _convert_time(draft.time, self._request) or shared, attributes)
+        return make_candidate(output.label, facts, _convert_time(output.time, self._request) or shared, attributes)
 
-    def _convert_hours(self, limits: list[DraftHours]) -> dict[str, float]:
+    def _convert_hours(self, limits: list[HoursOutput]) -> dict[str, float]:
         common = {uid: each.hours for each in limits if each.person is None for uid in self._request.participants}
         return common | {self._find_person(each.person): each.hours for each in limits if each.person is not None}
 
@@ -482,20 +485,20 @@ class _Converter:
         return not find_quote(text, [self._source]) and bool(find_quote(text, list(texts)))
 
 
-def _convert_price(draft: DraftPrice, nights: int | None = None) -> Price:
-    currency = draft.currency.upper() if draft.currency else None
-    return Price(amount=Decimal(f"{draft.amount:.15g}"), currency=currency, per=draft.per, nights=nights)
+def _convert_price(output: PriceOutput, nights: int | None = None) -> Price:
+    currency = output.currency.upper() if output.currency else None
+    return Price(amount=Decimal(f"{output.amount:.15g}"), currency=currency, per=output.per, nights=nights)
 
 
-def _convert_time(draft: DraftTime | None, request: ParseRequest) -> When:
-    if draft is None or not (draft.first_day or draft.rrule or draft.start_time or draft.end_time):
+def _convert_time(output: TimeOutput | None, request: ParseRequest) -> When:
+    if output is None or not (output.first_day or output.rrule or output.start_time or output.end_time):
         return None
-    zone = _load_zone(draft.timezone) if draft.timezone else request.zone
-    first, last, start, end = draft.first_day, draft.last_day, _to_time(draft.start_time), _to_time(draft.end_time)
-    if draft.start_time and not draft.end_time and (draft.rrule or last in (None, first)):
-        end = to_time(_to_minutes(draft.start_time) + (draft.minutes or DEFAULT_MINUTES))
-    if draft.rrule or first is None:
-        rule, own = draft.rrule or "FREQ=DAILY", None if zone == request.zone else zone.key
+    zone = _load_zone(output.timezone) if output.timezone else request.zone
+    first, last, start, end = output.first_day, output.last_day, _to_time(output.start_time), _to_time(output.end_time)
+    if output.start_time and not output.end_time and (output.rrule or last in (None, first)):
+        end = to_time(_to_minutes(output.start_time) + (output.minutes or DEFAULT_MINUTES))
+    if output.rrule or first is None:
+        rule, own = output.rrule or "FREQ=DAILY", None if zone == request.zone else zone.key
         days = Recurrence(rrule=rule, first_day=first, last_day=last, start_time=start, end_time=end, timezone=own)
         return date_recurrence(days, request)
     when = span_hours(first, start, end, zone)
@@ -505,16 +508,16 @@ def _convert_time(draft: DraftTime | None, request: ParseRequest) -> When:
     return when
 
 
-def _convert_window(draft: DraftOpenTime) -> TimeWindow:
-    if days := [day for day in (draft.first_day, draft.last_day) if day]:
+def _convert_window(output: OpenTimeOutput) -> TimeWindow:
+    if days := [day for day in (output.first_day, output.last_day) if day]:
         whole = span_days(days[0], days[-1], ZoneInfo("UTC"))
-        check_time(draft.name, whole.start, whole.end)
-    start, end = _to_minutes(draft.start_time or "08:00"), _to_minutes(draft.end_time or "24:00")
-    hours = (start, end if end > start else end + 24 * 60) if draft.start_time or draft.end_time else None
-    weekdays = frozenset(map(WEEKDAY_CODES.index, draft.weekdays))
-    count = f";COUNT={draft.count}" if draft.count else ""
-    rule = f"FREQ=WEEKLY;INTERVAL={draft.every_weeks}{count}" if draft.every_weeks else None
-    return TimeWindow(draft.first_day, draft.last_day, weekdays, hours, draft.minutes, draft.days, rule)
+        check_time(output.name, whole.start, whole.end)
+    start, end = _to_minutes(output.start_time or "08:00"), _to_minutes(output.end_time or "24:00")
+    hours = (start, end if end > start else end + 24 * 60) if output.start_time or output.end_time else None
+    weekdays = frozenset(map(WEEKDAY_CODES.index, output.weekdays))
+    count = f";COUNT={output.count}" if output.count else ""
+    rule = f"FREQ=WEEKLY;INTERVAL={output.every_weeks}{count}" if output.every_weeks else None
+    return TimeWindow(output.first_day, output.last_day, weekdays, hours, output.minutes, output.days, rule)
 
 
 def _to_minutes(clock: str) -> int:

@@ -13,7 +13,7 @@ from typing import NamedTuple, get_args
 from negotiation.options.opinions import Target, index_targets
 from parley.ballots import Ballot, Rating
 from parley.events.room import BallotCast, PoolBuilt, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.outcomes import PendingReason
 from parley.questions import Issue
@@ -183,9 +183,9 @@ class ConsentLog:
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
 
-    def record(self, episode: Episode) -> None:
+    def record(self, stored: StoredEvent) -> None:
         """Take in the next event of the room's stream."""
-        match episode.event:
+        match stored.event:
             case RoomOpened(config=config):
                 self._issues.append(config.proposal.issues)
             case RoundStarted():
@@ -200,15 +200,15 @@ class ConsentLog:
                 self._offered = self._offered.union(index_targets(ballot))
             case TwinAbsent(absence=absence) if self._findings[absence.person].ballot is None:
                 self._findings[absence.person].ballot = Ballot(person=absence.person)
-            case ResultReached(verdict=result):
+            case ResultReached(result=result):
                 for question in result.questions:
                     findings = self._findings[question.person]
                     self._bases[question.id] = _Basis(
-                        self._counted_version, findings, episode.recorded_at, is_question=True
+                        self._counted_version, findings, stored.recorded_at, is_question=True
                     )
             case Submitted(submission=submission):
-                self._shown[id := str(episode.id)] = self._offered
-                self._record_submission(id, submission, episode.recorded_at)
+                self._shown[id := str(stored.id)] = self._offered
+                self._record_submission(id, submission, stored.recorded_at)
 
     def get_version(self, id: str) -> int:
         """Return how many edits preceded the vote with this journal ID or, for an answer, its question."""

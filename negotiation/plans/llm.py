@@ -9,7 +9,7 @@ from textwrap import wrap
 from pydantic import Field
 
 from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import DraftOption, convert_option
+from negotiation.parsing.llm import OptionOutput, convert_option
 from negotiation.plans.interface import PlanReading, RestoreItem
 from negotiation.plans.revision import TextDiff
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
@@ -58,7 +58,7 @@ the ID in `replaced` and, if the item still takes place, restate it with its old
 _MAX_WORDING_PARTS = 2
 
 
-class DraftItem(DraftOption):
+class ItemOutput(OptionOutput):
     """A part of the plan."""
 
     facts: list[str] = Field(default=[], description="short quotes, word for word")
@@ -68,15 +68,15 @@ class DraftItem(DraftOption):
     weekly_hours: float | None = Field(default=None, gt=0, le=168)
 
 
-class PlanDraft(Value):
+class PlanOutput(Value):
     """The parsed plan."""
 
-    dates: DraftItem | None = None
+    dates: ItemOutput | None = None
     is_working_period: bool = Field(
         default=False, description="`dates` only frames the work, unlike a trip or an event that everybody attends"
     )
-    total: DraftItem | None = None
-    items: tuple[DraftItem, ...] = ()
+    total: ItemOutput | None = None
+    items: tuple[ItemOutput, ...] = ()
     kept: tuple[str, ...] = ()
     replaced: tuple[str, ...] = ()
     background: tuple[int, ...] = ()
@@ -92,39 +92,42 @@ async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan,
     stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
     written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
 
-    def check(draft: PlanDraft) -> PlanDraft:
-        _Converter(draft, diff, request, previous, lambda item: item).convert()  # Restoring is slow.
-        return draft
+    def check(output: PlanOutput) -> PlanOutput:
+        _Converter(output, diff, request, previous, lambda item: item).convert()  # Restoring is slow.
+        return output
 
-    draft, messages = PlanDraft(), _write_messages(request, diff, previous)
+    output, messages = PlanOutput(), _write_messages(request, diff, previous)
     if diff.repeated != diff.sentences.keys():
         try:
-            draft = await ask_and_read(model, messages, PlanDraft, check)
+            output = await ask_and_read(model, messages, PlanOutput, check)
         except LlmTooLarge:
-            draft = await _read_halves(model, messages, list(diff.sentences), check)
+            output = await _read_halves(model, messages, list(diff.sentences), check)
     try:
-        return await asyncio.to_thread(_Converter(draft, diff, request, previous, partial(restore, written)).convert)
+        return await asyncio.to_thread(_Converter(output, diff, request, previous, partial(restore, written)).convert)
     except (ValueError, OverflowError, RequestError):
         raise LlmUnusable("The LLM's answer did not match the plan.") from None
 
 
 async def _read_halves(
-    model: ChatModel, messages: Sequence[ChatMessage], sentences: Sequence[int], check: Callable[[PlanDraft], PlanDraft]
-) -> PlanDraft:
+    model: ChatModel,
+    messages: Sequence[ChatMessage],
+    sentences: Sequence[int],
+    check: Callable[[PlanOutput], PlanOutput],
+) -> PlanOutput:
     """Ask for the items of each half of the sentences. Each call reads them all, for the headings and dates."""
     if len(sentences) < 2:
         raise LlmTooLarge("The plan is too long for the model.")
     *earlier, last = messages
-    drafts, middle = list[PlanDraft](), len(sentences) // 2
+    outputs, middle = list[PlanOutput](), len(sentences) // 2
     for half in (sentences[:middle], sentences[middle:]):
         limit = f"In `items`, list only those whose first sentence is one of {half[0]} to {half[-1]}."
         request = [*earlier, last.replace(content=f"{last.content}\n\n{limit}")]
         try:
-            draft = await ask_and_read(model, request, PlanDraft, check)
+            output = await ask_and_read(model, request, PlanOutput, check)
         except LlmTooLarge:
-            draft = await _read_halves(model, messages, half, check)
-        drafts.append(draft.replace(background=[number for number in draft.background if number in half]))
-    first, second = drafts
+            output = await _read_halves(model, messages, half, check)
+        outputs.append(output.replace(background=[number for number in output.background if number in half]))
+    first, second = outputs
     return first.replace(
         items=[*first.items, *(each for each in second.items if each not in first.items)],
         total=first.total or second.total,
@@ -158,29 +161,29 @@ class _Converter:
 
     def __init__(
         self,
-        draft: PlanDraft,
+        output: PlanOutput,
         diff: TextDiff,
         request: ParseRequest,
         previous: Plan,
         restore: Callable[[Candidate], Candidate],
     ) -> None:
-        self._draft, self._diff, self._request, self._previous = draft, diff, request, previous
-        self._unread = list(previous.unread if draft.kept and not diff.unchanged else ())
+        self._output, self._diff, self._request, self._previous = output, diff, request, previous
+        self._unread = list(previous.unread if output.kept and not diff.unchanged else ())
         self._sentences = dict(diff.unchanged)
         self._restore = restore
 
     def convert(self) -> PlanReading:
-        draft, kept = self._draft, self._keep()
-        total = self._convert_item(draft.total, PLAN_TOTAL) if draft.total else kept.stated_total
+        output, kept = self._output, self._keep()
+        total = self._convert_item(output.total, PLAN_TOTAL) if output.total else kept.stated_total
         if total and not total.attributes.prices:
             raise ValueError("give `total` its price, or leave it out")
-        dates, period = self._convert_dates(draft.dates, kept) if draft.dates else (kept.dates, kept.period)
+        dates, period = self._convert_dates(output.dates, kept) if output.dates else (kept.dates, kept.period)
         items = list(kept.contents)
-        for number, each in enumerate(draft.items):
+        for number, each in enumerate(output.items):
             items.append(self._add_wording(self._convert_item(each, f"new-{number}"), each))
         if self._diff.unchanged:
             items.sort(key=lambda each: self._sentences.get(each.id, ()))
-        covered = self._diff.repeated.union(draft.background, *self._sentences.values())
+        covered = self._diff.repeated.union(output.background, *self._sentences.values())
         self._unread += [text for number, text in self._diff.sentences.items() if number not in covered]
         return PlanReading(
             items=tuple(items),
@@ -192,58 +195,58 @@ class _Converter:
         )
 
     def _keep(self) -> Plan:
-        draft, previous = self._draft, self._previous
-        unknown = {*draft.kept, *draft.replaced} - {PLAN_DATES, *previous.labels}
+        output, previous = self._output, self._previous
+        unknown = {*output.kept, *output.replaced} - {PLAN_DATES, *previous.labels}
         if unknown:
             raise ValueError(f"{min(unknown)!r} is not the ID of an earlier item")
-        ids = {*draft.kept, *self._diff.unchanged}.difference(draft.replaced)
+        ids = {*output.kept, *self._diff.unchanged}.difference(output.replaced)
         items = tuple(each for each in previous.items if each.id in ids)
         return Plan(items=items, period=previous.period if ids else None)
 
-    def _convert_dates(self, draft: DraftItem, kept: Plan) -> tuple[Candidate | None, Period | None]:
+    def _convert_dates(self, output: ItemOutput, kept: Plan) -> tuple[Candidate | None, Period | None]:
         """Return the plan's dates, or else its working period."""
-        dates = self._convert_item(draft, PLAN_DATES)
-        if self._draft.is_working_period:
+        dates = self._convert_item(output, PLAN_DATES)
+        if self._output.is_working_period:
             return None, find_days(dates, self._request.zone)
         for item in kept.contents:
             if dates.start and dates.end and item.start and not dates.start <= item.start < dates.end:
                 raise ValueError(f"{item.id!r} lies outside the new dates; restate it")
         return dates, None
 
-    def _convert_item(self, draft: DraftItem, id: str) -> Candidate:
+    def _convert_item(self, output: ItemOutput, id: str) -> Candidate:
         """Prices and dates that are plainly written in its label and facts are restored."""
-        require_numbers(draft.sentences, self._diff.sentences, "sentence")
-        self._sentences[id] = tuple(sorted(set(draft.sentences)))
+        require_numbers(output.sentences, self._diff.sentences, "sentence")
+        self._sentences[id] = tuple(sorted(set(output.sentences)))
         source = [self._diff.sentences[number] for number in self._sentences[id]]
         source += [each.description for each in self._previous.items]
         try:
-            item = convert_option(draft, self._request.about("\n".join(source)))
+            item = convert_option(output, self._request.about("\n".join(source)))
         except ValueError as error:
-            raise ValueError(f"in the sentences that {draft.label!r} cites: {error}") from error
-        owner = draft.owner and self._request.find_participant(draft.owner)
-        if draft.owner and not owner:
-            raise ValueError(f"{draft.owner!r} is not one participant; name one, or leave `owner` out")
+            raise ValueError(f"in the sentences that {output.label!r} cites: {error}") from error
+        owner = output.owner and self._request.find_participant(output.owner)
+        if output.owner and not owner:
+            raise ValueError(f"{output.owner!r} is not one participant; name one, or leave `owner` out")
         item = self._restore(item)
-        return item.replace(id=id, owner=owner or None, hours=draft.hours, weekly_hours=draft.weekly_hours)
+        return item.replace(id=id, owner=owner or None, hours=output.hours, weekly_hours=output.weekly_hours)
 
-    def _add_wording(self, item: Candidate, draft: DraftItem) -> Candidate:
+    def _add_wording(self, item: Candidate, output: ItemOutput) -> Candidate:
         """Code copies the sentences, so that no detail is lost. What would not fit a twin's prompt stays unread."""
-        wording = " ".join(self._extract_part(number, draft) for number in self._sentences[item.id])
+        wording = " ".join(self._extract_part(number, output) for number in self._sentences[item.id])
         parts = wrap(wording, MAX_PROPOSAL_LENGTH) or [""]
         self._unread += parts[_MAX_WORDING_PARTS:]
         facts = [each for each in item.facts if each not in wording]
         return item.replace(text=parts[0], facts=(*parts[1:_MAX_WORDING_PARTS], *facts))
 
-    def _extract_part(self, number: int, draft: DraftItem) -> str:
+    def _extract_part(self, number: int, output: ItemOutput) -> str:
         """Return a sentence without the phrases of other items, for which this one must not be blamed."""
         sentence = self._diff.sentences[number]
 
         def respell(phrase: str) -> str:
             return copy_quote(phrase, sentence) if find_quote(phrase, [sentence]) else phrase
 
-        own = list(map(respell, (draft.label, *draft.facts)))
+        own = list(map(respell, (output.label, *output.facts)))
         phrases = set[str]()
-        for other in self._draft.items:
+        for other in self._output.items:
             if number in other.sentences:
                 phrases.update(other.facts)
             if other.sentences == (number,):  # A longer item's label is often the subject of both.

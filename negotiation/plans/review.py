@@ -65,14 +65,14 @@ provides. Say in one sentence what to add. Leave out what is beyond the plan's s
 and what as many members oppose as want. At most {_MAX_OMISSIONS}, the most important first; often there are none."""
 
 
-class DraftOmission(Value):
+class OmissionOutput(Value):
     """Something to add."""
 
     text: str
     sources: tuple[int, ...] = Field(default=(), description="the numbers of the sources that call for it")
 
 
-class DraftChange(DraftOmission):
+class ChangeOutput(OmissionOutput):
     """A change to one item."""
 
     item: int = Field(description="its number")
@@ -81,13 +81,13 @@ class DraftChange(DraftOmission):
 class PlanEdits(Value):
     """How to revise the plan."""
 
-    changes: tuple[DraftChange, ...] = ()
-    omissions: tuple[DraftOmission, ...] = ()
+    changes: tuple[ChangeOutput, ...] = ()
+    omissions: tuple[OmissionOutput, ...] = ()
 
 
 def build_review(shown: Visibility, record: DecisionRecord) -> PlanReview | None:
     """Return the review that goes with a room's record, or None if the room is not about a plan."""
-    history, result = shown.history, shown.round.verdict
+    history, result = shown.history, shown.round.result
     proposal = history.get_config(shown.round).proposal
     if proposal.plan is None:
         return None
@@ -229,7 +229,7 @@ class _Findings:
             require_numbers(edit.sources, self.sources, "source")
             if not (text := shorten(edit.text, _MAX_SUGGESTION_CHARS, placeholder="…")):
                 raise ValueError("each change and omission needs a `text`")
-            item = items[edit.item].id if isinstance(edit, DraftChange) else None
+            item = items[edit.item].id if isinstance(edit, ChangeOutput) else None
             sources = tuple(self.sources[number][0] for number in edit.sources)
             suggestions.append(Suggestion(item=item, text=text, sources=sources))
         return tuple(suggestions)
@@ -254,7 +254,7 @@ class _Findings:
         citations = tuple(each for each in checks if each.label == item.label)
         causes: list[BlockCause] = [each.cause for each in self._result.blockers if each.item == item.id]
         for citation in citations:
-            cause = "decision" if citation.origin == "verdict" else "context"
+            cause = "decision" if citation.origin == "result" else "context"
             if citation.status == "violated" and cause not in causes:
                 causes.append(cause)
         sentences = [_CAUSES[cause] for cause in causes]

@@ -2,7 +2,7 @@
 
     with Client("http://127.0.0.1:8000", token=token) as parley:
         room = parley.open_room(project="bbq", question="Which day?", participants=["ana", "ben"])
-        print(parley.wait_for_verdict(room.room_id).winner)
+        print(parley.wait_for_result(room.room_id).winner)
 
 `make client` generates `operations.py` and `models.py` from the OpenAPI document.
 """
@@ -19,8 +19,8 @@ class _Methods(Operations):
     wait_for_upload = Operations.get_upload.until(lambda upload: upload.done)
     """Poll an upload until each of its files has been ingested or has failed."""
 
-    wait_for_verdict = Operations.get_room.until(lambda room: room.phase == "done")
-    """Poll a room until its verdict includes all submitted votes and answers. It is final if `status` is closed."""
+    wait_for_result = Operations.get_room.until(lambda room: room.phase == "done")
+    """Poll a room until its result includes all submitted votes and answers. It is final if `status` is closed."""
 
     wait_for_room = Operations.get_room.until(lambda room: room.phase == "done" or room.status == "draft")
     """Poll a room until it has nothing to count. It may be a draft, or open for more answers."""

@@ -2112,7 +2112,7 @@ class RoomState(Model):
     """Null unless you take part, and the room has a debate."""
     passes_left: int
     """How many more passes participants can start. The organiser has no limit."""
-    verdict: PublicResult | None
+    result: PublicResult | None
     winner: str | None
     """The winning option's label, or null if there is none."""
     labels: dict[str, str]

@@ -70,7 +70,7 @@ class _StreamState:
         for event in self._reader.feed(chunk):
             if event.kind == "error":
                 raise Problem(str(self._call), event.json.get("status", 500), event.json)
-            self._has_events, self._whole = True, event.kind in ("done", "verdict") or event.data == "[DONE]"
+            self._has_events, self._whole = True, event.kind in ("done", "result") or event.data == "[DONE]"
             if event.id:
                 self._call.headers["last-event-id"] = event.id
             yield event

@@ -148,9 +148,9 @@ class ResultReached(Event):
     The journal refuses it if a submission follows the stream version `checked_version`.
     """
 
-    kind: Literal["verdict"] = "verdict"
+    kind: Literal["result"] = "result"
     round: int = 1
-    verdict: Result
+    result: Result
     summary: Summary | None = None
     closed_by: CloseReason | None = None
     checked_version: int | None = None

@@ -256,10 +256,10 @@ class TimeBooked(Event):
     booking: Booking
 
 
-class VerdictRemembered(ProjectScoped):
+class ResultRemembered(ProjectScoped):
     """One of the person's rooms reached a result. `text` has its question and outcome, without anybody's reasons."""
 
-    kind: Literal["verdict_remembered"] = "verdict_remembered"
+    kind: Literal["result_remembered"] = "result_remembered"
     room: str
     text: str
 
@@ -285,5 +285,5 @@ TwinEvent = (
     | DisclosureWithdrawn
     | Explained
     | TimeBooked
-    | VerdictRemembered
+    | ResultRemembered
 )

@@ -1,4 +1,4 @@
-"""The account of a person's values and trade-offs. Only they and their twin's judgement may read it."""
+"""The summary of a person's values and trade-offs. Only they and their twin's judgement may read it."""
 
 from collections.abc import Iterable
 from typing import Literal
@@ -24,7 +24,7 @@ class ValueStatement(Value):
     evidence: tuple[Evidence, ...] = ()
 
 
-def describe_account(statements: Iterable[ValueStatement]) -> str:
+def describe_value_summary(statements: Iterable[ValueStatement]) -> str:
     """Write one line for each cited statement, with the IDs of its evidence."""
     lines = []
     for statement in statements:

@@ -273,7 +273,7 @@ class Profile(Value):
         decisions: The person's own choices and votes by journal ID, oldest first.
         corrected: The person's latest correction of each entry.
         tuning: How their ratings adjust the twin's voice.
-        account: Their values and trade-offs. It must not reach anything that others read.
+        value_summary: Their values and trade-offs. It must not reach anything that others read.
         unread: The sentences that they have yet to enter or dismiss, oldest first. The same holds for these.
         titles: What to call each project to which an entry is limited, by ID.
     """
@@ -288,7 +288,7 @@ class Profile(Value):
     decisions: dict[str, Decision] = Field(default_factory=dict)
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
-    account: tuple[ValueStatement, ...] = ()
+    value_summary: tuple[ValueStatement, ...] = ()
     unread: tuple[UnreadSentence, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 

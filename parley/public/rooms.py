@@ -86,7 +86,7 @@ class RoundFrame(Frame):
     number: int
 
 
-class VerdictFrame(Frame, PublicResult):
+class ResultFrame(Frame, PublicResult):
     """The result of a round. It is a decision only if `closed_by` is set."""
 
     closed_by: CloseReason | None = None

@@ -118,7 +118,7 @@ class _StoryRun:
         self._ask_twins()
         room = self._follow(self._open_room())
         while self._answer_question(room.room_id):
-            room = self.client.wait_for_verdict(room.room_id)
+            room = self.client.wait_for_result(room.room_id)
         self.narrator.print_record(room.record)
         self.problems += check_room(self.story.expect, room, is_offline=self.model is None)
         self._read_votes(room)
@@ -215,7 +215,7 @@ class _StoryRun:
         self.narrator.print_heading("The votes, as read back from Graphiti")
         self.narrator.print_line("Only its person can read a ballot. The demo acts as each of them in turn.", "dim")
         self._wait_for_stores()
-        winner = room.verdict.winner.id if room.verdict and room.verdict.winner else ""
+        winner = room.result.winner.id if room.result and room.result.winner else ""
         for person in self.story.people:
             votes = self.client.get_proposal_status(room.proposal_id, person=person.id).votes
             self.problems += check_vote(person, votes, self.client.get_room(room.room_id, person=person.id))
@@ -250,18 +250,18 @@ def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Ite
     """Check what the room decided and published. With an LLM, any result will do."""
     published = room.model_dump_json().casefold()
     yield from (f"The room shows the private words {x!r}." for x in expect.private if x.casefold() in published)
-    if room.verdict is None or room.verdict.winner is None:
+    if room.result is None or room.result.winner is None:
         yield "The room has no result."
-    elif room.verdict.llm_failure:
+    elif room.result.llm_failure:
         yield "The LLM gave no usable answer. Test it with: parley doctor"
     elif is_offline:
-        label = room.verdict.winner.label.casefold()
-        if room.verdict.outcome != expect.outcome:
-            yield f"The outcome is {room.verdict.outcome}, not {expect.outcome}."
+        label = room.result.winner.label.casefold()
+        if room.result.outcome != expect.outcome:
+            yield f"The outcome is {room.result.outcome}, not {expect.outcome}."
         yield from (f"The result lacks {word}." for word in expect.chosen if word.casefold() not in label)
         yield from (f"The result includes {word}." for word in expect.never_chosen if word.casefold() in label)
         for task, person in expect.assigned.items():
-            if [x.candidates[0].id for x in room.verdict.winner.choices if task in x.issue.casefold()] != [person]:
+            if [x.candidates[0].id for x in room.result.winner.choices if task in x.issue.casefold()] != [person]:
                 yield f"The {task} did not go to {person}."
 
 

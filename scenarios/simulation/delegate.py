@@ -3,14 +3,14 @@
 from collections.abc import Mapping, Sequence
 
 from parley.ballots import Ballot, IssueRatings, Rating, Veto
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message
 from parley.options import Candidate, Option
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening
-from scenarios.simulation.room import NOW, build_episode, build_profile_draft
+from scenarios.simulation.room import NOW, build_profile_event, build_stored_event
 
 type UtilityTable = Mapping[str, Mapping[str, float]]
 """Non-negative points by issue and candidate ID. An option's utility is the sum over its issues."""
@@ -33,7 +33,7 @@ class Delegate:
             scale: The points that earn the top score on every issue. None uses each issue's maximum.
         """
         self.person, self.table = person, table
-        self.memory: list[Episode] = []
+        self.memory: list[StoredEvent] = []
         self.maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
         self.max_points = sum(self.maxima.values()) or 1.0
         self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
@@ -41,11 +41,11 @@ class Delegate:
 
     def rule_out(self, issue: str, candidate: str) -> None:
         """Veto a candidate, given its issue's name and its ID, by citing a new dealbreaker."""
-        event = build_profile_draft(self.person, str(len(self.memory)), build_dealbreaker(f"{issue} {candidate}"))
-        self.memory.append(build_episode(event, NOW))
+        event = build_profile_event(self.person, str(len(self.memory)), build_dealbreaker(f"{issue} {candidate}"))
+        self.memory.append(build_stored_event(event, NOW))
         self.vetoes[issue, candidate] = Veto(kind="dealbreaker", evidence_id=str(event.id))
 
-    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+    async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
         return self.memory
 

@@ -7,7 +7,7 @@ from typing import override
 
 from parley.ballots import Ballot, Rating, Veto
 from parley.identity import derive_id
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message
 from parley.options import Candidate
 from parley.proposals import Proposal
@@ -53,7 +53,7 @@ class TwinPolicy:
         ballot = await self.twin.cast_ballot(proposal, lines)
         return ballot.replace(ratings=[each.replace(ratings=self.report(each.ratings)) for each in ballot.ratings])
 
-    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+    async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the honest twin's evidence for the veto audit."""
         return await self.twin.read_trail(evidence_id)
 

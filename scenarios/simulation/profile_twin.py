@@ -18,15 +18,15 @@ from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from parley.ballots import Ballot
 from parley.events.twin import PreferenceStated
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.matching import OptionMatcher
 from parley.messages import Message
 from parley.options import Candidate
-from parley.ports import ChatModel, Recall
+from parley.ports import ChatModel, MemoryStore
 from parley.proposals import Proposal
 from parley.records import Memory
 from parley.rooms.debate import Opening, SpeakingMode
-from scenarios.simulation.room import build_episode
+from scenarios.simulation.room import build_stored_event
 
 
 class _NoVectorStore:
@@ -34,13 +34,13 @@ class _NoVectorStore:
         return []
 
 
-def _release(draft: Draft) -> Draft:
+def _release(new: NewEvent) -> NewEvent:
     """Let the group hear a `self` statement that is not private, as its person would in an import's review."""
-    match draft.event:
+    match new.event:
         case PreferenceStated(statement=statement) if statement.audience == "self" and not statement.private:
-            return draft.replace(event=draft.event.replace(statement=statement.replace(audience="group")))
+            return new.replace(event=new.event.replace(statement=statement.replace(audience="group")))
         case _:
-            return draft
+            return new
 
 
 class ProfileTwin:
@@ -54,17 +54,17 @@ class ProfileTwin:
     def __init__(
         self,
         person: str,
-        events: Iterable[Draft],
+        events: Iterable[NewEvent],
         now: datetime,
         model: ChatModel | None = None,
         matcher: OptionMatcher | None = None,
         mode: SpeakingMode = "speak_for_me",
     ) -> None:
         self.person, self._model = person, model
-        self._journal: dict[str, Episode] = {}
+        self._journal: dict[str, StoredEvent] = {}
         for event in map(_release, events):
-            episode = build_episode(event, min(event.occurred_at, now), len(self._journal) + 1)
-            self._journal.setdefault(str(event.id), episode)
+            stored = build_stored_event(event, min(event.occurred_at, now), len(self._journal) + 1)
+            self._journal.setdefault(str(event.id), stored)
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode)
@@ -73,9 +73,9 @@ class ProfileTwin:
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
-        return Namespace(self.person, cast(Recall, _NoVectorStore()), memories)
+        return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
 
-    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+    async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the event with this ID for the veto audit, or an empty list."""
         return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
 

@@ -25,7 +25,7 @@ from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
@@ -43,26 +43,28 @@ class SimulatedParticipant(Participant, AuditSource, Protocol):
     """A participant that also provides the journal against which its vetoes are audited."""
 
 
-def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
-    """Turn a draft into an event as if it had been committed at time `at`."""
-    return draft.to_episode(version=version, recorded_at=at, transaction_id="simulation")
+def build_stored_event(new: NewEvent, at: datetime, version: int = 1) -> StoredEvent:
+    """Turn a new event into an event as if it had been committed at time `at`."""
+    return new.to_stored(version=version, recorded_at=at, transaction_id="simulation")
 
 
-def build_profile_draft(person: str, key: str, content: Statement | Busy, at: datetime = NOW) -> Draft:
+def build_profile_event(person: str, key: str, content: Statement | Busy, at: datetime = NOW) -> NewEvent:
     """Build a journal draft for a person's statement or appointment. `key` must be unique per person."""
     stream = twin_address(person)
     if isinstance(content, Statement):
-        return Draft(stream=stream, key=f"preference:{key}", occurred_at=at, event=PreferenceStated(statement=content))
+        return NewEvent(
+            stream=stream, key=f"preference:{key}", occurred_at=at, event=PreferenceStated(statement=content)
+        )
     event = AppointmentImported(revision=Revision(item=key, digest="", read_at=NOW), calendar="", busy=content)
-    return Draft(stream=stream, key=f"busy:{key}", occurred_at=at, event=event)
+    return NewEvent(stream=stream, key=f"busy:{key}", occurred_at=at, event=event)
 
 
 @dataclass(frozen=True)
 class RoomRun:
     """A finished simulated room: its result, its journal events, and the state that they give."""
 
-    verdict: Result
-    events: Sequence[Episode]
+    result: Result
+    events: Sequence[StoredEvent]
     history: RoomHistory
 
     @property
@@ -73,7 +75,7 @@ class RoomRun:
     @property
     def picks(self) -> dict[str, str] | None:
         """The winning candidate's ID by issue, or None if there is no winner."""
-        winner = self.verdict.winner
+        winner = self.result.winner
         return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
 
     @property

@@ -18,7 +18,7 @@ from ingestion.parsers.base import RejectedInputError
 from parley.ballots import Ballot
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.options import NO_OPINION, Option
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
@@ -29,7 +29,7 @@ from parley.rooms.submissions import MAX_SCORE
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_draft
+from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_event
 from scenarios.volatile_import import read_files
 from scenarios.worlds.families import FAMILIES, generate_world
 from scenarios.worlds.rooms import build_entry, build_request_fields, build_twin, read_result
@@ -95,7 +95,7 @@ class SampledGroup(NamedTuple):
         Args:
             honest: By person, ballots that neither a strategy nor the debate has changed. Other twins are asked again.
         """
-        if (winner := run.verdict.winner) is None:
+        if (winner := run.result.winner) is None:
             return [0.0] * len(self.people)
         if self.world:
             result = read_result(winner)
@@ -160,9 +160,9 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
             return _Twins(journals, journals.__getitem__, now)
 
 
-def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[Draft]:
+def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[NewEvent]:
     """Generate entries for half of `things`: 65% likes, 30% dislikes and 5% hard constraints."""
-    journal: list[Draft] = []
+    journal: list[NewEvent] = []
     for thing in rng.sample(things, (len(things) + 1) // 2):
         score = rng.choices((1, -1, 0), (13, 6, 1))[0] * rng.uniform(0.3, 1)
         value = (
@@ -172,9 +172,9 @@ def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[Dra
     return journal
 
 
-def _read_folder(folder: Path, now: datetime) -> list[Draft]:
+def _read_folder(folder: Path, now: datetime) -> list[NewEvent]:
     """Import a person's folder. Files that cannot be parsed are skipped with a warning."""
-    journal: list[Draft] = []
+    journal: list[NewEvent] = []
     for file in filter(Path.is_file, sorted(folder.rglob("[!.]*"))):
         try:
             journal += read_files(folder.name, {str(file.relative_to(folder)): file.read_bytes()}, now)
@@ -183,10 +183,10 @@ def _read_folder(folder: Path, now: datetime) -> list[Draft]:
     return journal
 
 
-def _build_journal(profile: Profile) -> list[Draft]:
+def _build_journal(profile: Profile) -> list[NewEvent]:
     entries = [*profile.current, *(each.busy for each in profile.busy)]
     spans = [
-        Draft(
+        NewEvent(
             stream=twin_address(profile.person),
             key=f"calendar:{index}",
             occurred_at=span.start,
@@ -194,7 +194,7 @@ def _build_journal(profile: Profile) -> list[Draft]:
         )
         for index, span in enumerate(profile.calendars)
     ]
-    return [*(build_profile_draft(profile.person, str(index), each) for index, each in enumerate(entries)), *spans]
+    return [*(build_profile_event(profile.person, str(index), each) for index, each in enumerate(entries)), *spans]
 
 
 def _sample[Member](members: Sequence[Member], size: int, rng: Random) -> list[Member]:
@@ -251,7 +251,7 @@ class _PolisPeople:
 
 
 class _Twins:
-    def __init__(self, people: Iterable[str], load_journal: Callable[[str], list[Draft]], now: datetime) -> None:
+    def __init__(self, people: Iterable[str], load_journal: Callable[[str], list[NewEvent]], now: datetime) -> None:
         self._load_journal, self._names, self._now = cache(load_journal), sorted(people), now
         self._twin = cache(self._build_twin)
 

@@ -63,13 +63,13 @@ class Trial:
     def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
         """Read a room's journal."""
         return cls(
-            outcome=run.verdict.outcome,
-            winner=run.verdict.winner.label if run.verdict.winner else "",
+            outcome=run.result.outcome,
+            winner=run.result.winner.label if run.result.winner else "",
             utilities=utilities,
             options=run.history.current.options,
             ballots=run.ballots,
             messages=run.history.debate.list_messages(),
-            text=run.history.debate.find_text(run.verdict.winner),
+            text=run.history.debate.find_text(run.result.winner),
             llm_failures=run.llm_failures,
         )
 

@@ -7,7 +7,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Category
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.options import Option
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
@@ -20,7 +20,7 @@ from parley.profile.values import ProfileValue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import NOW, build_profile_draft
+from scenarios.simulation.room import NOW, build_profile_event
 from scenarios.worlds.families import DAYS, OPTIONS
 from scenarios.worlds.world import HiddenFact, Labels, World
 
@@ -29,12 +29,12 @@ _CATEGORIES: dict[str, Category] = {"activity": "activity", "dinner": "food", "p
 _CATEGORY_BY_LABEL = {label: _CATEGORIES[issue] for issue, labels in OPTIONS.items() for label in labels}
 
 
-def build_entry(person: str, value: ProfileValue) -> Draft:
+def build_entry(person: str, value: ProfileValue) -> NewEvent:
     """Build the event of a form entry."""
     statement = Statement(
         value=value, quote=value.describe("UTC"), status="confirmed", origin="form", stated_at=NOW, valid_from=NOW
     )
-    return build_profile_draft(person, value.key, statement)
+    return build_profile_event(person, value.key, statement)
 
 
 def build_twin(world: World, person: str, model: ChatModel | None = None) -> ProfileTwin:

@@ -11,26 +11,26 @@ from starlette.requests import HTTPConnection
 from parley.errors import SyncError
 from serving.api.authentication import CALLER_KEY, is_public
 from serving.auth.access import Access
-from serving.replica import Replica
+from serving.replica import Services
 
 _REFRESH_TIMEOUT_S = 1.0
 
 
-async def get_replica(request: HTTPConnection) -> Replica:
+async def get_services(request: HTTPConnection) -> Services:
     """Return the replica serving this request, with the LLM that is connected now."""
-    replica = request.app.state.replica
-    assert isinstance(replica, Replica)
+    services = request.app.state.services
+    assert isinstance(services, Services)
     with suppress(SyncError, TimeoutError):  # Routes report an outage themselves, and some work without Postgres.
-        await asyncio.wait_for(replica.adapters.llm.refresh(), _REFRESH_TIMEOUT_S)
-    return replica
+        await asyncio.wait_for(services.adapters.llm.refresh(), _REFRESH_TIMEOUT_S)
+    return services
 
 
-ReplicaDep = Annotated[Replica, Depends(get_replica)]
+ServicesDep = Annotated[Services, Depends(get_services)]
 
 
-async def _admit_caller(connection: HTTPConnection, replica: ReplicaDep) -> Access:
+async def _admit_caller(connection: HTTPConnection, services: ServicesDep) -> Access:
     """Dependencies run before validation, so an invalid request counts against the caller's rate too."""
-    access = Access(connection.scope[CALLER_KEY], replica.adapters.postgres, replica.limiter)
+    access = Access(connection.scope[CALLER_KEY], services.adapters.postgres, services.limiter)
     if not is_public(connection.scope):
         await access.admit_request()
     return access

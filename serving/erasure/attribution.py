@@ -61,12 +61,12 @@ async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collect
     stream, erased = twin_address(person), set(erased)
     rulings = await rewrite.fetch_events("file_rulings", stream=stream, ids=list(erased))
     affected, inherited = set[str](), dict[str | None, set[str]]()
-    for episode in select(rulings, Retracted):
-        event = episode.event
-        if str(episode.id) in erased:
+    for stored in select(rulings, Retracted):
+        event = stored.event
+        if str(stored.id) in erased:
             affected.update(event.ids, event.restores)
             inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
         elif event.item and event.ids and event.item in inherited:
-            await rewrite.replace(episode, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
+            await rewrite.replace(stored, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
     rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
     await rewrite.blank(await rewrite.fetch_ids("links_to_files", ids=list(erased)))

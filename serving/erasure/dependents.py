@@ -35,18 +35,18 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
     followed: set[str] = set()
     while pending := {*rewrite.blanked, *rewrite.replaced} - followed:
         followed |= pending
-        for episode in await rewrite.fetch_events("twin_events_citing", ids=list(pending)):
-            stripped = _strip_erased(episode.event, rewrite)
+        for stored in await rewrite.fetch_events("twin_events_citing", ids=list(pending)):
+            stripped = _strip_erased(stored.event, rewrite)
             if stripped is None:
-                await rewrite.blank([str(episode.id)])
+                await rewrite.blank([str(stored.id)])
             else:
-                await rewrite.replace(episode, stripped)
+                await rewrite.replace(stored, stripped)
 
 
 async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[str]) -> None:
     """Erase a person's advice, and what twins wrote for them or in these projects after the oldest erased event.
 
-    That is advice, explanations and the person's account of values, because an LLM's sentence
+    That is advice, explanations and the person's value summary, because an LLM's sentence
     may use more than it cites. Cached responses go too, also those that were never journaled.
     """
     twins = [twin_address(person), *await rewrite.fetch_ids("twins_in", projects=projects)]
@@ -59,8 +59,8 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[s
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
     """Erase the chat answers that cite or have read one of these event IDs. Anybody may have asked."""
-    for episode in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
-        await rewrite.replace(episode, blank_answer(episode.event))
+    for stored in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
+        await rewrite.replace(stored, blank_answer(stored.event))
 
 
 async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
@@ -75,11 +75,11 @@ async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     def prune(statement: Statement) -> Statement:
         return statement.replace(supersedes=[key for key in statement.supersedes if key in keys])
 
-    for episode in select(superseding, PreferenceStated):
-        await rewrite.replace(episode, episode.event.replace(statement=prune(episode.event.statement)))
-    for episode in select(superseding, Corrected):
-        statements = {id: prune(each) for id, each in episode.event.statements.items()}
-        await rewrite.replace(episode, episode.event.replace(statements=statements))
+    for stored in select(superseding, PreferenceStated):
+        await rewrite.replace(stored, stored.event.replace(statement=prune(stored.event.statement)))
+    for stored in select(superseding, Corrected):
+        statements = {id: prune(each) for id, each in stored.event.statements.items()}
+        await rewrite.replace(stored, stored.event.replace(statements=statements))
 
 
 def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:

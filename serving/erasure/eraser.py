@@ -21,14 +21,14 @@ from pathlib import Path
 from subprocess import DEVNULL
 from typing import Any
 
-from actors.profile.memories import build_memories, make_account_memory_id, make_style_memory_id
+from actors.profile.memories import build_memories, make_style_memory_id, make_value_summary_id
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.rows import InvalidEventError
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
-from parley.ports import FactGraph, Recall
+from parley.ports import FactGraph, MemoryStore
 from parley.processes import copy_environment
 from parley.settings import BASE_FOLDER, REPOSITORY
 from parley.text.caches import clear_caches
@@ -57,7 +57,7 @@ class Eraser:
     """
 
     adapters: Adapters
-    recall: Recall
+    memory_store: MemoryStore
     graph: FactGraph
     projector: Projector
     sleep: Callable[[str], Awaitable[None]]
@@ -228,14 +228,14 @@ class Eraser:
         await self._unload_twins(pending.twins)
         async with self.projector.pause([*pending.twins, *chain(*pending.projects.values())]):
             if pending.gone and pending.person:
-                removed["mem0"] += await self.recall.clear(pending.person)
+                removed["mem0"] += await self.memory_store.clear(pending.person)
                 removed["graph"] += await self.graph.clear(person_group(pending.person))
                 stream = twin_address(pending.person)  # The uid may be in use again by now.
                 await self._reproject(stream, [str(id) for (id,) in await self._fetch("stream_events", stream=stream)])
             for stream, ids in pending.streams.items():
                 owner = parse_owner(stream)
                 voice = [make_style_memory_id(owner)] if owner == pending.person else []
-                removed["mem0"] += await self.recall.forget(owner, [*ids, *voice, make_account_memory_id(owner)])
+                removed["mem0"] += await self.memory_store.forget(owner, [*ids, *voice, make_value_summary_id(owner)])
                 removed["graph"] += await self.graph.retract(person_group(owner), ids)
                 await self._reproject(stream, ids)
             for project, changed in pending.projects.items():
@@ -251,14 +251,12 @@ class Eraser:
 
     async def _reproject(self, stream: str, ids: list[str]) -> None:
         """Write the current form of these events to the memory store and the graph."""
-        episodes = await self._transact(
+        events = await self._transact(
             lambda rewrite: rewrite.fetch_events("unretracted_events", stream=stream, ids=ids)
         )
-        for person in await self.adapters.registry.list_people([parse_owner(stream)]) if episodes else ():
-            await self.recall.write(person.uid, build_memories(person.uid, episodes))
-            await self.graph.put_facts(
-                build_personal_facts(person.uid, sanitise_name(person.name, person.uid), episodes)
-            )
+        for person in await self.adapters.registry.list_people([parse_owner(stream)]) if events else ():
+            await self.memory_store.write(person.uid, build_memories(person.uid, events))
+            await self.graph.put_facts(build_personal_facts(person.uid, sanitise_name(person.name, person.uid), events))
 
     async def _erase_files(self, pending: PendingErasure, receipt: ErasureReceipt) -> None:
         settings, holdings = self.adapters.settings, self.adapters.documents.references

@@ -20,13 +20,13 @@ from parley.events.twin import (
     Corrected,
     Forgotten,
     PreferenceStated,
+    ResultRemembered,
     Retracted,
     TimeBooked,
-    VerdictRemembered,
     WordsPosted,
 )
 from parley.identity import parse_owner, project_address, room_address, twin_address
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
 from parley.profile.withheld import fingerprint_texts
@@ -46,7 +46,7 @@ _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = (
     ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
 )
-_WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
+_WRITTEN_BY_ROOMS = ResultRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
 _ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
 _KEPT_IN_ROOMS = (
@@ -140,7 +140,7 @@ class JournalErasure:
             if is_gone and person == self._person:
                 for room in await rewrite.fetch_ids("rooms_of", person=person, projects=projects):
                     await erase_participant(rewrite, room, person)
-                await rewrite.run("wake_rooms", rooms=self._list_touched("room/"))
+                await rewrite.run("activate_rooms", rooms=self._list_touched("room/"))
             else:
                 running = await rewrite.fetch_ids("running_rooms", person=person, projects=[])
                 for room in {*running, *await rewrite.fetch_ids("rooms_citing", ids=list(erased))}:
@@ -238,7 +238,7 @@ class JournalErasure:
         rewrite.removed.update(upload=len(transactions), upload_file=len(dropped))
         return transactions
 
-    async def _load_own_events(self, ids: Iterable[str]) -> list[Episode]:
+    async def _load_own_events(self, ids: Iterable[str]) -> list[StoredEvent]:
         found = await self._rewrite.load_events([id for id in map(get_event_id, ids) if _UUID.fullmatch(id)])
         return [each for each in found if each.stream == twin_address(self._person)]
 
@@ -263,8 +263,8 @@ class JournalErasure:
             if not (is_part_of_turn or isinstance(event, _HAS_SEVERAL_SENTENCES)):
                 await self._rewrite.blank([str(origin.id)])
             found = await self._rewrite.fetch_events("containing", person=self._person, patterns=sentences.filters)
-            for episode in found:
-                await self._redact_event(episode, sentences, near=_is_near(episode, origin))
+            for stored in found:
+                await self._redact_event(stored, sentences, near=_is_near(stored, origin))
             await self._redact_files(sentences, get_file_hash(event))
             if self._pending.holes:
                 stated = event.statement if isinstance(event, PreferenceStated) else None
@@ -275,30 +275,30 @@ class JournalErasure:
         """Keep the sentences and claims with these fingerprints out of later imports."""
         stream, event = twin_address(self._person), Forgotten(silenced=tuple(sorted(sentences)))
         key = f"silenced:{self._rewrite.transaction_id}"
-        await self._rewrite.append(Draft(stream=stream, key=key, occurred_at=self._now, event=event))
+        await self._rewrite.append(NewEvent(stream=stream, key=key, occurred_at=self._now, event=event))
         self.remains.append(_KEPT_AS_HASH)
 
-    async def _redact_event(self, episode: Episode, sentences: SentenceRedactor, *, near: bool) -> None:
-        rewrite, event = self._rewrite, episode.event
+    async def _redact_event(self, stored: StoredEvent, sentences: SentenceRedactor, *, near: bool) -> None:
+        rewrite, event = self._rewrite, stored.event
         original = dump_event(event)
         redacted = sentences.redact(original, near=near)
         if redacted == original or isinstance(event, Corrected):  # A correction is erased with its entries.
             return
         if isinstance(event, MessageAnswered):
-            await rewrite.replace(episode, blank_answer(event))
+            await rewrite.replace(stored, blank_answer(event))
         elif isinstance(event, MessageSent):
-            await self._replace_message(episode, MessageSent.model_validate(redacted))
+            await self._replace_message(stored, MessageSent.model_validate(redacted))
         elif isinstance(event, _HAS_SEVERAL_SENTENCES | AppointmentImported | TimeBooked):
-            await rewrite.replace(episode, event.model_validate(redacted))
+            await rewrite.replace(stored, event.model_validate(redacted))
         else:
-            await rewrite.blank([str(episode.id)])
+            await rewrite.blank([str(stored.id)])
 
-    async def _replace_message(self, episode: Episode, redacted: MessageSent) -> None:
-        rewrite, ids = self._rewrite, [str(episode.id)]
+    async def _replace_message(self, stored: StoredEvent, redacted: MessageSent) -> None:
+        rewrite, ids = self._rewrite, [str(stored.id)]
         if not redacted.content.strip():
             await rewrite.blank(ids)
             return
-        await rewrite.replace(episode, redacted)
+        await rewrite.replace(stored, redacted)
         for answer in select(await rewrite.fetch_events("answers_to", ids=ids), MessageAnswered):
             await rewrite.replace(answer, blank_answer(answer.event))
 
@@ -312,10 +312,10 @@ class JournalErasure:
         tagged = await rewrite.load_events(
             await rewrite.find_file_events(self._person, holes, EntitiesFound.get_kind())
         )
-        for episode in select(tagged, EntitiesFound):
-            spans, mentions = holes[episode.event.sha256], episode.event.mentions
+        for stored in select(tagged, EntitiesFound):
+            spans, mentions = holes[stored.event.sha256], stored.event.mentions
             kept = [mention for mention in mentions if not any(start <= mention.start < end for start, end in spans)]
-            await rewrite.replace(episode, episode.event.replace(mentions=kept))
+            await rewrite.replace(stored, stored.event.replace(mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
         """Make a "forget" request permanent. Events from files and posts are kept, but stay hidden."""
@@ -345,26 +345,26 @@ def _get_title(event: Event) -> str:
             return ""
 
 
-def _find_post(episode: Episode) -> str | None:
+def _find_post(stored: StoredEvent) -> str | None:
     """Return the ID of the twin's copy of the posted words that an event holds or quotes."""
-    match episode.event:
+    match stored.event:
         case WordsPosted():
-            return str(episode.id)
+            return str(stored.id)
         case MessagePosted(by=str(person)):
-            return derive_post_id(person, str(episode.id))
+            return derive_post_id(person, str(stored.id))
         case PreferenceStated(post=post):
             return post
         case _:
             return None
 
 
-def _is_near(episode: Episode, origin: Episode) -> bool:
+def _is_near(stored: StoredEvent, origin: StoredEvent) -> bool:
     """Check whether the event comes from the same message, post or document as `origin`."""
     if isinstance(origin.event, PreferenceStated) and origin.event.statement.origin == "form":
         return False  # A form's entries share a transaction, but no text.
-    if isinstance(episode.event, Forgotten):  # Its remainders come from other messages.
-        return episode.id == origin.id
+    if isinstance(stored.event, Forgotten):  # Its remainders come from other messages.
+        return stored.id == origin.id
     if _find_post(origin):
-        return _find_post(episode) == _find_post(origin)
-    same_item = get_item_id(episode.event) in (None, get_item_id(origin.event))
-    return same_item and episode.transaction_id == origin.transaction_id
+        return _find_post(stored) == _find_post(origin)
+    same_item = get_item_id(stored.event) in (None, get_item_id(origin.event))
+    return same_item and stored.transaction_id == origin.transaction_id

@@ -21,7 +21,7 @@ from parley.events.room import (
     TextDrafted,
     TwinReplied,
 )
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message, Source
 from parley.options import Candidate
 from parley.records import Value
@@ -65,9 +65,9 @@ class HiddenWords:
         spared = {label: label for label in kept_labels.values()}  # one that stays may contain one that goes
         self._relabel = _build_replacer(labels | dict.fromkeys(self._wordings, ERASED) | spared)
 
-    def redact(self, episode: Episode) -> JournalEvent:
+    def redact(self, stored: StoredEvent) -> JournalEvent:
         """Return one of the room's events without the hidden words."""
-        return self.remove_options(self._remove_words(episode.event, episode.version))
+        return self.remove_options(self._remove_words(stored.event, stored.version))
 
     def remove_options(self, event: JournalEvent) -> JournalEvent:
         """Return an event of the room, or a twin's event about it, with placeholders for the options that are lost."""
@@ -158,14 +158,14 @@ class Pseudonym:
 
 def _sort_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
     """Return the records whose options stay, and those whose options go unless they are among the former."""
-    kept: list[Value] = [each.verdict.winner for each in history.closings if each.verdict and each.verdict.winner]
+    kept: list[Value] = [each.result.winner for each in history.closings if each.result and each.result.winner]
     lost: list[Value] = []
     for record in history.rounds:
         kept += fill_shortlists(history.get_config(record).proposal).issues
         kept += [day for own in record.days.values() for days in own.values() for day in days]
     for contribution in history.debate.contributions:
         (lost if contribution.hidden_at else kept).extend(_list_proposed(contribution.content))
-    count = history.last_count.verdict
+    count = history.last_count.result
     leading = count.winner.parts if count and count.winner else ()
     for submission in history.get_submissions().values():
         for issue, ideas in submission.proposed.items() if isinstance(submission, Vote | CandidateAnswer) else ():

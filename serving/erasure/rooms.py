@@ -7,7 +7,7 @@ from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, RoomOpened, Submitted
 from parley.identity import new_pseudonym
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.messages import Withdrawal
 from serving.erasure.dependents import erase_answers
 from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
@@ -26,8 +26,8 @@ async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erase
             used.update(cast.ballot.sum_limits, collect_strings(dump_event(cast)))
     sources = sorted(id for id in used if get_event_id(id) in erased)
     if sources:
-        for episode in room:
-            await rewrite.replace(episode, remove_limits(episode.event, person, sources))
+        for stored in room:
+            await rewrite.replace(stored, remove_limits(stored.event, person, sources))
         await _withdraw(rewrite, stream, Withdrawal(person=person, sources=tuple(sources)))
 
 
@@ -38,33 +38,33 @@ async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -
     withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
     await _withdraw(rewrite, stream, withdrawal, erased=person)
     copies = await rewrite.fetch_events("twin_events_of_room", stream=stream)
-    for episode in (*await _load_room(rewrite, stream), *copies):
-        await _replace(rewrite, episode, pseudonym.apply(episode.event))
+    for stored in (*await _load_room(rewrite, stream), *copies):
+        await _replace(rewrite, stored, pseudonym.apply(stored.event))
 
 
 async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Collection[str]) -> None:
     """Erase project notes, given by their text, from the configurations of the rooms of these projects."""
     openings = await rewrite.fetch_events("openings_quoting", projects=projects, notes=list(notes))
-    for episode in select(openings, RoomOpened):
-        config = episode.event.config
+    for stored in select(openings, RoomOpened):
+        config = stored.event.config
         context = [text for text in config.proposal.context if text not in notes]
         description = "" if config.proposal.description in notes else config.proposal.description
         redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
-        await _replace(rewrite, episode, RoomOpened(config=redacted))
-        await _erase_prose(rewrite, episode)
+        await _replace(rewrite, stored, RoomOpened(config=redacted))
+        await _erase_prose(rewrite, stored)
 
 
 async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> None:
     """Erase rooms' quotes of the entries, passages and results with these IDs. Options that were voted on remain."""
     for room in await rewrite.fetch_ids("rooms_citing", ids=list(sources)):
         events = await _load_room(rewrite, room)
-        for episode, redacted in zip(events, _redact(events, sources), strict=True):
-            await _replace(rewrite, episode, redacted)
+        for stored, redacted in zip(events, _redact(events, sources), strict=True):
+            await _replace(rewrite, stored, redacted)
         await erase_answers(rewrite, [str(each.id) for each in events])  # A twin's report on a room has its quotes.
         await _erase_prose(rewrite, events[0].narrow(RoomOpened))
 
 
-async def _erase_prose(rewrite: JournalRewrite, opening: Episode[RoomOpened]) -> None:
+async def _erase_prose(rewrite: JournalRewrite, opening: StoredEvent[RoomOpened]) -> None:
     """Whatever an LLM wrote for a room may repeat the project's context."""
     if opening.event.config.model:
         await _withdraw(rewrite, opening.stream, Withdrawal(person=None))
@@ -74,12 +74,12 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
     """Append a withdrawal, and delete all hidden words from the room and from twins' events about it."""
     room = await _load_room(rewrite, stream)
     key, event = f"submission:erasure:{room[-1].version}", Submitted(submission=withdrawal)
-    room.append(await rewrite.append(Draft(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
+    room.append(await rewrite.append(NewEvent(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
     hidden = HiddenWords(RoomHistory(room), erased)
-    for episode in room[1:]:
-        await rewrite.replace(episode, hidden.redact(episode))
-    for episode in await rewrite.fetch_events("twin_events_of_room", stream=stream):
-        await rewrite.replace(episode, hidden.remove_options(episode.event))
+    for stored in room[1:]:
+        await rewrite.replace(stored, hidden.redact(stored))
+    for stored in await rewrite.fetch_events("twin_events_of_room", stream=stream):
+        await rewrite.replace(stored, hidden.remove_options(stored.event))
     await erase_answers(rewrite, [str(each.id) for each in room])
 
 
@@ -88,20 +88,20 @@ def _collect_ids(history: RoomHistory, person: str) -> set[str]:
     return {id for each in history.debate.contributions if each.person == person for id in each.ids}
 
 
-async def _load_room(rewrite: JournalRewrite, stream: str) -> list[Episode]:
+async def _load_room(rewrite: JournalRewrite, stream: str) -> list[StoredEvent]:
     await rewrite.lock([stream])
     return await rewrite.fetch_events("stream_events", stream=stream)
 
 
-async def _replace(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:
+async def _replace(rewrite: JournalRewrite, stored: StoredEvent, event: JournalEvent) -> None:
     """A room's configuration keeps its original hash."""
-    if isinstance(event, RoomOpened) and event != episode.event:
-        original = episode.narrow(RoomOpened).event.config
+    if isinstance(event, RoomOpened) and event != stored.event:
+        original = stored.narrow(RoomOpened).event.config
         event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
-    await rewrite.replace(episode, event)
+    await rewrite.replace(stored, event)
 
 
-def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:
+def _redact(events: Sequence[StoredEvent], sources: Collection[str]) -> list[JournalEvent]:
     payloads = [dump_event(each.event) for each in events]
     cited = [each for each in walk_objects(payloads) if "origin" in each and each.get("source") in sources]
     quotes = {each["quote"]: each["source_file"] for each in cited}

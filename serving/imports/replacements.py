@@ -10,9 +10,9 @@ from ingestion.replacements.history import FileHistory
 from ingestion.replacements.store import ReplacementStore
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 from parley.profile.calendars import Busy
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.import_review import FileReplacement, ReplacementState
 
 _LISTED_TIMES = 3
@@ -24,21 +24,21 @@ _DESCRIPTIONS = {
 }
 
 
-async def open_replacements(replica: Replica, person: str) -> ReplacementStore:
+async def open_replacements(services: Services, person: str) -> ReplacementStore:
     """Return the store for a person's ID. Raises RequestError (404) if there is no such person."""
-    adapters = replica.adapters
+    adapters = services.adapters
     zone = ZoneInfo((await adapters.registry.get_person(person)).timezone)
     return ReplacementStore(adapters.journal, person, zone, adapters.clock.now())
 
 
-async def list_replacements(replica: Replica, person: str, files: Set[str]) -> list[FileReplacement]:
+async def list_replacements(services: Services, person: str, files: Set[str]) -> list[FileReplacement]:
     """List what a person's files, given by SHA-256, replace or may replace, and what has replaced them."""
-    store = await open_replacements(replica, person)
+    store = await open_replacements(services, person)
     history, edits = await store.load(files)
     found = await asyncio.to_thread(list, _describe_links(history, files, store.zone))
     for (newer, earlier), events in edits.items():
         state: ReplacementState = "replaced" if any(str(each.id) in history.hidden for each in events) else "kept"
-        for document in await replica.adapters.documents.list_documents(person, earlier):
+        for document in await services.adapters.documents.list_documents(person, earlier):
             replacement = FileReplacement(
                 newer=newer,
                 earlier=earlier,
@@ -105,7 +105,7 @@ def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str],
     return lines
 
 
-def _describe_words(events: list[Episode], zone: ZoneInfo) -> list[str]:
+def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
     """Hard constraints come first."""
     statements = [each.statement for each in select_events(events, PreferenceStated) if not each.statement.is_unread]
     statements.sort(key=lambda each: not each.value.is_hard)

@@ -18,7 +18,7 @@ from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from serving.imports.replacements import list_replacements
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.import_review import (
     FileAuthorship,
     FileReplacement,
@@ -40,21 +40,21 @@ _MAX_HARD, _MAX_SOFT = 25, 5
 _SAMPLE_CHARS = 200
 
 
-async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
+async def build_review(services: Services, upload: UploadStatus) -> UploadReview:
     """Review the finished files of an upload against the present state of its owner's twin."""
-    person, twin = upload.person, replica.twin(upload.person)
+    person, twin = upload.person, services.twin(upload.person)
     files = {file.sha256: file for file in upload.files if file.state == "ingested"}
-    authored = [(file, await describe_authorship(replica, person, file.sha256)) for file in files.values()]
-    replacements = await list_replacements(replica, person, files.keys())
+    authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
+    replacements = await list_replacements(services, person, files.keys())
     replacing = {each.newer for each in replacements if each.state == "replaced" and each.removed}
     others = [file for file in files.values() if file.sha256 not in replacing]
 
-    new = files.keys() & await replica.adapters.documents.list_contributing_files(upload.id)
+    new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
     entries = _list_file_entries(profile, new)
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
-    is_offline = replica.adapters.llm.model is None
+    is_offline = services.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
     standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
 
@@ -261,10 +261,10 @@ def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
     return sorted(entries, key=rank, reverse=True)
 
 
-async def describe_authorship(replica: Replica, person: str, sha256: str) -> FileAuthorship:
+async def describe_authorship(services: Services, person: str, sha256: str) -> FileAuthorship:
     """List the authors of a person's file. Samples are read from the journal, so they show nothing that was erased."""
-    found = await replica.adapters.documents.find_speakers(person, sha256) or FileVoices()
-    samples = await _load_samples(replica, person, sha256, found)
+    found = await services.adapters.documents.find_speakers(person, sha256) or FileVoices()
+    samples = await _load_samples(services, person, sha256, found)
     speakers: list[FileSpeaker] = []
     for voice in sorted(found.voices, key=lambda each: (not each.is_own, -each.messages, each.name)):
         sample = " ".join(samples.get(voice.sample, "").split())[:_SAMPLE_CHARS]
@@ -272,9 +272,9 @@ async def describe_authorship(replica: Replica, person: str, sha256: str) -> Fil
     return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
 
 
-async def _load_samples(replica: Replica, person: str, sha256: str, found: FileVoices) -> dict[str, str]:
+async def _load_samples(services: Services, person: str, sha256: str, found: FileVoices) -> dict[str, str]:
     """Return the text of each `FileVoice.sample`."""
-    journal, stream = replica.adapters.journal, twin_address(person)
+    journal, stream = services.adapters.journal, twin_address(person)
     if ids := [voice.sample for voice in found.voices if voice.sample]:
         items = select_events(await journal.read_items(stream, ids), ItemImported)
         return {item.revision.item: item.text for item in items}

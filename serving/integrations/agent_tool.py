@@ -13,7 +13,7 @@ from pydantic_core import from_json
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, PersonId
 from serving.auth.access import Access
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Schema
 from serving.schemas.problems import convert_validation_error
 from serving.services.operation import Operation
@@ -29,7 +29,7 @@ _FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}
 class ToolCall:
     """Who calls a tool. `key` is its idempotency key, unless the arguments have one."""
 
-    replica: Replica
+    services: Services
     access: Access
     key: str | None = None
 
@@ -39,7 +39,7 @@ class AgentTool:
     """One MCP tool and A2A skill. Its arguments are a selection of its operation's parameters and `body` fields.
 
     Attributes:
-        operation: Takes `replica` and `access` first, and checks access. Its `uid` is the argument `person`, which
+        operation: Takes `services` and `access` first, and checks access. Its `uid` is the argument `person`, which
             defaults to the caller.
         effect: Whether it only reads, adds data or replaces data.
         description: What it does, for an LLM.
@@ -96,14 +96,14 @@ class AgentTool:
                 values["uid"] = getattr(arguments, name) or _get_own_person(call.access)
             else:
                 values[parameter.name] = getattr(arguments, name)
-        return self.report(await self.operation(call.replica, call.access, **values))
+        return self.report(await self.operation(call.services, call.access, **values))
 
     @cached_property
     def _parameters(self) -> dict[str, inspect.Parameter]:
         """The operation's own parameters, by the names that an agent uses."""
         operation, names = self.operation, {"id": self.id, "uid": "person"}
         signature = operation.signature if isinstance(operation, Operation) else inspect.signature(operation)
-        _replica, _access, *own = signature.parameters.values()
+        _services, _access, *own = signature.parameters.values()
         return {names.get(each.name, each.name): each for each in own}
 
     @cached_property

@@ -6,7 +6,7 @@ from importlib import import_module
 from fastapi import APIRouter, Depends, Request, Response
 from starlette.types import Receive, Scope, Send
 
-from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
+from serving.api.dependencies import AccessDep, ServicesDep, hold_stream
 
 router = APIRouter(include_in_schema=False)
 
@@ -18,7 +18,7 @@ class _McpResponse(Response):
 
 
 @router.post("/mcp", dependencies=[Depends(hold_stream)])
-async def handle_mcp(request: Request, replica: ReplicaDep, access: AccessDep) -> Response:
+async def handle_mcp(request: Request, services: ServicesDep, access: AccessDep) -> Response:
     """Pass the request to the MCP SDK, which is imported on first use."""
-    request.scope.update(replica=replica, access=access)
+    request.scope.update(services=services, access=access)
     return _McpResponse()

@@ -41,7 +41,7 @@ async def _list_tools(*_: object) -> ListToolsResult:
 async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequestParams) -> CallToolResult:
     """Errors become results, from which an LLM can recover."""
     request = cast(Request, context.request)
-    call = ToolCall(request.scope["replica"], request.scope["access"])
+    call = ToolCall(request.scope["services"], request.scope["access"])
     try:
         tool = get_tool(params.name)
         result = await tool.run(tool.parse_arguments(params.arguments or {}), call)

@@ -69,11 +69,11 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
     if state.review:
         review = state.review
         report["plan"] = {"version": review.version, "status": review.status, "findings": list(review.report)}
-    if state.verdict:
+    if state.result:
         report["winner"] = state.winner
-        report["provisional"] = state.verdict.provisional
-        report["best_guess"] = state.verdict.best_guess
-        report["timeline"] = list(map(_describe_task, state.verdict.timeline))
+        report["provisional"] = state.result.provisional
+        report["best_guess"] = state.result.best_guess
+        report["timeline"] = list(map(_describe_task, state.result.timeline))
     return _drop_empty(report)
 
 

@@ -11,7 +11,7 @@ from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.integrations import reports
 from serving.integrations.agent_tool import AgentTool, Json
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import FreeText, Schema, Uid
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.rooms import SubmissionOut, VoteIn
@@ -64,27 +64,29 @@ class _Vote(Schema):
         return self
 
 
-async def _read_room(replica: Replica, access: Access, id: Uid, person: PersonId | None = None) -> Json:
-    state = await rooms.get_room(replica, access, id, person=person, wait_s=_WAIT_S)
+async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
+    state = await rooms.get_room(services, access, id, person=person, wait_s=_WAIT_S)
     voter = person or access.caller.person
     if voter and voter in state.participants and (state.status == "open" or state.may_reopen):
-        return reports.report_room(state, await participants.get_ballot(replica, access, id, voter))
+        return reports.report_room(state, await participants.get_ballot(services, access, id, voter))
     return reports.report_room(state)
 
 
-async def _tell_twin(replica: Replica, access: Access, uid: Uid, body: ChatIn, idempotency_key: str | None) -> ChatOut:
+async def _tell_twin(
+    services: Services, access: Access, uid: Uid, body: ChatIn, idempotency_key: str | None
+) -> ChatOut:
     await access.require(is_self("uid"), uid=uid)  # Anybody else would be a guest, and nothing would be recorded.
     message = ChatIn(message=body.message, session_id="agent", message_id=idempotency_key)
-    return await chat.send_message(replica, access, uid, message)
+    return await chat.send_message(services, access, uid, message)
 
 
-async def _read_inbox(replica: Replica, access: Access, uid: Uid) -> Json:
-    inbox = await notifications.list_notifications(replica, access, uid, limit=10)
-    return reports.report_inbox(await questions.list_questions(replica, access, uid), inbox)
+async def _read_inbox(services: Services, access: Access, uid: Uid) -> Json:
+    inbox = await notifications.list_notifications(services, access, uid, limit=10)
+    return reports.report_inbox(await questions.list_questions(services, access, uid), inbox)
 
 
-async def _cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
-    ballot = await participants.get_ballot(replica, access, id, uid)
+async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
+    ballot = await participants.get_ballot(services, access, id, uid)
     rows, answers = reports.name_rows(ballot), dict[str, dict[str, BallotAnswer]]()
     labels = {label.casefold(): label for label in rows}
     for each in body.answers:
@@ -94,7 +96,7 @@ async def _cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: 
         issue, row = rows[labels[each.option.casefold()]]
         answers.setdefault(issue, {})[row.option.id] = each.answer
     vote = VoteIn(answers=answers, version=ballot.version, **body.model_dump(exclude={"answers"}))
-    return await room_submissions.cast_vote(replica, access, id, uid, vote)
+    return await room_submissions.cast_vote(services, access, id, uid, vote)
 
 
 TOOLS = {

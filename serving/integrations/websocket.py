@@ -12,9 +12,9 @@ from pydantic import TypeAdapter, ValidationError
 
 from parley.errors import RequestError, TwinError
 from parley.identity import SessionId
-from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
+from serving.api.dependencies import AccessDep, ServicesDep, hold_stream
 from serving.auth.access import Access
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn
 from serving.schemas.problems import Problem, convert_validation_error
@@ -29,19 +29,19 @@ _FIELDS = TypeAdapter(dict[str, Any])
 
 @router.websocket("/twin/{uid}/ws", dependencies=[Depends(hold_stream)])
 async def chat_socket(
-    socket: WebSocket, uid: Uid, replica: ReplicaDep, access: AccessDep, session_id: SessionId | None = None
+    socket: WebSocket, uid: Uid, services: ServicesDep, access: AccessDep, session_id: SessionId | None = None
 ) -> None:
     """Answer each frame in order, with `token` frames and then one `done` or `error` frame.
 
     A message without a session uses the socket's. Errors leave the socket open unless the token has expired.
     """
-    await check_twin(replica, access, uid)
+    await check_twin(services, access, uid)
     session_id = session_id or f"ws-{uuid.uuid4().hex}"
-    with replica.stream_slots, suppress(WebSocketDisconnect, TimeoutError):
+    with services.stream_slots, suppress(WebSocketDisconnect, TimeoutError):
         await socket.accept()
         backlog = _FrameQueue()
         answering = asyncio.create_task(
-            _answer_each(socket, backlog, lambda content: _answer_frame(uid, content, session_id, replica, access))
+            _answer_each(socket, backlog, lambda content: _answer_frame(uid, content, session_id, services, access))
         )
         listening = asyncio.create_task(backlog.fill(socket))
         try:
@@ -95,12 +95,12 @@ async def _answer_each(
 
 
 async def _answer_frame(
-    uid: str, frame: str | bytes, session_id: str, replica: Replica, access: Access
+    uid: str, frame: str | bytes, session_id: str, services: Services, access: Access
 ) -> AsyncGenerator[StreamEvent]:
     """Answer one frame. Access is checked each time, because a socket can outlive a membership."""
     try:
         await access.admit_request()
-        events = await stream_message(replica, access, uid, _parse_frame(frame, session_id))
+        events = await stream_message(services, access, uid, _parse_frame(frame, session_id))
     except (RequestError, TwinError) as error:
         yield StreamEvent("error", Problem.from_error(error).model_dump())
         return

@@ -29,7 +29,7 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     for project in await adapters.registry.list_projects():
         rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
         await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
-    comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.recall, stores.graph, adapters.clock), 0
+    comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock), 0
     for person in await adapters.registry.list_people():
         try:
             report = await _reconcile_person(person, comparison, adapters, twins)

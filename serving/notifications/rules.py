@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from memory.notifications.outbox import NotificationDraft, RoomNotifications
+from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import list_answered
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.outcomes import Outcome
 from parley.rooms.submissions import CardSkipped, DeadlineChanged, IssuesReviewed, Joined, Left, Removed, Reopened, Vote
 
@@ -20,32 +20,35 @@ _MAX_REMINDER_LEAD = timedelta(days=1)
 _GONE = "gone"
 
 
-def derive_notifications(episodes: Sequence[Episode], now: datetime, owner: str | None = None) -> RoomNotifications:
+def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: str | None = None) -> RoomNotifications:
     """Return the notifications that apply after all of a room's events. The store tells `changed` from `decided`.
 
     Args:
         owner: The UID of the project's owner, if it has one.
     """
-    history = RoomHistory(episodes)
+    history = RoomHistory(events)
     project = history.get_config().proposal.project
     if history.open_since is None:  # a draft, even if it was cancelled
-        return RoomNotifications(project=project, drafts=())
-    drafts, remind_in_s = list(_announce(episodes, history)), None
-    if history.status == "open" or not drafts:
-        drafts += _invite(history)
+        return RoomNotifications(project=project, notifications=())
+    notifications, remind_in_s = list(_announce(events, history)), None
+    if history.status == "open" or not notifications:
+        notifications += _invite(history)
     if not history.is_cancelled:
-        drafts += _ask(episodes, history)
-    drafts += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
+        notifications += _ask(events, history)
+    notifications += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
     deadline = find_deadline(history)
     if deadline:
         remind_at = deadline - min((deadline - history.open_since) * _REMINDER_SHARE, _MAX_REMINDER_LEAD)
         if now < remind_at:
             remind_in_s = (remind_at - now).total_seconds()
         elif now < deadline:
-            drafts += _remind(history)
-    closing = history.current.result_episode if history.status == "closed" else None
+            notifications += _remind(history)
+    closing = history.current.result_event if history.status == "closed" else None
     return RoomNotifications(
-        project=project, drafts=tuple(drafts), remind_in_s=remind_in_s, closing=closing.version if closing else None
+        project=project,
+        notifications=tuple(notifications),
+        remind_in_s=remind_in_s,
+        closing=closing.version if closing else None,
     )
 
 
@@ -54,7 +57,7 @@ def _find_latest(history: RoomHistory, *kinds: type) -> int:
     return max((each.version for each in history.submissions if isinstance(each.event.submission, kinds)), default=1)
 
 
-def _invite(history: RoomHistory) -> Iterator[NotificationDraft]:
+def _invite(history: RoomHistory) -> Iterator[NewNotification]:
     """An invitation dates from the person's last joining. Whoever knows a result is told of the reopening instead."""
     config = history.get_config()
     joins = [each for each in history.submissions if isinstance(each.event.submission, Joined)]
@@ -68,108 +71,108 @@ def _invite(history: RoomHistory) -> Iterator[NotificationDraft]:
     for person in _list_readers(history):
         if joined.get(person, 1) < reopened:
             if person not in reopeners:
-                yield NotificationDraft(person=person, kind="reopened", version=reopened)
+                yield NewNotification(person=person, kind="reopened", version=reopened)
         elif person != config.opened_by:
-            yield NotificationDraft(person=person, kind="invited", version=joined.get(person, 1))
+            yield NewNotification(person=person, kind="invited", version=joined.get(person, 1))
 
 
-def _ask(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[NotificationDraft]:
+def _ask(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
     """A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
     All cards of a person count as one question, and whoever has voted is not called back for one.
     """
     config, first_asked, first_card = history.get_config(), dict[str, int](), dict[str, int]()
-    for episode in select(episodes, ResultReached):
-        for question in episode.event.verdict.questions:
+    for stored in select(events, ResultReached):
+        for question in stored.event.result.questions:
             if question.kind == "rating":
-                first_asked[question.id] = first_card.setdefault(question.person, episode.version)
-            first_asked.setdefault(question.id, episode.version)
+                first_asked[question.id] = first_card.setdefault(question.person, stored.version)
+            first_asked.setdefault(question.id, stored.version)
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
     questions = [each for each in history.list_open_questions() if each.kind != "rating" or each.person not in voters]
     latest = {each.person: first_asked[each.id] for each in questions}
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
     for person, version in latest.items():
-        yield NotificationDraft(person=person, kind="question", version=version)
+        yield NewNotification(person=person, kind="question", version=version)
 
 
-def _remind(history: RoomHistory) -> Iterator[NotificationDraft]:
+def _remind(history: RoomHistory) -> Iterator[NewNotification]:
     """Each deadline has one reminder."""
     record = history.last_count
-    if record.verdict is None:
+    if record.result is None:
         return
     counted = set(history.get_config(record).proposal.participants).intersection(
         history.get_config().proposal.participants
     )
     version = _find_latest(history, Reopened, DeadlineChanged)
-    for person in counted - list_answered(history, record, record.verdict):
-        yield NotificationDraft(person=person, kind="deadline", version=version)
+    for person in counted - list_answered(history, record, record.result):
+        yield NewNotification(person=person, kind="deadline", version=version)
 
 
-def _tell_removed(history: RoomHistory) -> Iterator[NotificationDraft]:
+def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
     """Whoever was removed is told, and again if their vetoes are discarded later."""
     config, removed = history.get_config(), dict[str, int]()
     is_draft = config.confirm
-    for episode in history.submissions:
-        match episode.event.submission:
+    for stored in history.submissions:
+        match stored.event.submission:
             case IssuesReviewed():
                 is_draft = False
             case Removed(person=person, from_project=False) if not is_draft:
-                removed[person] = episode.version
+                removed[person] = stored.version
             case Removed(person=person) if person in removed:
-                removed[person] = episode.version
+                removed[person] = stored.version
             case Joined(person=person) | Left(person=person):
                 removed.pop(person, None)
     for person in removed.keys() - config.proposal.participants:
-        yield NotificationDraft(person=person, kind="removed", version=removed[person])
+        yield NewNotification(person=person, kind="removed", version=removed[person])
 
 
-def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> Iterator[NotificationDraft]:
+def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> Iterator[NewNotification]:
     """The organisers are told once per decision, unless it is over."""
-    closing = history.current.result_episode
+    closing = history.current.result_event
     if closing is None or not any(each.discards_vetoes for each in history.list_late_removals()):
         return
     if is_current(history, now) or not history.has_result:
         for person in filter(None, {history.get_config().opened_by, owner}):
-            yield NotificationDraft(person=person, kind="discarded", version=closing.version)
+            yield NewNotification(person=person, kind="discarded", version=closing.version)
 
 
-def _announce(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[NotificationDraft]:
+def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
     """Date each person's result from the event that last changed it."""
     latest = dict[str, tuple[object, int]]()
-    for version, person, result in _replay_results(episodes, history):
+    for version, person, result in _replay_results(events, history):
         if person not in latest or latest[person][0] != result:
             latest[person] = result, version
     for person, (result, version) in latest.items():
         if result is not None:
             kind = "changed" if result == _GONE else "decided"
-            yield NotificationDraft(person=person, kind=kind, version=version)
+            yield NewNotification(person=person, kind=kind, version=version)
 
 
-def _replay_results(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
+def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
     """Yield a stream version, a person, and what holds for them from then on. None: there is nothing to tell."""
     is_closed = is_announced = False
-    for episode in episodes:
-        match episode.event:
+    for stored in events:
+        match stored.event:
             case ResultReached(closed_by=str()):
-                record = history.find_record(episode.version)
+                record = history.find_record(stored.version)
                 is_closed = is_announced = is_announced or _is_announced(record)
                 if is_announced:
                     for person, result in _identify_results(history, record):
-                        yield episode.version, person, result
+                        yield stored.version, person, result
             case Submitted(submission=Reopened()):
                 is_closed = False
             case Submitted(submission=Joined(person=person)):
-                yield episode.version, person, "late" if is_closed else None
+                yield stored.version, person, "late" if is_closed else None
             case Submitted(submission=Removed(person=person)):
-                yield episode.version, person, None
+                yield stored.version, person, None
             case Submitted(submission=Left(person=person)) if is_announced:
-                yield episode.version, person, _GONE
+                yield stored.version, person, _GONE
 
 
 def _is_announced(closing: RoundRecord) -> bool:
     """If twins alone know too little, their questions are all there is to say."""
-    return closing.closed_by != "twins" or (closing.verdict is not None and closing.verdict.outcome not in _LACKS_INPUT)
+    return closing.closed_by != "twins" or (closing.result is not None and closing.result.outcome not in _LACKS_INPUT)
 
 
 def _list_readers(history: RoomHistory, record: RoundRecord | None = None) -> set[str]:
@@ -179,7 +182,7 @@ def _list_readers(history: RoomHistory, record: RoundRecord | None = None) -> se
 
 def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tuple[str, object]]:
     """Reduce a closing to what happens, how firmly, and what each person attends."""
-    result = record.verdict
+    result = record.result
     assert result is not None
     chosen, absences = set[object](), [set(result.not_attending)]
     for choice in result.winner.choices if result.winner else ():

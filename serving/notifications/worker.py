@@ -72,9 +72,9 @@ class NotificationWorker:
         for _ in range(_MAX_ROOMS_PER_STEP):
             if (room := await self._outbox.claim_room()) is None:
                 break
-            if episodes := await read_listed_room(self._journal, room.stream):
-                project = await self._registry.get_project(episodes[0].narrow(RoomOpened).event.config.proposal.project)
-                current = derive_notifications(episodes, self._settings.clock.now(), project.owner)
+            if events := await read_listed_room(self._journal, room.stream):
+                project = await self._registry.get_project(events[0].narrow(RoomOpened).event.config.proposal.project)
+                current = derive_notifications(events, self._settings.clock.now(), project.owner)
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):
             self.sending = asyncio.create_task(self._send_due())

@@ -20,9 +20,9 @@ from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn
 from parley.events.room import Submitted, TwinReplied
-from parley.events.twin import ChoiceMade, Explained, Recommended, VerdictRemembered
+from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered
 from parley.identity import parse_owner, twin_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.profile.entries import Profile, ProfileEntry
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
@@ -30,7 +30,7 @@ from serving.erasure.redaction import HiddenWords
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
 from serving.room_index import read_rooms
 
-RENDERED_KINDS = (MessageSent, MessageAnswered, VerdictRemembered)
+RENDERED_KINDS = (MessageSent, MessageAnswered, ResultRemembered)
 """The event kinds that `render_pages` needs."""
 
 
@@ -48,13 +48,13 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     withdrawn = await _Withdrawn.load(adapters, withdrawals)
     elsewhere = withdrawn.remove_from(shared)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
-        rendered, after = list[Episode](), 0
+        rendered, after = list[StoredEvent](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
-            while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
-                exported = withdrawn.remove_from(episodes)
+            while events := await adapters.journal.read(twin_address(person.uid), after=after):
+                exported = withdrawn.remove_from(events)
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(exported, *RENDERED_KINDS)
-                after = episodes[-1].version
+                after = events[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         unread = {row["version"]: row["state"] for row in tables["text_queue"]}
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, text_queue=unread)
@@ -81,27 +81,27 @@ class _Withdrawn:
     ids: set[str] = field(default_factory=set)
 
     @classmethod
-    async def load(cls, adapters: Adapters, withdrawals: list[Episode]) -> Self:
+    async def load(cls, adapters: Adapters, withdrawals: list[StoredEvent]) -> Self:
         found = cls()
         for each in select(withdrawals, MessageWithdrawn):
             found.projects.add(parse_owner(each.stream))
             found.ids.add(each.event.message)
         rooms = sorted({each.stream for each in select(withdrawals, Submitted)})
-        async for episodes in read_rooms(adapters.journal, rooms):
-            history = RoomHistory(episodes)
+        async for events in read_rooms(adapters.journal, rooms):
+            history = RoomHistory(events)
             if any(each.hidden_at for each in history.debate.contributions):
-                found.rooms[episodes[0].stream] = HiddenWords(history)
+                found.rooms[events[0].stream] = HiddenWords(history)
                 found.projects.add(history.get_config().proposal.project)
-                found.ids.update(str(each.id) for each in episodes)
+                found.ids.update(str(each.id) for each in events)
         return found
 
-    def remove_from(self, episodes: Iterable[Episode]) -> list[Episode]:
+    def remove_from(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
         """Return the person's events without those words. What they have withdrawn themselves stays."""
-        return [each.with_event(event) for each in episodes if (event := self._redact(each))]
+        return [each.with_event(event) for each in events if (event := self._redact(each))]
 
-    def _redact(self, episode: Episode) -> JournalEvent | None:
-        event = episode.event
-        room = event.decision.subject.partition("#")[0] if isinstance(event, ChoiceMade) else episode.stream
+    def _redact(self, stored: StoredEvent) -> JournalEvent | None:
+        event = stored.event
+        room = event.decision.subject.partition("#")[0] if isinstance(event, ChoiceMade) else stored.stream
         match event:
             case Explained():
                 return None
@@ -110,13 +110,13 @@ class _Withdrawn:
             case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(each.id for each in answer.evidence)}:
                 return blank_answer(event)
             case TwinReplied() if room in self.rooms:
-                return self.rooms[room].redact(episode)
+                return self.rooms[room].redact(stored)
             case _:
                 return self.rooms[room].remove_options(event) if room in self.rooms else event
 
 
-def _to_jsonl(episodes: Iterable[Episode]) -> str:
-    return "".join(episode.model_dump_json() + "\n" for episode in episodes)
+def _to_jsonl(events: Iterable[StoredEvent]) -> str:
+    return "".join(stored.model_dump_json() + "\n" for stored in events)
 
 
 async def _add_uploads(archive: ZipFile, tables: RowsByTable, originals: OriginalStore) -> list[ExportedUpload]:
@@ -141,13 +141,13 @@ async def _add_file(
     return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None
 
 
-def render_pages(manifest: Manifest, profile: Profile, episodes: list[Episode]) -> dict[str, str]:
+def render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent]) -> dict[str, str]:
     """Return the Markdown text of each page, by file name."""
     rendered = {
         "README.md": _render_overview(manifest),
         "profile.md": _render_profile(profile),
-        "chats.md": _render_chats(select(episodes, MessageSent, MessageAnswered)),
-        "decisions.md": _render_decisions(profile, select(episodes, VerdictRemembered)),
+        "chats.md": _render_chats(select(events, MessageSent, MessageAnswered)),
+        "decisions.md": _render_decisions(profile, select(events, ResultRemembered)),
     }
     return {name: "\n".join(lines) + "\n" for name, lines in rendered.items()}
 
@@ -172,9 +172,9 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 
 def _render_profile(profile: Profile) -> Iterator[str]:
     yield "# Your profile"
-    if profile.account:
+    if profile.value_summary:
         yield "\n## What matters to you\n"
-    for value in profile.account:
+    for value in profile.value_summary:
         yield f"- {value.text}"
         if value.origin == "llm":
             yield from (f'    - "{each.quote}"' for each in value.evidence)
@@ -196,9 +196,9 @@ def _format_type(entry: ProfileEntry) -> str:
     return entry.value.type.replace("_", " ")
 
 
-def _render_chats(turns: Iterable[Episode[ChatTurn]]) -> Iterator[str]:
+def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
     yield "# Chats"
-    sessions: dict[tuple[str, str], list[Episode[ChatTurn]]] = {}
+    sessions: dict[tuple[str, str], list[StoredEvent[ChatTurn]]] = {}
     for turn in turns:
         sessions.setdefault((turn.stream, turn.event.session_id), []).append(turn)
     for (twin, _), session in sessions.items():
@@ -208,7 +208,7 @@ def _render_chats(turns: Iterable[Episode[ChatTurn]]) -> Iterator[str]:
             yield f"\n**{sender}:** {turn.event.content}"
 
 
-def _render_decisions(profile: Profile, results: Iterable[Episode[VerdictRemembered]]) -> Iterator[str]:
+def _render_decisions(profile: Profile, results: Iterable[StoredEvent[ResultRemembered]]) -> Iterator[str]:
     yield "# Decisions\n"
     decisions = [(result.occurred_at, result.event.text) for result in results]
     decisions += [(each.at, each.description) for each in profile.decisions.values()]

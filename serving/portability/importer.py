@@ -43,8 +43,8 @@ from parley.events.twin import (
     TwinEvent,
     WordsPosted,
 )
-from parley.identity import derive_id, new_transaction, twin_address
-from parley.journal import Episode, select
+from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
+from parley.journal import StoredEvent, select
 from parley.profile.withheld import fingerprint_sentence
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
@@ -91,8 +91,8 @@ class ExportImporter:
             self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
             self._check_size()
             self._map_ids()
-            for episodes in batched(self._convert_events(), _BATCH_SIZE):
-                _validate_events(uid, episodes)
+            for events in batched(self._convert_events(), _BATCH_SIZE):
+                _validate_events(uid, events)
         except (*_ARCHIVE_ERRORS, OverflowError) as cause:
             advice = "Send the zip of GET /people/{uid}/export as it is."
             raise RequestError(
@@ -115,15 +115,15 @@ class ExportImporter:
                 await self._import_upload(upload)
                 files += len(upload.files)
         batches = batched(self._convert_events(), _BATCH_SIZE)
-        while episodes := await asyncio.to_thread(lambda: next(batches, ())):
-            for transaction, group in groupby(episodes, lambda each: each.transaction_id):
+        while events := await asyncio.to_thread(lambda: next(batches, ())):
+            for transaction, group in groupby(events, lambda each: each.transaction_id):
                 await self._append_events(list(group), self._derive_transaction(transaction))
         queue = TextQueue(adapters.postgres, self._uid)
         if await queue.has_waiting():
             await queue.schedule()
         return files
 
-    async def _append_events(self, events: Sequence[Episode], transaction: str) -> None:
+    async def _append_events(self, events: Sequence[StoredEvent], transaction: str) -> None:
         """Append events, and put the texts among them back in the queue, unless they were imported before."""
         journal, stream = self._adapters.journal, twin_address(self._uid)
         texts, sizes = select(events, ItemImported, ChunkImported), defaultdict[TextState, dict[str, int]](dict)
@@ -139,7 +139,7 @@ class ExportImporter:
             if state and text.key not in known:
                 sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
 
-        async def queue(connection: Connection, _: Sequence[Episode]) -> None:
+        async def queue(connection: Connection, _: Sequence[StoredEvent]) -> None:
             for state, chars in sizes.items():
                 await add_texts(connection, self._uid, chars, state)
 
@@ -190,42 +190,43 @@ class ExportImporter:
             digest = hashlib.sha256(self._read_member(file.path)).hexdigest()
             self._new_ids[file.sha256], file.sha256 = digest, digest
             self._read_member(file.text or file.path)
-        for episode in self._read_events():
-            if isinstance(episode.event, Recommended):  # Its ID must be unique across all streams.
-                id = episode.event.recommendation.request.id
+        for stored in self._read_events():
+            if isinstance(stored.event, Recommended):  # Its ID must be unique across all streams.
+                id = stored.event.recommendation.request.id
                 self._new_ids[id] = derive_id("recommendation", self._uid, id).hex
-            new_id = derive_id("episode", twin_address(self._uid), self._replace_ids(episode.key))
-            self._new_ids[str(episode.id)] = str(new_id)
+            new_id = derive_event_id(twin_address(self._uid), self._replace_ids(stored.key))
+            self._new_ids[str(stored.id)] = str(new_id)
 
     def _replace_ids(self, text: str) -> str:
         return _ID.sub(lambda id: self._new_ids.get(id[0], id[0]), text)
 
-    def _read_events(self) -> Iterator[Episode]:
+    def _read_events(self) -> Iterator[StoredEvent]:
         with self._archive.open(JOURNAL) as journal:
             for number, line in enumerate(iter(partial(journal.readline, _MAX_EVENT_BYTES), b"")):
                 if number == _MAX_EVENTS:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
-                episode = from_json(line)
-                if episode["event"]["kind"] in _LOCAL_KINDS:
+                line = _rename_results(line)
+                stored = from_json(line)
+                if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 if self.manifest.format == FORMAT:
-                    yield Episode.model_validate_json(line)
-                elif converted := convert_episode(episode):
+                    yield StoredEvent.model_validate_json(line)
+                elif converted := convert_stored_event(stored):
                     yield converted
 
-    def _convert_events(self) -> Iterator[Episode]:
+    def _convert_events(self) -> Iterator[StoredEvent]:
         for exported in self._read_events():
             if not isinstance(exported.event, TwinEvent | Erased):
                 raise ValueError("not a twin's event")
-            episode = Episode.model_validate_json(self._replace_ids(exported.model_dump_json()))
-            yield episode.replace(stream=twin_address(self._uid), event=self._detach(episode))
+            stored = StoredEvent.model_validate_json(self._replace_ids(exported.model_dump_json()))
+            yield stored.replace(stream=twin_address(self._uid), event=self._detach(stored))
 
-    def _detach(self, episode: Episode) -> Event:
+    def _detach(self, stored: StoredEvent) -> Event:
         """Remove the other server's projects and people. Only what was still waiting there is extracted."""
-        is_waiting = self.manifest.text_queue.get(episode.version) == "waiting"
-        match event := episode.event:
+        is_waiting = self.manifest.text_queue.get(stored.version) == "waiting"
+        match event := stored.event:
             case MessageSent():
                 sender = self._uid if event.role == "person" else "a guest"
                 return event.replace(project=None, sender=sender, needs_extraction=is_waiting)
@@ -252,27 +253,32 @@ def _parse_manifest(data: bytes) -> Manifest:
     return Manifest.model_validate_json(data)
 
 
-def _validate_events(person: str, episodes: Sequence[Episode]) -> None:
+def _validate_events(person: str, events: Sequence[StoredEvent]) -> None:
     """Process the events as a twin would, so that a malformed one cannot break it permanently."""
-    for episode in episodes:
-        if isinstance(episode.event, Recommended) and episode.key != episode.event.recommendation.subject:
+    for stored in events:
+        if isinstance(stored.event, Recommended) and stored.key != stored.event.recommendation.subject:
             raise ValueError("a recommendation has the key of another")
-        ProfileFold(person, person, "UTC").read([episode])
-    build_memories(person, episodes)
-    build_personal_facts(person, person, episodes)
+        ProfileFold(person, person, "UTC").read([stored])
+    build_memories(person, events)
+    build_personal_facts(person, person, events)
 
 
 # --- Read the events in an export of version 0.2.0. Fields that were removed since are ignored. Its entries have no
 # audience, so they get the default: `self`, or `mediator` for a hard limit.
 
 
-def convert_episode(episode: Payload) -> Episode | None:
+def _rename_results(line: bytes) -> bytes:
+    """A room's result was called a verdict. Quotes within a text are escaped, so no text changes."""
+    return re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
+
+
+def convert_stored_event(stored: Payload) -> StoredEvent | None:
     """Return a line of the exported journal in today's form, or None if nothing of it remains.
 
     Raises:
         ValueError, LookupError, TypeError, AttributeError: It is malformed.
     """
-    event = episode["event"]
+    event = stored["event"]
     if event["kind"] == "interview_answered":  # It only counted steps. The answers are messages and choices.
         return None
     if event["kind"] in ("consent_changed", "entries_reviewed", "position_drafted", "draft_discarded"):
@@ -288,7 +294,7 @@ def convert_episode(episode: Payload) -> Episode | None:
         event["change"] = "use" if event["change"] == "not_private" else event["change"]
         ending = {"was_ended": event["change"] == "not_any_more"}
         event["statements"] = {id: _convert_statement(each | ending) for id, each in event["statements"].items()}
-    return Episode.model_validate_json(to_json(episode), extra="ignore")
+    return StoredEvent.model_validate_json(to_json(stored), extra="ignore")
 
 
 def find_text_state(text: TextImported, reader: str | None) -> TextState | None:

@@ -24,7 +24,7 @@ from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import is_pseudonym, new_transaction
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 from parley.llm.cause import bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock
@@ -51,7 +51,7 @@ class ConflictNotifier:
     twin: Callable[[str], TwinHandle]
     check_later: Callable[[str, Sequence[str]], Awaitable[None]]  # queues the `check` of one person's rooms
 
-    async def follow_room(self, events: Sequence[Episode]) -> None:
+    async def follow_room(self, events: Sequence[StoredEvent]) -> None:
         """After these new events of a room, check everybody at a closing, latecomers, and known conflicts."""
         people = set(await self.store.list_notified(events[0].stream))
         people.update(x.submission.person for x in select_events(events, Submitted) if isinstance(x.submission, Joined))

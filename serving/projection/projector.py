@@ -26,7 +26,7 @@ from parley.events.project import DocumentShared, MessagePosted, MessageWithdraw
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import sanitise_name
 from serving.decision_log import DecisionLog
@@ -43,7 +43,7 @@ _MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
 class RoomFollower(Protocol):
     """Has rooms checked for recounts and conflicts, without waiting for an LLM."""
 
-    async def follow_events(self, events: Sequence[Episode]) -> None:
+    async def follow_events(self, events: Sequence[StoredEvent]) -> None:
         """Take new events of one twin or room."""
 
     async def follow_queues(self) -> None:
@@ -134,8 +134,8 @@ class Projector:
             await self._deps.graph.clear(project_group(project))
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
-        async for episodes in read_rooms(journal, await self._list_rooms(project)):
-            await self._project_room(episodes[0].stream, episodes)
+        async for events in read_rooms(journal, await self._list_rooms(project)):
+            await self._project_room(events[0].stream, events)
 
     async def repair_project(self, project: str, changed: Mapping[str, Collection[str]]) -> None:
         """Bring a project's graph and decision log in line with an erasure. Pause the changed streams first.
@@ -173,10 +173,10 @@ class Projector:
         name, position = sanitise_name(people[0].name, uid), 0
         async with self.pause([stream]):
             retracted = set(list_retracted_ids(await journal.read_kinds(stream, [Retracted, Forgotten])))
-            while episodes := await journal.read(stream, after=position, limit=_BATCH_ROWS):
-                facts = build_personal_facts(uid, name, episodes)
+            while events := await journal.read(stream, after=position, limit=_BATCH_ROWS):
+                facts = build_personal_facts(uid, name, events)
                 await self._deps.graph.put_facts([each for each in facts if each.evidence_id not in retracted])
-                position = episodes[-1].version
+                position = events[-1].version
 
     async def _list_rooms(self, project: str) -> list[str]:
         return (await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0))[::-1]
@@ -189,15 +189,15 @@ class Projector:
         try:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
-                await self._deps.observer(parse_owner(batch.stream)).observe(batch.episodes[-1:])
+                await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
             elif kind == "project":
-                await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
-                if select(batch.episodes, NoteAdded):
+                await self._write_shared_facts(parse_owner(batch.stream), list(batch.events))
+                if select(batch.events, NoteAdded):
                     await self._write_decisions(parse_owner(batch.stream))
             else:
-                await self._project_room(batch.stream, batch.episodes)
-            if self._deps.recounts and any(may_affect_rooms(each.event) for each in batch.episodes):
-                await self._deps.recounts.follow_events(batch.episodes)
+                await self._project_room(batch.stream, batch.events)
+            if self._deps.recounts and any(may_affect_rooms(each.event) for each in batch.events):
+                await self._deps.recounts.follow_events(batch.events)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
             log.warning(
@@ -208,7 +208,7 @@ class Projector:
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
 
-    async def _project_room(self, stream: str, new: Sequence[Episode]) -> None:
+    async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
         """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
         ballots, is_new = select(new, BallotCounted), bool(select(new, RoomOpened))
         decided = [each for each in select(new, ResultReached) if each.event.closed_by] or select(
@@ -226,16 +226,16 @@ class Projector:
         if decided:
             await self._write_decisions(project)
 
-    async def _write_shared_facts(self, project: str, episodes: list[Episode]) -> None:
-        uids = {each.event.ballot.person for each in select(episodes, BallotCounted)}
-        uids |= {each.event.person for each in select(episodes, DocumentShared)}
-        uids |= {each.event.by for each in select(episodes, MessagePosted) if each.event.by}
+    async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:
+        uids = {each.event.ballot.person for each in select(events, BallotCounted)}
+        uids |= {each.event.person for each in select(events, DocumentShared)}
+        uids |= {each.event.by for each in select(events, MessagePosted) if each.event.by}
         people = await self._deps.registry.list_people(list(uids)) if uids else []
         names = {each.uid: sanitise_name(each.name, each.uid) for each in people}
         try:
-            for facts in batched(build_project_facts(project, episodes, names), _BATCH_FACTS):
+            for facts in batched(build_project_facts(project, events, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
-            if withdrawn := [each.event.message for each in select(episodes, MessageWithdrawn)]:
+            if withdrawn := [each.event.message for each in select(events, MessageWithdrawn)]:
                 await self._deps.graph.retract(project_group(project), withdrawn)
         except TwinError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error

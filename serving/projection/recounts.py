@@ -10,7 +10,7 @@ from functools import cached_property
 from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from negotiation.journal import build_submission_drafts
+from negotiation.journal import build_submission_events
 from negotiation.state import RoomHistory
 from negotiation.turns import list_heard
 from parley.ballots import Ballot, Rating
@@ -33,7 +33,7 @@ from parley.events.twin import (
     ValueStated,
 )
 from parley.identity import new_transaction, parse_owner, room_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock
@@ -77,7 +77,7 @@ class RecountScheduler:
 
         return share_calls(load)
 
-    async def handle_events(self, learned: Sequence[Episode]) -> None:
+    async def handle_events(self, learned: Sequence[StoredEvent]) -> None:
         """Review the rooms that these new events of one twin or room may affect."""
         relevant = [each.event for each in learned if may_affect_rooms(each.event)]
         if not relevant:
@@ -95,7 +95,7 @@ class RecountScheduler:
                     await self._review(room, person, learned[-1])
             await self.conflicts.follow_twin(person, relevant, informed)
 
-    async def _review(self, room: str, person: str, change: Episode) -> None:
+    async def _review(self, room: str, person: str, change: StoredEvent) -> None:
         history = await self._load_room(room)
         try:
             with limit_llm_time(CHECK_S):
@@ -118,9 +118,9 @@ class RecountScheduler:
                 await self._request_recount(await self._load_room(cast.stream), person, cast.id.hex)
 
     async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
-        drafts = build_submission_drafts(history, ProfileChanged(person=person), key, self.clock)
+        events = build_submission_events(history, ProfileChanged(person=person), key, self.clock)
         with suppress(ClosingConflict):  # that closing is checked for conflicts
-            await self.journal.append(drafts, new_transaction())
+            await self.journal.append(events, new_transaction())
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Whether the twin missed the last count, or would now tell the room something else than it last did."""

@@ -10,7 +10,7 @@ from fastapi.responses import PlainTextResponse, StreamingResponse
 from parley.identity import UID_PATTERN
 from parley.people import Person
 from serving.api.bodies import CHUNK_BYTES
-from serving.api.dependencies import AccessDep, ReplicaDep
+from serving.api.dependencies import AccessDep, ServicesDep
 from serving.api.sse import EventStream
 from serving.erasure.receipts import ErasureReceipt
 from serving.schemas.base import Uid
@@ -44,16 +44,16 @@ class MarkdownResponse(Response):
 
 
 async def chat(
-    replica: ReplicaDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
+    services: ServicesDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
 ) -> Response | ChatOut:
     """Answer with server-sent events or with JSON."""
     if stream:
-        return EventStream(await stream_message(replica, access, uid, body))
-    return await send_message(replica, access, uid, body)
+        return EventStream(await stream_message(services, access, uid, body))
+    return await send_message(services, access, uid, body)
 
 
 async def complete_chat(
-    replica: ReplicaDep,
+    services: ServicesDep,
     access: AccessDep,
     body: CompletionIn,
     x_openwebui_chat_id: Annotated[
@@ -63,26 +63,26 @@ async def complete_chat(
 ) -> EventStream | Completion:
     """Read Open WebUI's headers, and answer with server-sent events or with JSON."""
     task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
-    answer = await completions.complete_chat(replica, access, body, x_openwebui_chat_id, task)
+    answer = await completions.complete_chat(services, access, body, x_openwebui_chat_id, task)
     return answer if isinstance(answer, Completion) else EventStream(answer)
 
 
 async def stream_room_events(
-    replica: ReplicaDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0)] = 0
+    services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0)] = 0
 ) -> EventStream:
     """Send server-sent events."""
-    return EventStream(await rooms.stream_room_events(replica, access, id, last_event_id), replica.stream_slots)
+    return EventStream(await rooms.stream_room_events(services, access, id, last_event_id), services.stream_slots)
 
 
 async def stream_messages(
-    replica: ReplicaDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0
+    services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0
 ) -> EventStream:
     """Send server-sent events."""
-    return EventStream(await messages.stream_messages(replica, access, id, last_event_id), replica.stream_slots)
+    return EventStream(await messages.stream_messages(services, access, id, last_event_id), services.stream_slots)
 
 
 async def upload(
-    replica: ReplicaDep,
+    services: ServicesDep,
     access: AccessDep,
     response: Response,
     person: Annotated[str, Form(pattern=UID_PATTERN)],
@@ -94,19 +94,19 @@ async def upload(
     if dry_run:
         response.status_code = 200
     named = [(each.filename or "unnamed", each.file) for each in files]
-    return await uploads.upload(replica, access, person, named, project, dry_run)
+    return await uploads.upload(services, access, person, named, project, dry_run)
 
 
 async def import_person(
-    replica: ReplicaDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
+    services: ServicesDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
 ) -> ImportOut:
     """Read a multipart form."""
-    return await portability.import_person(replica, access, uid, file.file)
+    return await portability.import_person(services, access, uid, file.file)
 
 
-async def export_person(replica: ReplicaDep, access: AccessDep, uid: Uid) -> ZipStream:
+async def export_person(services: ServicesDep, access: AccessDep, uid: Uid) -> ZipStream:
     """Send the archive as a download."""
-    file = await portability.export_person(replica, access, uid)
+    file = await portability.export_person(services, access, uid)
     headers = {"Content-Disposition": f'attachment; filename="parley-{uid}.zip"', "Content-Length": str(file.tell())}
     return ZipStream(_read_chunks(file), headers=headers)
 
@@ -118,48 +118,48 @@ def _read_chunks(file: IO[bytes]) -> Iterator[bytes]:
 
 
 async def disconnect(
-    replica: ReplicaDep, access: AccessDep, uid: Uid, kind: str, name: str, erase: bool = False
+    services: ServicesDep, access: AccessDep, uid: Uid, kind: str, name: str, erase: bool = False
 ) -> Response | ErasureReceipt:
     """Answer with 204 if there is no receipt."""
-    return await ingestion.disconnect(replica, access, uid, kind, name, erase) or Response(status_code=204)
+    return await ingestion.disconnect(services, access, uid, kind, name, erase) or Response(status_code=204)
 
 
-async def get_room_calendar(replica: ReplicaDep, access: AccessDep, id: Uid) -> CalendarResponse:
+async def get_room_calendar(services: ServicesDep, access: AccessDep, id: Uid) -> CalendarResponse:
     """Send the calendar as a download."""
     headers = {"Content-Disposition": f'attachment; filename="parley-{id}.ics"'}
-    return CalendarResponse(await calendars.get_room_calendar(replica, access, id), headers=headers)
+    return CalendarResponse(await calendars.get_room_calendar(services, access, id), headers=headers)
 
 
-async def get_metrics(replica: ReplicaDep, access: AccessDep, request: Request) -> PlainTextResponse:
+async def get_metrics(services: ServicesDep, access: AccessDep, request: Request) -> PlainTextResponse:
     """Name the version of Prometheus's format."""
-    text = await monitoring.get_metrics(replica, access, request.app.state.requests)
+    text = await monitoring.get_metrics(services, access, request.app.state.requests)
     return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
 
 
-async def get_server(replica: ReplicaDep, access: AccessDep, request: Request) -> ServerOut:
+async def get_server(services: ServicesDep, access: AccessDep, request: Request) -> ServerOut:
     """Renew the cookie."""
-    server = await sessions.get_server(replica, access)
+    server = await sessions.get_server(services, access)
     if server.auth.has_session:
         request.session["id"] = access.caller.session
     return server
 
 
-async def sign_in(replica: ReplicaDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
+async def sign_in(services: ServicesDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
     """Set the cookie."""
-    person, session = await sessions.sign_in(replica, access, body)
+    person, session = await sessions.sign_in(services, access, body)
     request.session.update(id=session, person=person.uid)
     return person
 
 
-async def sign_out(replica: ReplicaDep, access: AccessDep, request: Request, others: bool = False) -> None:
+async def sign_out(services: ServicesDep, access: AccessDep, request: Request, others: bool = False) -> None:
     """Clear the cookie."""
-    await sessions.sign_out(replica, access, others)
+    await sessions.sign_out(services, access, others)
     if not others:
         request.session.clear()
 
 
 async def request_sign_in_email(
-    replica: ReplicaDep, access: AccessDep, body: SignInEmailIn, tasks: BackgroundTasks
+    services: ServicesDep, access: AccessDep, body: SignInEmailIn, tasks: BackgroundTasks
 ) -> None:
     """Send the mail after the response, whose timing would otherwise reveal that the address is known."""
-    await sessions.request_sign_in_email(replica, access, body, defer=tasks.add_task)
+    await sessions.request_sign_in_email(services, access, body, defer=tasks.add_task)

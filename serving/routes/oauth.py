@@ -16,7 +16,7 @@ from pydantic import BaseModel, Field, HttpUrl, ValidationError
 from parley.errors import RequestError
 from parley.settings import AuthSettings
 from serving.api.authentication import RESOURCE_METADATA_PATH
-from serving.api.dependencies import ReplicaDep
+from serving.api.dependencies import ServicesDep
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.schemas.base import Schema
 
@@ -84,9 +84,9 @@ def build_resource_parameter(auth: AuthSettings) -> dict[str, str]:
 
 
 @router.post("/auth/authorize")
-async def authorize(body: AuthorizationIn, replica: ReplicaDep) -> AuthorizationOut:
+async def authorize(body: AuthorizationIn, services: ServicesDep) -> AuthorizationOut:
     """Build the URL to which the page redirects for sign-in."""
-    auth = replica.settings.auth
+    auth = services.settings.auth
     query = {"response_type": "code", "scope": "openid", "code_challenge_method": "S256"}
     query |= {"client_id": auth.client_id, "audience": auth.audience, **body.model_dump(exclude_none=True)}
     query |= build_resource_parameter(auth)  # `audience` is the same for Auth0
@@ -95,9 +95,9 @@ async def authorize(body: AuthorizationIn, replica: ReplicaDep) -> Authorization
 
 
 @router.post("/auth/token")
-async def redeem_code(body: TokenIn, replica: ReplicaDep) -> TokenOut:
+async def redeem_code(body: TokenIn, services: ServicesDep) -> TokenOut:
     """Exchange an authorization code for an access token."""
-    auth = replica.settings.auth
+    auth = services.settings.auth
     form = {"grant_type": "authorization_code", "client_id": auth.client_id, **body.model_dump()}
     form |= build_resource_parameter(auth)
     async with _connect_to_issuer(auth) as (http, endpoints):
@@ -109,9 +109,9 @@ async def redeem_code(body: TokenIn, replica: ReplicaDep) -> TokenOut:
 
 
 @router.get(RESOURCE_METADATA_PATH + "{resource:path}")
-async def get_resource_metadata(resource: str, request: Request, replica: ReplicaDep) -> dict[str, object]:
+async def get_resource_metadata(resource: str, request: Request, services: ServicesDep) -> dict[str, object]:
     """Get the protected resource metadata (RFC 9728), from which MCP clients discover the issuer."""
-    issuer = replica.settings.auth.issuer
+    issuer = services.settings.auth.issuer
     return {
         "resource": str(request.base_url).rstrip("/") + resource,
         "resource_name": "Parley",

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Header, Request, Response
 
-from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
+from serving.api.dependencies import AccessDep, ServicesDep, hold_stream
 from serving.api.sse import FRAMES_PLACEHOLDER
 from serving.auth.rules import PUBLIC
 from serving.services.operation import Operation
@@ -19,7 +19,7 @@ async def _get_base_url(request: Request) -> str:
 
 
 _HTTP_PARAMETERS = {
-    "replica": ReplicaDep,
+    "services": ServicesDep,
     "access": AccessDep,
     "base_url": Annotated[str, Depends(_get_base_url)],
     "idempotency_key": Annotated[str | None, Header(max_length=200)],

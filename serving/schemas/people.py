@@ -90,7 +90,7 @@ class ContextIn(Schema):
     """An entry that all members can read: free `text`, which needs an LLM to bind, a typed `value`, or both."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Ana's garden seats eight people."}]})
-    text: FreeText | None = Field(None, min_length=1, max_length=20_000, description="What verdicts quote.")
+    text: FreeText | None = Field(None, min_length=1, max_length=20_000, description="What results quote.")
     value: ContextValue | None = None
     supersedes: str | None = Field(None, pattern=UID_PATTERN, description="The ID of an entry that this one replaces.")
 

@@ -131,7 +131,7 @@ class ValueIn(Schema):
 
 
 class ValuesOut(Schema):
-    """The account of a person's values and trade-offs."""
+    """The summary of a person's values and trade-offs."""
 
     values: list[ValueStatement]
 

@@ -203,7 +203,7 @@ class RoomState(Schema):
     conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
     own: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
-    verdict: PublicResult | None
+    result: PublicResult | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")
     timeline: list[RoomStep] = Field(description="When things happened, oldest first.")

@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from parley.public.rooms import FailureFrame, Frame, MessageFrame, RoundFrame, SubmissionFrame, VerdictFrame
+from parley.public.rooms import FailureFrame, Frame, MessageFrame, ResultFrame, RoundFrame, SubmissionFrame
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatOut, ChatToken
 from serving.schemas.messages import ProjectMessage
@@ -28,7 +28,7 @@ type RoomStreamEvent = (
     | SentEvent[Literal["message"], MessageFrame]
     | SentEvent[Literal["submission"], SubmissionFrame]
     | SentEvent[Literal["round"], RoundFrame]
-    | SentEvent[Literal["verdict"], VerdictFrame]
+    | SentEvent[Literal["result"], ResultFrame]
     | SentEvent[Literal["failure"], FailureFrame]
     | SentEvent[Literal["action"], ActionOut]
 )

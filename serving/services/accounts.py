@@ -11,55 +11,55 @@ from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON
 from serving.erasure.receipts import ErasureTarget
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Limit, Offset, Uid
 from serving.services.operation import operation
 
 
 @operation(OPERATOR_IN_PERSON)
 async def list_accounts(
-    replica: Replica,
+    services: Services,
     access: Access,
     search: Annotated[str, Field(max_length=200, description="Part of a name, a UID or the inviter's UID.")] = "",
     limit: Limit = 50,
     offset: Offset = 0,
 ) -> list[Account]:
     """List the server's accounts, ordered by UID."""
-    return await replica.accounts.search(search, limit, offset)
+    return await services.accounts.search(search, limit, offset)
 
 
 @operation(OPERATOR_IN_PERSON)
-async def change_account(replica: Replica, access: Access, uid: Uid, body: AccountChange) -> Account:
+async def change_account(services: Services, access: Access, uid: Uid, body: AccountChange) -> Account:
     """Suspend or reinstate an account, let it create projects, or set its storage limit.
 
     A suspension ends its sessions, tokens and links for good. Its twin keeps voting, so no veto is lost.
     """
     if body.suspended:
         _require_other_account(access, uid)
-    await replica.accounts.change(uid, body)
+    await services.accounts.change(uid, body)
     if body.suspended:
-        await _mark_calendars_stale(replica, uid)
-    return await replica.accounts.get(uid)
+        await _mark_calendars_stale(services, uid)
+    return await services.accounts.get(uid)
 
 
 @operation(OPERATOR_IN_PERSON, limit="erasures")
-async def delete_account(replica: Replica, access: Access, uid: Uid) -> None:
+async def delete_account(services: Services, access: Access, uid: Uid) -> None:
     """Revoke a person's access, and erase them permanently. Safe to repeat."""
     _require_other_account(access, uid)
-    await replica.accounts.change(uid, AccountChange(suspended=True))
-    await replica.hosts.erase(ErasureTarget(what="person", of=uid))
+    await services.accounts.change(uid, AccountChange(suspended=True))
+    await services.hosts.erase(ErasureTarget(what="person", of=uid))
 
 
 @operation(OPERATOR_IN_PERSON)
-async def get_account_policy(replica: Replica, access: Access) -> AccountPolicy:
+async def get_account_policy(services: Services, access: Access) -> AccountPolicy:
     """Get who may create projects, and the storage limits."""
-    return await replica.accounts.load_policy()
+    return await services.accounts.load_policy()
 
 
 @operation(OPERATOR_IN_PERSON)
-async def set_account_policy(replica: Replica, access: Access, body: AccountPolicy) -> AccountPolicy:
+async def set_account_policy(services: Services, access: Access, body: AccountPolicy) -> AccountPolicy:
     """Set who may create projects, and the storage limits. Existing projects and files stay."""
-    await replica.accounts.set_policy(body)
+    await services.accounts.set_policy(body)
     return body
 
 
@@ -70,9 +70,9 @@ def _require_other_account(access: Access, uid: str) -> None:
         )
 
 
-async def _mark_calendars_stale(replica: Replica, uid: str) -> None:
+async def _mark_calendars_stale(services: Services, uid: str) -> None:
     """They are no longer polled, so their free times must not be trusted."""
-    adapters = replica.adapters
+    adapters = services.adapters
     connections = ConnectionStore(adapters.postgres, adapters.clock)
     for source in await connections.list_for_person(uid):
         if source.kind in LIVE_KINDS:

@@ -9,7 +9,7 @@ from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import load_listed_room, query_rooms
 from serving.schemas.base import Schema, Uid
 from serving.services.operation import operation
@@ -23,35 +23,35 @@ class CalendarFeed(Schema):
 
 
 @operation(in_room("id"))
-async def get_room_calendar(replica: Replica, access: Access, id: Uid) -> bytes:
+async def get_room_calendar(services: Services, access: Access, id: Uid) -> bytes:
     """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
-    if not (events := RoomCalendar(await load_listed_room(replica.adapters.journal, id)).list_events()):
+    if not (events := RoomCalendar(await load_listed_room(services.adapters.journal, id)).list_events()):
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
         raise RequestError("The room has not decided on a time.", 409, advice)
     return await asyncio.to_thread(render_icalendar, events)
 
 
 @operation(is_self("uid"))
-async def create_calendar_feed(replica: Replica, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
+async def create_calendar_feed(services: Services, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
     """Create a secret feed URL for a person's decisions, revoking any earlier one."""
-    await replica.adapters.registry.get_person(uid)
-    secret = await CalendarFeedStore(replica.adapters.postgres).renew(uid)
+    await services.adapters.registry.get_person(uid)
+    secret = await CalendarFeedStore(services.adapters.postgres).renew(uid)
     return CalendarFeed(url=f"{base_url}/calendar/{secret}.ics")
 
 
 @operation(is_self("uid"))
-async def revoke_calendar_feed(replica: Replica, access: Access, uid: Uid) -> None:
+async def revoke_calendar_feed(services: Services, access: Access, uid: Uid) -> None:
     """Revoke a person's feed URL."""
-    await replica.adapters.registry.get_person(uid)
-    await CalendarFeedStore(replica.adapters.postgres).revoke(uid)
+    await services.adapters.registry.get_person(uid)
+    await CalendarFeedStore(services.adapters.postgres).revoke(uid)
 
 
 @operation(PUBLIC)
-async def get_calendar_feed(replica: Replica, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
+async def get_calendar_feed(services: Services, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
     """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
-    if (person := await CalendarFeedStore(replica.adapters.postgres).find_owner(secret)) is None:
+    if (person := await CalendarFeedStore(services.adapters.postgres).find_owner(secret)) is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
     events: list[FeedEvent] = []
-    for room in await query_rooms(replica.adapters.journal, "feed_rooms", person=person):
+    for room in await query_rooms(services.adapters.journal, "feed_rooms", person=person):
         events += RoomCalendar(room).list_events(person)
     return await asyncio.to_thread(render_icalendar, events, "Parley")

@@ -9,10 +9,10 @@ from contextlib import aclosing
 from textwrap import shorten
 from typing import NamedTuple
 
-from actors.chat.retraction import build_edit_draft
+from actors.chat.retraction import build_edit_event
 from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from parley.answers import Answer
 from parley.clock import next_timestamp
 from parley.decisions import ExplainedDecision
@@ -37,7 +37,7 @@ from serving.auth.access import Access
 from serving.auth.payers import build_request_cause
 from serving.auth.rules import can_ask_twin, if_present, in_project, in_room
 from serving.auth.tokens import Caller
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import load_listed_room
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn, ChatOut, ChatToken
@@ -63,27 +63,27 @@ class ChatThread(NamedTuple):
 
 
 @operation(can_ask_twin("uid"))
-async def check_twin(replica: Replica, access: Access, uid: Uid) -> None:
+async def check_twin(services: Services, access: Access, uid: Uid) -> None:
     """Check that a twin exists and that the caller may ask it, before a conversation begins."""
-    await replica.adapters.registry.get_person(uid)
+    await services.adapters.registry.get_person(uid)
 
 
 @operation(_CAN_CHAT)
-async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> ChatOut:
+async def send_message(services: Services, access: Access, uid: Uid, body: ChatIn) -> ChatOut:
     """Send a message to a twin. The message is stored before the answer begins.
 
     The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
     evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
     """
     thread = await resolve_thread(uid, body, access)
-    return await fetch_answer(thread, await store_message(thread, body, replica), replica, access)
+    return await fetch_answer(thread, await store_message(thread, body, services), services, access)
 
 
 @operation(_CAN_CHAT)
-async def stream_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
+async def stream_message(services: Services, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
     """Store a message for a twin, and return the events of its answer."""
     thread = await resolve_thread(uid, body, access)
-    return stream_answer(thread, await store_message(thread, body, replica), replica, access)
+    return stream_answer(thread, await store_message(thread, body, services), services, access)
 
 
 async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
@@ -112,23 +112,23 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
     return ChatThread(uid, asker, f"guest-{session}")
 
 
-async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, replaces: Sequence[str] = ()) -> str:
+async def store_message(thread: ChatThread, body: ChatIn, services: Services, replaces: Sequence[str] = ()) -> str:
     """Validate the sender and the project, append the message to the journal, and return its ID.
 
     Args:
         replaces: The journal IDs of the events that an edited message retracts.
     """
-    adapters, uid, asker = replica.adapters, thread.twin, thread.sender
+    adapters, uid, asker = services.adapters, thread.twin, thread.sender
     message_id = body.message_id or uuid.uuid4().hex
     person = await adapters.registry.get_person(uid)
     if body.project is not None:
-        await require_member(replica, uid, body.project)
+        await require_member(services, uid, body.project)
     if asker != uid and not is_planner_id(asker):
         await adapters.registry.get_person(asker)
     role = "person" if asker == uid else "guest"
     if body.tool and role == "guest":
         raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
-    await _check_message_id(thread, body, replica)
+    await _check_message_id(thread, body, services)
     last, at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
@@ -144,12 +144,12 @@ async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, repl
         is_follow_up=is_follow_up,
         tool=_convert_tool(body),
     )
-    message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_draft, turn)
-    drafts = [message, build_edit_draft(message, replaces)] if replaces else [message]
+    message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_event, turn)
+    events = [message, build_edit_event(message, replaces)] if replaces else [message]
     transaction = new_transaction()
     with bind_scope(transaction=transaction, twin=uid):
-        await adapters.journal.append_if_new(drafts, transaction)
-    await _check_message_id(thread, body, replica)
+        await adapters.journal.append_if_new(events, transaction)
+    await _check_message_id(thread, body, services)
     return message_id
 
 
@@ -157,7 +157,7 @@ def _convert_tool(body: ChatIn) -> ButtonCall | None:
     return ButtonCall(name=body.tool.name, arguments=body.tool.arguments) if body.tool else None
 
 
-async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) -> None:
+async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services) -> None:
     """Raise a 409 if the ID belongs to a message with another text or sender.
 
     It is called before and after the write, because of two concurrent messages only the first is stored.
@@ -165,7 +165,7 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) 
     if not body.message_id:  # A generated ID cannot collide.
         return
     keys = [make_chat_key(thread.session_id, body.message_id, role) for role in ("person", "guest")]
-    found = [await replica.adapters.journal.find(twin_address(thread.twin), key) for key in keys]
+    found = [await services.adapters.journal.find(twin_address(thread.twin), key) for key in keys]
     stored = select_events(sorted(filter(None, found), key=lambda turn: turn.version), MessageSent)
     sent = (body.message, thread.sender, _convert_tool(body))
     if stored and (stored[0].content, stored[0].sender, stored[0].tool) != sent:
@@ -174,17 +174,17 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) 
         )
 
 
-async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica, access: Access) -> ChatOut:
+async def fetch_answer(thread: ChatThread, message_id: str, services: Services, access: Access) -> ChatOut:
     """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
-    answer = await _ask_twin(thread, message_id, replica, access)
-    return _publish(message_id, answer, await write_reasons(answer, thread.sender, replica, access))
+    answer = await _ask_twin(thread, message_id, services, access)
+    return _publish(message_id, answer, await write_reasons(answer, thread.sender, services, access))
 
 
-async def _ask_twin(thread: ChatThread, message_id: str, replica: Replica, access: Access) -> Answer:
+async def _ask_twin(thread: ChatThread, message_id: str, services: Services, access: Access) -> Answer:
     """The asker pays. The cause is bound here because a stream outlives its operation."""
     asker = None if is_planner_id(thread.sender) else thread.sender
     with bind_cause(build_request_cause(access.caller, asker)):
-        return await replica.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+        return await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
 
 
 def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
@@ -198,12 +198,12 @@ def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
 
 
 async def stream_answer(
-    thread: ChatThread, message_id: str, replica: Replica, access: Access
+    thread: ChatThread, message_id: str, services: Services, access: Access
 ) -> AsyncGenerator[StreamEvent]:
     """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
     channel = make_answer_channel(thread.twin, thread.session_id, message_id)
-    async with replica.adapters.streams.subscribe(channel) as tokens:
-        reply = asyncio.create_task(_ask_twin(thread, message_id, replica, access))
+    async with services.adapters.streams.subscribe(channel) as tokens:
+        reply = asyncio.create_task(_ask_twin(thread, message_id, services, access))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
                 yield StreamEvent("token", ChatToken(text=token).model_dump())
@@ -212,7 +212,7 @@ async def stream_answer(
         except (TwinError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
-    reasons = await write_reasons(answer, thread.sender, replica, access)
+    reasons = await write_reasons(answer, thread.sender, services, access)
     if reasons:
         yield StreamEvent("token", ChatToken(text=reasons).model_dump())
     yield StreamEvent("done", _publish(message_id, answer, reasons).model_dump(mode="json"))
@@ -235,7 +235,7 @@ async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[st
 # and a chat keeps its answers. So these reasons are not stored.
 
 
-async def write_reasons(answer: Answer, sender: str, replica: Replica, access: Access) -> str:
+async def write_reasons(answer: Answer, sender: str, services: Services, access: Access) -> str:
     """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
 
     Args:
@@ -245,11 +245,11 @@ async def write_reasons(answer: Answer, sender: str, replica: Replica, access: A
     if len(cited) > _MAX_EXPLAINED:
         return ""
     if cited and access.caller.owner and not is_planner_id(sender):
-        access = Access(Caller(sender, sender), replica.adapters.postgres, replica.limiter)
+        access = Access(Caller(sender, sender), services.adapters.postgres, services.limiter)
     text = ""
     for id in cited:
         try:
-            text += "".join(map(_word_reasons, await _load_decision(id, replica, access)))
+            text += "".join(map(_word_reasons, await _load_decision(id, services, access)))
         except RequestError:  # The room is gone, or the caller may no longer read it.
             continue
         except TwinError as error:
@@ -258,14 +258,14 @@ async def write_reasons(answer: Answer, sender: str, replica: Replica, access: A
     return text
 
 
-async def _load_decision(id: str, replica: Replica, access: Access) -> list[ExplainedDecision]:
-    closing = await replica.adapters.journal.find_by_id(id)
+async def _load_decision(id: str, services: Services, access: Access) -> list[ExplainedDecision]:
+    closing = await services.adapters.journal.find_by_id(id)
     if closing is None or not isinstance(closing.event, ResultReached):
         return []
     await access.require(in_room("id"), id=parse_owner(closing.stream))
-    project = (await load_listed_room(replica.adapters.journal, parse_owner(closing.stream))).asked.project
-    decided = await replica.adapters.decisions.open(project)
-    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], replica, access)
+    project = (await load_listed_room(services.adapters.journal, parse_owner(closing.stream))).asked.project
+    decided = await services.adapters.decisions.open(project)
+    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], services, access)
 
 
 def _word_reasons(decision: ExplainedDecision) -> str:

@@ -15,7 +15,7 @@ from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
 from parley.profile.answers import record_answer
@@ -23,19 +23,19 @@ from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.submissions import CandidateAnswer, Vote
-from serving.replica import Replica
+from serving.replica import Services
 
 _PREDICTION_TIMEOUT_S = 20
 
 
-async def build_vote_drafts(
-    replica: Replica,
+async def build_vote_events(
+    services: Services,
     submission: Vote | CandidateAnswer,
     proposal: Proposal,
     options: Sequence[Option],
     expected: Ratings,
     why: str = "",
-) -> list[Draft]:
+) -> list[NewEvent]:
     """Build the events from which a twin learns its person's vote, one for each issue that the vote scores.
 
     Each holds the twin's prediction beside the person's scores. A twin ignores a room's own votes when predicting for
@@ -52,7 +52,7 @@ async def build_vote_drafts(
     """
     uid, room = submission.person, room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
-    drafts: list[Draft] = []
+    events: list[NewEvent] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.subject_kind == "task" else ""
         rated = (
@@ -62,16 +62,16 @@ async def build_vote_drafts(
             subject=f"{room}#{issue.name}",
             question=proposal.format_question(issue),
             options=tuple(rated),
-            at=await next_event_time(replica, uid),
-            why="" if drafts else why,
+            at=await next_event_time(services, uid),
+            why="" if events else why,
             goal=issue.goal,
             is_secret=proposal.is_secret,
         )
-        drafts += await build_decision_drafts(replica, uid, decision)
-    return drafts
+        events += await build_decision_events(services, uid, decision)
+    return events
 
 
-async def build_answer_drafts(replica: Replica, answer: CandidateAnswer, proposal: Proposal) -> list[Draft]:
+async def build_answer_events(services: Services, answer: CandidateAnswer, proposal: Proposal) -> list[NewEvent]:
     """Build the events by which a twin remembers an answer about its person's constraints.
 
     One "no" to several things does not say which of them is impossible, so it holds only in its room. So does
@@ -80,7 +80,7 @@ async def build_answer_drafts(replica: Replica, answer: CandidateAnswer, proposa
     is_skipped = any(mark.is_rating for mark in answer.marks)
     if proposal.plan or is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
         return []
-    uid, drafts = answer.person, list[Draft]()
+    uid, events = answer.person, list[NewEvent]()
     subjects = {
         (issue.name, candidate.id): issue.find_subject(candidate)
         for issue in proposal.issues
@@ -89,13 +89,13 @@ async def build_answer_drafts(replica: Replica, answer: CandidateAnswer, proposa
     for mark in answer.marks:
         constraints = [id for id in mark.evidence if id not in get_args(PendingReason)]
         if constraints and (subject := subjects.get((mark.issue, mark.candidate))):
-            at = await next_event_time(replica, uid)
+            at = await next_event_time(services, uid)
             decision = record_answer(subject, constraints, at, possible=mark.says == "fine", room=proposal.room)
-            drafts += await build_decision_drafts(replica, uid, decision)
-    return drafts
+            events += await build_decision_events(services, uid, decision)
+    return events
 
 
-async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, history: RoomHistory) -> list[Draft]:
+async def build_plan_answer_events(services: Services, answer: CandidateAnswer, history: RoomHistory) -> list[NewEvent]:
     """Remember an answer about a plan for each item in doubt, so that a revision which keeps it does not ask again.
 
     A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
@@ -104,21 +104,21 @@ async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, hi
     if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
-        return [_build_withdrawal(each, replica) for each in await replica.feedback.list_answers(uid, proposal.room)]
+        return [_build_withdrawal(each, services) for each in await services.feedback.list_answers(uid, proposal.room)]
     cleared = {id for mark in answer.marks for id in mark.evidence}
     ballots = filter(None, (each.ballots.get(uid) for each in history.rounds))
     doubts = [each for ballot in ballots for each in ballot.objections if each.evidence_id in cleared]
-    drafts: list[Draft] = []
+    events: list[NewEvent] = []
     for item in proposal.plan.items:
         if ids := sorted({each.evidence_id for each in doubts if each.candidate == item.id}):
-            decision = record_answer(item, ids, await next_event_time(replica, uid), possible=True, room=proposal.room)
-            drafts += await build_decision_drafts(replica, uid, decision)
-    return drafts
+            decision = record_answer(item, ids, await next_event_time(services, uid), possible=True, room=proposal.room)
+            events += await build_decision_events(services, uid, decision)
+    return events
 
 
-async def build_withdrawal_drafts(
-    replica: Replica, before: Vote, submission: Vote, proposal: Proposal, options: Sequence[Option]
-) -> list[Draft]:
+async def build_withdrawal_events(
+    services: Services, before: Vote, submission: Vote, proposal: Proposal, options: Sequence[Option]
+) -> list[NewEvent]:
     """Build retractions for the issues that the vote `before` scored and its replacement omits.
 
     Args:
@@ -133,16 +133,16 @@ async def build_withdrawal_drafts(
     }
     person = submission.person
     return [
-        _build_withdrawal(x, replica) for each in sorted(omitted) for x in await _list_choices(replica, person, each)
+        _build_withdrawal(x, services) for each in sorted(omitted) for x in await _list_choices(services, person, each)
     ]
 
 
-async def _list_choices(replica: Replica, uid: str, subject: str) -> list[Episode[ChoiceMade]]:
-    found = await replica.adapters.journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
+async def _list_choices(services: Services, uid: str, subject: str) -> list[StoredEvent[ChoiceMade]]:
+    found = await services.adapters.journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
     return [each for each in found if each.event.decision.subject == subject]
 
 
-async def build_reversal_drafts(replica: Replica, history: RoomHistory, issues: Sequence[Issue]) -> list[Draft]:
+async def build_reversal_events(services: Services, history: RoomHistory, issues: Sequence[Issue]) -> list[NewEvent]:
     """Retract what twins have learnt from votes on `issues` under the opposite goal, since those may be misread."""
     proposal = history.get_config().proposal
     before = {(issue.name, issue.goal) for issue in proposal.issues}
@@ -151,20 +151,20 @@ async def build_reversal_drafts(replica: Replica, history: RoomHistory, issues: 
     if not goals:
         return []
     voters = {each.person for each in history.get_submissions().values() if isinstance(each, Vote | CandidateAnswer)}
-    drafts = []
+    events = []
     for person in sorted(voters):
-        for choice in await replica.adapters.journal.read_about(twin_address(person), ChoiceMade, room):
+        for choice in await services.adapters.journal.read_about(twin_address(person), ChoiceMade, room):
             decision = choice.event.decision
             if goals.get(decision.subject, decision.goal) != decision.goal:
-                drafts.append(_build_withdrawal(choice, replica))
-    return drafts
+                events.append(_build_withdrawal(choice, services))
+    return events
 
 
-def _build_withdrawal(choice: Draft, replica: Replica) -> Draft:
-    return Draft(
+def _build_withdrawal(choice: NewEvent, services: Services) -> NewEvent:
+    return NewEvent(
         stream=choice.stream,
         key=f"retracted:withdrawn:{choice.id}",
-        occurred_at=replica.adapters.clock.now(),
+        occurred_at=services.adapters.clock.now(),
         event=Retracted(ids=(str(choice.id),)),
     )
 
@@ -188,49 +188,51 @@ def _score_candidates(
     }
 
 
-async def predict_ratings(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Rating]:
+async def predict_ratings(services: Services, uid: str, proposal: Proposal) -> dict[tuple[str, str], Rating]:
     """Return the twin's ratings by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:
-        ballot = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
+        ballot = await asyncio.wait_for(services.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):
         return {}
     return ballot.index_ratings()
 
 
-async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, own_words: str = "") -> list[Draft]:
+async def build_decision_events(
+    services: Services, uid: str, decision: Decision, own_words: str = ""
+) -> list[NewEvent]:
     """Build the event of a choice, and the retraction of earlier choices on the same subject.
 
     The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
     The same choice again gives the same event. A changed mind is measured against what the twin expected at first.
     """
-    earlier = await _list_choices(replica, uid, decision.subject)
+    earlier = await _list_choices(services, uid, decision.subject)
     if earlier:
         last = earlier[-1].event.decision
         before = {option.label: option for option in last.options}
         rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
         is_same = (rated, decision.why) == (last.options, last.why)
-        if is_same and await _is_still_valid(replica, earlier[-1]):
+        if is_same and await _is_still_valid(services, earlier[-1]):
             return [earlier[-1]]
         decision = decision.replace(options=rated)
     text = f"{own_words}\n\n{decision.why}".strip()
     event = ChoiceMade(decision=decision.replace(private=is_private(text)), own_words=text)
     key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
     stream = twin_address(uid)
-    drafts: list[Draft] = [Draft(stream=stream, key=key, occurred_at=decision.at, event=event)]
+    events: list[NewEvent] = [NewEvent(stream=stream, key=key, occurred_at=decision.at, event=event)]
     if earlier:
         retraction = Retracted(ids=tuple(str(each.id) for each in earlier))
-        drafts.append(Draft(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
-    return drafts
+        events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
+    return events
 
 
-async def _is_still_valid(replica: Replica, choice: Draft) -> bool:
-    trail = await replica.adapters.journal.read_trail(str(choice.id))
+async def _is_still_valid(services: Services, choice: NewEvent) -> bool:
+    trail = await services.adapters.journal.read_trail(str(choice.id))
     is_ended = any(each.change in ("not_me", "not_any_more") for each in select_events(trail, Corrected))
     return not is_ended and not select_events(trail, Retracted)
 
 
-async def next_event_time(replica: Replica, uid: str) -> datetime:
+async def next_event_time(services: Services, uid: str) -> datetime:
     """Return the current time, moved past the person's latest input even if the clock is frozen."""
-    last = await replica.feedback.get_last_input(uid)
-    return await replica.adapters.documents.next_timestamp(uid, next_timestamp(replica.adapters.clock, last))
+    last = await services.feedback.get_last_input(uid)
+    return await services.adapters.documents.next_timestamp(uid, next_timestamp(services.adapters.clock, last))

@@ -9,13 +9,13 @@ from itertools import batched
 
 from actors.twin import Twin
 from memory.notifications.inbox import ConflictStore
-from memory.notifications.outbox import NotificationDraft, NotificationOutbox
+from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
 from parley.errors import RequestError, TwinError
 from parley.outcomes import Question
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import ListedRoom, load_listed_room, query_rooms
 from serving.schemas.base import Uid
 from serving.services.operation import operation
@@ -30,58 +30,58 @@ _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply wait
 
 
 @operation(is_self("uid"))
-async def report_conflicts(replica: Replica, access: Access, uid: Uid, entries: Collection[str]) -> list[Question]:
+async def report_conflicts(services: Services, access: Access, uid: Uid, entries: Collection[str]) -> list[Question]:
     """Ask about the conflicts that these new entries cause. The caller shows them, so the inbox has them as read.
 
     A failure does not undo the entries. The inbox then tells the person, as it does beyond the latest 50 rooms.
     """
     caused, questions = list[RoomConflict](), list[Question]()
     try:
-        now = replica.adapters.clock.now()
-        rooms = await query_rooms(replica.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
+        now = services.adapters.clock.now()
+        rooms = await query_rooms(services.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
         for batch in batched(rooms, _CONCURRENT_ROOMS):
-            for conflict in await asyncio.gather(*(check_room(each, uid, replica) for each in batch)):
+            for conflict in await asyncio.gather(*(check_room(each, uid, services) for each in batch)):
                 if conflict and any(id in entries for cause in conflict.causes for id in cause.ids):
                     caused.append(conflict)
-                    questions.append(await ask_about_conflict(conflict, uid, replica, access))
+                    questions.append(await ask_about_conflict(conflict, uid, services, access))
         for each in caused:
-            await ConflictStore(replica.adapters.postgres).put(uid, each.query.proposal, each.keys, is_read=True)
+            await ConflictStore(services.adapters.postgres).put(uid, each.query.proposal, each.keys, is_read=True)
     except TwinError as error:
         log.warning("conflicts are left to the inbox", exc_info=error)
     return questions
 
 
 @operation(is_self("uid") & in_room("id"), limit="rooms")
-async def ask_to_reopen(replica: Replica, access: Access, id: Uid, uid: Uid) -> None:
+async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -> None:
     """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""
-    room = await load_listed_room(replica.adapters.journal, id)
+    room = await load_listed_room(services.adapters.journal, id)
     if uid not in room.summary.participants:
         raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
     if room.summary.status != "closed" or room.result_version is None:
         raise RequestError("The room is not closed.", 409, "While it is open, you can change your vote.")
-    project = await replica.adapters.registry.get_project(room.asked.project)
+    project = await services.adapters.registry.get_project(room.asked.project)
     organiser = project.find_organiser(room.asked.opened_by)
     if organiser is None:
         raise RequestError("The room has no organiser any more.", 409, "Open a new one.")
-    request = NotificationDraft(person=organiser, kind="reopen_request", version=room.result_version)
-    await NotificationOutbox(replica.adapters.postgres).put(room.stream, room.asked.project, request)
+    request = NewNotification(person=organiser, kind="reopen_request", version=room.result_version)
+    await NotificationOutbox(services.adapters.postgres).put(room.stream, room.asked.project, request)
 
 
-async def check_room(room: ListedRoom, person: str, replica: Replica) -> RoomConflict | None:
+async def check_room(room: ListedRoom, person: str, services: Services) -> RoomConflict | None:
     """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
-    adapters, ask_twin = replica.adapters, partial(replica.twin(person).call, Twin.find_conflicts)
+    adapters, ask_twin = services.adapters, partial(services.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
     if conflict and room.summary.status == "closed":
         return replace(conflict, sequel=await adapters.decisions.describe_sequel(conflict.query.proposal))
     return conflict
 
 
-async def ask_about_conflict(conflict: RoomConflict, person: str, replica: Replica, access: Access) -> Question:
+async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:
     """Put a conflict to its person, with what they may do. One with their own vote is settled by voting."""
     proposal, answers = conflict.query.proposal, ()
     if conflict.query.against == "decision":
-        now = replica.adapters.clock.now()
-        is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, replica), access, now)
+        now = services.adapters.clock.now()
+        is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, services), access, now)
         answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
     return Question(
         id=f"{proposal.room}:conflict",

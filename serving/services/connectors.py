@@ -14,7 +14,7 @@ from parley.settings import Settings
 from serving.auth.access import Access
 from serving.auth.encryption import build_cipher
 from serving.auth.rules import is_self
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.settings import ConnectorOut, GoogleCodeIn, GoogleConsentIn, GoogleConsentOut
 from serving.services.operation import operation
@@ -42,17 +42,17 @@ def list_connectors(settings: Settings) -> list[ConnectorOut]:
 
 
 @operation(is_self("uid"))
-async def start_google_consent(replica: Replica, access: Access, uid: Uid, body: GoogleConsentIn) -> GoogleConsentOut:
+async def start_google_consent(services: Services, access: Access, uid: Uid, body: GoogleConsentIn) -> GoogleConsentOut:
     """Get the URL at which a person allows read access to their Google Calendar.
 
     When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another calendar ID.
     """
-    await replica.adapters.registry.get_person(uid)
+    await services.adapters.registry.get_person(uid)
     ticket = _Ticket(
         person=uid, state=secrets.token_urlsafe(), verifier=secrets.token_urlsafe(64), **body.model_dump(mode="json")
     )
-    consent = await asyncio.to_thread(_build_consent, replica.settings, ticket)
-    encrypted = build_cipher(replica.settings, _GOOGLE).encrypt(ticket.model_dump_json().encode())
+    consent = await asyncio.to_thread(_build_consent, services.settings, ticket)
+    encrypted = build_cipher(services.settings, _GOOGLE).encrypt(ticket.model_dump_json().encode())
     return GoogleConsentOut(url=consent.build_url(ticket.state), ticket=encrypted.decode())
 
 

@@ -11,13 +11,13 @@ from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import RequestError
 from parley.events.room import ResultReached, SupersessionConfirmed
 from parley.identity import new_transaction, room_address
-from parley.journal import Draft, select
+from parley.journal import NewEvent, select
 from parley.schedule import Timestamp
 from parley.succession import LinkedDecision
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
 from serving.decision_log import ProjectLog
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import read_listed_room
 from serving.schemas.base import FreeText, Limit, Offset, Uid
 from serving.schemas.rooms import SupersessionIn
@@ -30,7 +30,7 @@ _FIRST_MATCHES, _MAX_MATCHES = 20, 200  # A ranking depends on its length, so al
 
 @operation(in_project("id"))
 async def list_decisions(
-    replica: Replica,
+    services: Services,
     access: Access,
     id: Uid,
     q: Annotated[FreeText, Field(max_length=2000, description="Rank by relevance to this text.")] = "",
@@ -40,8 +40,8 @@ async def list_decisions(
     offset: Offset = 0,
 ) -> list[ExplainedDecision]:
     """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
-    await replica.adapters.registry.get_project(id)
-    log, time = await replica.adapters.decisions.open(id), as_of or replica.adapters.clock.now()
+    await services.adapters.registry.get_project(id)
+    log, time = await services.adapters.decisions.open(id), as_of or services.adapters.clock.now()
     if q.strip():
         found, page = dict[LinkedDecision, list[str]](), []
         for count in (_FIRST_MATCHES, _MAX_MATCHES):
@@ -54,13 +54,13 @@ async def list_decisions(
     else:
         page = await log.list_held(time, limit, offset)
     decisions = [each.resolve() if superseded else each.resolve(time) for each in page]
-    return await explain_decisions(log, decisions, replica, access)
+    return await explain_decisions(log, decisions, services, access)
 
 
 @operation(manages_room("id"), limit="rooms")
-async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: SupersessionIn) -> Understanding:
+async def confirm_supersession(services: Services, access: Access, id: Uid, body: SupersessionIn) -> Understanding:
     """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
-    history = await load_history(id, replica)
+    history = await load_history(id, services)
     context = history.get_context()
     if all((each.decision, each.item) != (body.decision, body.item) for each in context.precedents):
         raise RequestError(
@@ -72,26 +72,26 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
         return describe_understanding(history.get_config())
     assert history.last is not None
     transaction = new_transaction()
-    draft = Draft(
+    new = NewEvent(
         stream=room_address(id),
         key=f"supersession:{transaction}",
-        occurred_at=next_timestamp(replica.adapters.clock, history.last.occurred_at),
+        occurred_at=next_timestamp(services.adapters.clock, history.last.occurred_at),
         event=SupersessionConfirmed(decision=body.decision, item=body.item, replaces=body.replaces),
     )
-    await replica.adapters.journal.append([draft], transaction)
-    return describe_understanding((await load_history(id, replica)).get_config())
+    await services.adapters.journal.append([new], transaction)
+    return describe_understanding((await load_history(id, services)).get_config())
 
 
 async def explain_decisions(
-    log: ProjectLog, decisions: Sequence[LoggedDecision], replica: Replica, access: Access
+    log: ProjectLog, decisions: Sequence[LoggedDecision], services: Services, access: Access
 ) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
     related, explained = await log.find_related([each.id for each in decisions]), []
     for decision in decisions:
         if decision.room_id is None:
             explained.append(ExplainedDecision(**dict(decision)))
-        elif episodes := await read_listed_room(replica.adapters.journal, room_address(decision.room_id)):
-            room = RoomView(episodes)
+        elif events := await read_listed_room(services.adapters.journal, room_address(decision.room_id)):
+            room = RoomView(events)
             room.reader = await identify_reader(room.history.get_config(), access)
             quotes = [each.describe() for each in related.get(decision.id, ())]
             explained.append(_explain(decision, room).replace(related=quotes))
@@ -100,10 +100,10 @@ async def explain_decisions(
 
 def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     """Copy from the record of that closing, without what has been withdrawn since."""
-    closing = next(each for each in select(room.episodes, ResultReached) if str(each.id) == decision.id)
-    if room.history.status != "closed" or closing != room.history.current.result_episode:
+    closing = next(each for each in select(room.events, ResultReached) if str(each.id) == decision.id)
+    if room.history.status != "closed" or closing != room.history.current.result_event:
         room = room.rewind_to(closing.version)
-    lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.verdict.winner
+    lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.result.winner
     return ExplainedDecision(
         **dict(decision),
         wording=winner.wording if winner else "",

@@ -17,7 +17,7 @@ from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.ingestion import (
     ConnectionIn,
@@ -36,11 +36,11 @@ PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Res
 
 
 @operation(is_self("uid"))
-async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> IngestionOut:
+async def get_ingestion_status(services: Services, access: Access, uid: Uid) -> IngestionOut:
     """Get a person's ingestion progress, their connected sources and the available connectors."""
-    await replica.adapters.registry.get_person(uid)
+    await services.adapters.registry.get_person(uid)
     sources: dict[str, dict[str, int]] = {}
-    for row in await replica.adapters.documents.count_by_source(uid):
+    for row in await services.adapters.documents.count_by_source(uid):
         counts = sources.setdefault(row.source or "unread", {"files": 0, "items": 0, "done": 0})
         counts[row.state] = counts.get(row.state, 0) + row.files
         counts["files"] += row.files
@@ -49,36 +49,36 @@ async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> In
     return IngestionOut(
         person=uid,
         sources={name: SourceCounts.model_validate(counts) for name, counts in sources.items()},
-        connections=[_present_connection(each) for each in await replica.adapters.connections.list_for_person(uid)],
-        connectors=list_connectors(replica.settings),
-        names_waiting=await replica.adapters.names.count_pending(uid) if replica.settings.ingestion.entities else 0,
-        dead_letters=await replica.adapters.documents.count_dead_letters(uid),
+        connections=[_present_connection(each) for each in await services.adapters.connections.list_for_person(uid)],
+        connectors=list_connectors(services.settings),
+        names_waiting=await services.adapters.names.count_pending(uid) if services.settings.ingestion.entities else 0,
+        dead_letters=await services.adapters.documents.count_dead_letters(uid),
     )
 
 
 @operation(OPERATOR)
-async def get_job_counts(replica: Replica, access: Access) -> JobsOut:
+async def get_job_counts(services: Services, access: Access) -> JobsOut:
     """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
-    counts = await replica.adapters.postgres.run(count_jobs)
+    counts = await services.adapters.postgres.run(count_jobs)
     return JobsOut(
         **counts.model_dump(),
-        dead_letters=await replica.adapters.documents.count_dead_letters(),
-        reconciliations=await MetricsStore(replica.adapters.postgres).list_reconciliations(),
+        dead_letters=await services.adapters.documents.count_dead_letters(),
+        reconciliations=await MetricsStore(services.adapters.postgres).list_reconciliations(),
     )
 
 
 @operation(OPERATOR)
-async def run_task(replica: Replica, access: Access, task: str) -> JobsOut:
+async def run_task(services: Services, access: Access, task: str) -> JobsOut:
     """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
     if task not in (*NIGHTLY_TASKS, RECONCILE):
         raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
-    await replica.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
-    return await get_job_counts(replica, access)
+    await services.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
+    return await get_job_counts(services, access)
 
 
 @operation(OPERATOR | is_self("person"))
 async def list_dead_letters(
-    replica: Replica, access: Access, person: PersonFilter = None, limit: Limit = 200, offset: Offset = 0
+    services: Services, access: Access, person: PersonFilter = None, limit: Limit = 200, offset: Offset = 0
 ) -> list[DeadLetterOut]:
     """List permanently failed jobs, oldest first.
 
@@ -86,14 +86,14 @@ async def list_dead_letters(
     """
     return [
         _present_dead_letter(each, access.caller)
-        for each in await replica.adapters.documents.list_dead_letters(person, limit, offset)
+        for each in await services.adapters.documents.list_dead_letters(person, limit, offset)
     ]
 
 
 @operation(OPERATOR | owns_dead_letter("id") | (is_self("person") & is_omitted("id")))
-async def redrive(replica: Replica, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
+async def redrive(services: Services, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
     """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
-    documents, count = replica.adapters.documents, 0
+    documents, count = services.adapters.documents, 0
     if id is None:
         for letter in await documents.list_dead_letters(person, limit=None):
             count += await documents.redrive(letter.id)
@@ -106,7 +106,7 @@ async def redrive(replica: Replica, access: Access, id: Uid | None = None, perso
 
 @operation(is_self("uid"), limit="uploads")
 async def connect(
-    replica: Replica, access: Access, uid: Uid, kind: str, name: str, body: ConnectionIn
+    services: Services, access: Access, uid: Uid, kind: str, name: str, body: ConnectionIn
 ) -> ConnectionOut:
     """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
@@ -115,33 +115,33 @@ async def connect(
     """
     from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
 
-    await replica.adapters.registry.get_person(uid)
+    await services.adapters.registry.get_person(uid)
     wanted = body.wanted
     if body.consent:
-        wanted = wanted | {"refresh_token": await redeem_consent(replica.settings, uid, kind, body.consent)}
-    connectors = await asyncio.to_thread(lambda: load_connectors(replica.settings))
+        wanted = wanted | {"refresh_token": await redeem_consent(services.settings, uid, kind, body.consent)}
+    connectors = await asyncio.to_thread(lambda: load_connectors(services.settings))
     config = validate_connection(connectors, kind, name, wanted, body.every_s)
     connection = ConnectionKey(person=uid, kind=kind, name=name)
-    await replica.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
-    stored = await replica.adapters.connections.find(connection)
+    await services.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
+    stored = await services.adapters.connections.find(connection)
     assert stored is not None
     return _present_connection(stored)
 
 
 @operation(is_self("uid"), limit="uploads")
-async def poll_source(replica: Replica, access: Access, uid: Uid, kind: str, name: str) -> ConnectionOut:
+async def poll_source(services: Services, access: Access, uid: Uid, kind: str, name: str) -> ConnectionOut:
     """Fetch a connected source now."""
     connection = ConnectionKey(person=uid, kind=kind, name=name)
-    if not await replica.adapters.connections.poll_now(connection):
+    if not await services.adapters.connections.poll_now(connection):
         raise _build_not_found(connection)
-    stored = await replica.adapters.connections.find(connection)
+    stored = await services.adapters.connections.find(connection)
     assert stored is not None
     return _present_connection(stored)
 
 
 @operation(is_self("uid"), limit="erasures")
 async def disconnect(
-    replica: Replica, access: Access, uid: Uid, kind: str, name: str, erase: bool = False
+    services: Services, access: Access, uid: Uid, kind: str, name: str, erase: bool = False
 ) -> ErasureReceipt | None:
     """Disconnect a source and delete its credentials. Imported data is kept (204).
 
@@ -149,11 +149,11 @@ async def disconnect(
     """
     connection = ConnectionKey(person=uid, kind=kind, name=name)
     if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
-        await replica.adapters.registry.get_person(uid)
-        await end_coverage(replica.adapters.journal, connection, replica.adapters.clock.now())
+        await services.adapters.registry.get_person(uid)
+        await end_coverage(services.adapters.journal, connection, services.adapters.clock.now())
     if erase:
-        return await replica.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
-    if not await replica.adapters.connections.delete(connection):
+        return await services.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
+    if not await services.adapters.connections.delete(connection):
         raise _build_not_found(connection)
     return None
 

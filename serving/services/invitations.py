@@ -14,7 +14,7 @@ from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
-from serving.replica import Replica
+from serving.replica import Services
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
 from serving.schemas.invitations import InvitationOut, JoinIn, JoinOut, LinkIn, LinkOut, LinkTokenIn, draw_qr_code
@@ -32,7 +32,7 @@ _Discard = Annotated[bool, Field(description="With `remove_people`: as `discard`
 
 
 @operation(owns_project("id") | (is_member("id") & manages_room("body.room")), limit="rooms")
-async def create_link(replica: Replica, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
+async def create_link(services: Services, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
     """Create a link that makes a guest of a room or, without one, a member of the project.
 
     Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have written,
@@ -40,28 +40,28 @@ async def create_link(replica: Replica, access: Access, id: Uid, body: LinkIn, b
     """
     if not (await access.load_rights()).may_invite:
         raise RequestError("You may not make invitation links on this server.", 403, "Ask its operator to allow it.")
-    await replica.adapters.registry.get_project(id)
+    await services.adapters.registry.get_project(id)
     if body.room:
-        history = await load_history(body.room, replica)
+        history = await load_history(body.room, services)
         proposal = history.get_config().proposal
         if proposal.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
         if not proposal.admits_guests:
-            await submit(GuestsAdmitted(), history, replica)
-    link = await replica.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
-    return _present_link(link, find_link_base(replica.settings, base_url))
+            await submit(GuestsAdmitted(), history, services)
+    link = await services.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
+    return _present_link(link, find_link_base(services.settings, base_url))
 
 
 @operation(is_member("id"))
-async def list_links(replica: Replica, access: Access, id: Uid, base_url: str) -> list[LinkOut]:
+async def list_links(services: Services, access: Access, id: Uid, base_url: str) -> list[LinkOut]:
     """List the working links to the rooms that you manage. The owner also gets those to the project."""
-    base = find_link_base(replica.settings, base_url)
-    return [_present_link(each, base) for each in await _list_managed_links(id, replica, access)]
+    base = find_link_base(services.settings, base_url)
+    return [_present_link(each, base) for each in await _list_managed_links(id, services, access)]
 
 
 @operation(is_member("id"))
 async def revoke_link(
-    replica: Replica,
+    services: Services,
     access: Access,
     id: Uid,
     link: Uid,
@@ -69,37 +69,37 @@ async def revoke_link(
     discard: _Discard = False,
 ) -> None:
     """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
-    target = await replica.links.find_target(id, link)
+    target = await services.links.find_target(id, link)
     if target is None:
         return
     await access.require(owns_project("id") | manages_room("room"), id=id, room=target.room)
-    await replica.links.revoke(id, link)
+    await services.links.revoke(id, link)
     if not remove_people:
         return
-    for person in await replica.links.list_arrivals(id, link):
+    for person in await services.links.list_arrivals(id, link):
         if person == access.caller.person:
             continue
         removal = Removed(person=person, discards_vetoes=discard)
         if target.room is None:
-            await remove_from_project(id, removal, replica)
+            await remove_from_project(id, removal, services)
         else:
-            await vacate_seat(removal, await load_history(target.room, replica), replica)
-    await replica.links.drop_seats(id, link)
-    await replica.sessions.end_invited(id, link=link)
+            await vacate_seat(removal, await load_history(target.room, services), services)
+    await services.links.drop_seats(id, link)
+    await services.sessions.end_invited(id, link=link)
 
 
-async def _list_managed_links(project: str, replica: Replica, access: Access) -> list[InvitationLink]:
-    links = await replica.links.list_working(project)
+async def _list_managed_links(project: str, services: Services, access: Access) -> list[InvitationLink]:
+    links = await services.links.list_working(project)
     if access.caller.owner or await access.can_access("ownership", [project]):
         return links
     return [each for each in links if each.room and await access.manages_room(each.room)]
 
 
 @operation(PUBLIC)
-async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn) -> InvitationOut:
+async def preview_invitation(services: Services, access: Access, body: LinkTokenIn) -> InvitationOut:
     """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
-    link, registry = await replica.links.get(body.token), replica.adapters.registry
-    await replica.limiter.spend(f"link {link.id}", "requests")
+    link, registry = await services.links.get(body.token), services.adapters.registry
+    await services.limiter.spend(f"link {link.id}", "requests")
     project, caller = await registry.get_project(link.project), await access.identify()
     person = caller.person if await registry.list_people([caller.person or ""]) else None
     invitation = InvitationOut(
@@ -108,51 +108,51 @@ async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn
         invited_by=(await registry.get_person(link.person or project.members[0])).name,
         has_joined=person in project.members,
     )
-    if history := await load_invited_room(link, person, replica):
-        proposal, result = history.get_config().proposal, history.last_count.verdict
+    if history := await load_invited_room(link, person, services):
+        proposal, result = history.get_config().proposal, history.last_count.result
         invitation.room, invitation.question, invitation.timezone = link.room, proposal.question, proposal.timezone
         invitation.status, invitation.version = history.status, history.get_submissions().version
         invitation.has_joined = person in proposal.participants
         invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())
-        invitation.is_waiting = await replica.seats.find_request(proposal.room, person or "") is not None
+        invitation.is_waiting = await services.seats.find_request(proposal.room, person or "") is not None
         invitation.turnout = result.turnout if result else None
         invitation.secret, invitation.notice = history.is_secret, write_ballot_notice(history.get_config())
-        invitation.ballot = await fill_ballot(history, person, replica)
+        invitation.ballot = await fill_ballot(history, person, services)
         if history.status == "open" and (invitation.has_joined or not invitation.needs_approval):
             invitation.proposal = fill_proposal(history, person)
     return invitation
 
 
 @operation(is_self("uid"))
-async def join_project(replica: Replica, access: Access, id: Uid, uid: Uid, body: JoinIn = _WITHOUT_LINK) -> JoinOut:
+async def join_project(services: Services, access: Access, id: Uid, uid: Uid, body: JoinIn = _WITHOUT_LINK) -> JoinOut:
     """Accept an invitation. Safe to repeat.
 
     One to the project makes you a member: members and planners can then ask your twin and include it in rooms.
     A link to a room only gives you a seat there, as a guest.
     """
-    link = await replica.links.get(body.token) if body.token else None
+    link = await services.links.get(body.token) if body.token else None
     if link is None:
         await access.require(is_invited("id") | is_member("id"), id=id)
     elif link.project != id:
         raise RequestError("The link is for another project.", 404, "POST /invitations/preview names its project.")
-    elif history := await load_invited_room(link, uid, replica):
-        return await take_seat(uid, history, replica, link, body.vote)
+    elif history := await load_invited_room(link, uid, services):
+        return await take_seat(uid, history, services, link, body.vote)
     if body.vote:
         raise RequestError("This invitation is not for a room.", 422, "Leave `vote` out.")
-    await replica.memberships.join(id, uid, link.id if link else None)
+    await services.memberships.join(id, uid, link.id if link else None)
     return JoinOut(role="member", vote_counts=False)
 
 
-async def load_invited_room(link: InvitationLink, person: str | None, replica: Replica) -> RoomHistory | None:
+async def load_invited_room(link: InvitationLink, person: str | None, services: Services) -> RoomHistory | None:
     """Return a link's room, if it has one. Raises RequestError (409) if the person, or a newcomer, gets no seat."""
     if link.room is None:
         return None
-    history = await load_history(link.room, replica)
+    history = await load_history(link.room, services)
     config = history.get_config()
     if person not in config.proposal.participants:
         if history.is_cancelled or person in (*config.removed, *config.discarded):
             raise RequestError("You can no longer join this room.", 409, "Ask whoever sent you the link.")
-        request = await replica.seats.find_request(link.room, person or "")
+        request = await services.seats.find_request(link.room, person or "")
         if request and request.is_declined:
             raise RequestError("The organiser has not let you in.", 409, "Ask whoever sent you the link.")
         check_can_join(config)

@@ -11,7 +11,7 @@ from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON, is_self
 from serving.doctor import check_llm, require_response
 from serving.llm_connection import LlmConnection
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.settings import FindingOut, LlmChecksIn, LlmIn, LlmOut, RereadingIn, RereadingOut
 from serving.services.operation import operation
@@ -19,14 +19,14 @@ from serving.text_queue.progress import estimate_cost
 
 
 @operation(OPERATOR_IN_PERSON)
-async def get_llm(replica: Replica, access: Access) -> LlmOut:
+async def get_llm(services: Services, access: Access) -> LlmOut:
     """Get the LLM in use, without its key."""
-    llm = replica.adapters.llm
+    llm = services.adapters.llm
     await llm.refresh()
     stored = "stored" if llm.name else "unreadable" if llm.is_unreadable else "none"
     return LlmOut(
-        source="environment" if replica.settings.has_model else stored,
-        base_url=None if replica.settings.has_model else llm.settings.model.base_url,
+        source="environment" if services.settings.has_model else stored,
+        base_url=None if services.settings.has_model else llm.settings.model.base_url,
         name=llm.name and (llm.settings.model.name or llm.name),
         has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
         thinking=llm.settings.model.thinking,
@@ -35,40 +35,40 @@ async def get_llm(replica: Replica, access: Access) -> LlmOut:
 
 
 @operation(OPERATOR_IN_PERSON)
-async def connect_llm(replica: Replica, access: Access, body: LlmIn) -> LlmOut:
+async def connect_llm(services: Services, access: Access, body: LlmIn) -> LlmOut:
     """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
-    llm, connection = replica.adapters.llm, await _build_connection(replica, body)
+    llm, connection = services.adapters.llm, await _build_connection(services, body)
     async with llm.meter.count():
-        await require_response(connection.apply(replica.settings))
+        await require_response(connection.apply(services.settings))
     await llm.save(connection)
-    return await get_llm(replica, access)
+    return await get_llm(services, access)
 
 
 @operation(OPERATOR_IN_PERSON)
-async def disconnect_llm(replica: Replica, access: Access) -> None:
+async def disconnect_llm(services: Services, access: Access) -> None:
     """Delete the stored connection and its key, and return to offline mode."""
-    await replica.adapters.llm.refresh()
-    _require_editable(replica.settings)
-    await replica.adapters.llm.save(None)
+    await services.adapters.llm.refresh()
+    _require_editable(services.settings)
+    await services.adapters.llm.save(None)
 
 
 @operation(OPERATOR_IN_PERSON)
-async def run_llm_checks(replica: Replica, access: Access, body: LlmChecksIn) -> list[FindingOut]:
+async def run_llm_checks(services: Services, access: Access, body: LlmChecksIn) -> list[FindingOut]:
     """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
-    llm = replica.adapters.llm
+    llm = services.adapters.llm
     await llm.refresh()
     settings = llm.settings
     if body.candidate:
-        settings = (await _build_connection(replica, body.candidate)).apply(replica.settings)
+        settings = (await _build_connection(services, body.candidate)).apply(services.settings)
     _require_llm(settings)
     async with llm.meter.count():
         return [FindingOut(**asdict(each)) async for each in check_llm(settings, llm.traffic)]
 
 
 @operation(is_self("uid"))
-async def get_rereading(replica: Replica, access: Access, uid: Uid) -> RereadingOut:
+async def get_rereading(services: Services, access: Access, uid: Uid) -> RereadingOut:
     """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
-    adapters, llm = replica.adapters, replica.adapters.llm
+    adapters, llm = services.adapters, services.adapters.llm
     await adapters.registry.get_person(uid)
     queue = TextQueue(adapters.postgres, uid)
     queued = await queue.measure("again")
@@ -88,29 +88,29 @@ async def get_rereading(replica: Replica, access: Access, uid: Uid) -> Rereading
 
 
 @operation(is_self("uid"))
-async def set_rereading(replica: Replica, access: Access, uid: Uid, body: RereadingIn) -> RereadingOut:
+async def set_rereading(services: Services, access: Access, uid: Uid, body: RereadingIn) -> RereadingOut:
     """Start, continue or pause reading offline imports with the LLM.
 
     Corrections stay, and nothing forgotten returns.
     """
-    await replica.adapters.registry.get_person(uid)
-    queue = TextQueue(replica.adapters.postgres, uid)
+    await services.adapters.registry.get_person(uid)
+    queue = TextQueue(services.adapters.postgres, uid)
     if body.running:
         await access.spend("uploads")
-        _require_llm(replica.adapters.llm.settings)
+        _require_llm(services.adapters.llm.settings)
         await queue.move("offline", "again")
     else:
         await queue.move("again", "offline")
-    return await get_rereading(replica, access, uid)
+    return await get_rereading(services, access, uid)
 
 
-async def _build_connection(replica: Replica, body: LlmIn) -> LlmConnection:
+async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
     """Keep the stored key if none is given, but never for another provider or address."""
-    await replica.adapters.llm.refresh()
-    _require_editable(replica.settings)
+    await services.adapters.llm.refresh()
+    _require_editable(services.settings)
     base_url = str(body.base_url).rstrip("/") if body.base_url else None
     connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
-    old, new = replica.adapters.llm.settings.llm, connection.apply(replica.settings).llm
+    old, new = services.adapters.llm.settings.llm, connection.apply(services.settings).llm
     if new is None:
         raise RequestError("The model has no provider.", 422, "Write its name as provider:model, or give an address.")
     if old and old.account.api_key and (old.provider, old.account.base_url) == (new.provider, new.account.base_url):

@@ -11,7 +11,7 @@ from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import read_rooms
 from serving.schemas.base import Uid
 from serving.schemas.people import (
@@ -42,7 +42,7 @@ _Discard = Annotated[
 
 
 @operation(ANY_PERSON)  # The store checks under a lock that the ID is unused or the caller's.
-async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
+async def put_project(services: Services, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
     """Create a project or, as its owner, update its title, description and members.
 
     A member who is left out is removed.
@@ -53,106 +53,106 @@ async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn
         raise RequestError("You may not create projects on this server.", 403, "Ask its operator to allow it.")
     project, caller = Project(id=id, title=body.title, members=tuple(body.members)), access.caller.person
     if caller is None:
-        members = await replica.adapters.registry.put_project(project, new_transaction())
+        members = await services.adapters.registry.put_project(project, new_transaction())
     else:
-        members = await replica.memberships.put_project(project, by=caller)
+        members = await services.memberships.put_project(project, by=caller)
     if body.description is not None:
-        await describe_project(id, body.description.strip(), caller, replica)
+        await describe_project(id, body.description.strip(), caller, services)
     wanted = {caller, *body.members}
     for person in members:
         if person not in wanted:
-            await remove_from_project(id, Removed(person=person), replica)
+            await remove_from_project(id, Removed(person=person), services)
     kept = [person for person in members if person in wanted]
     return ProjectOut(id=id, title=body.title, members=kept, invited=sorted({*body.members} - {*members}))
 
 
 @operation(owns_project("id"))
-async def promote_guests(replica: Replica, access: Access, id: Uid, body: PromotionIn = _ALL_GUESTS) -> None:
+async def promote_guests(services: Services, access: Access, id: Uid, body: PromotionIn = _ALL_GUESTS) -> None:
     """Make members of the guests of the project's rooms. They are told, and can leave."""
-    await replica.adapters.registry.get_project(id)
-    await replica.memberships.promote(id, body.guests)
+    await services.adapters.registry.get_project(id)
+    await services.memberships.promote(id, body.guests)
 
 
 @operation(owns_project("id"))
-async def transfer_project(replica: Replica, access: Access, id: Uid, body: OwnerIn) -> None:
+async def transfer_project(services: Services, access: Access, id: Uid, body: OwnerIn) -> None:
     """Make another member the project's owner. You stay a member."""
-    await replica.adapters.registry.get_project(id)
-    await replica.memberships.transfer(id, body.owner)
+    await services.adapters.registry.get_project(id)
+    await services.memberships.transfer(id, body.owner)
 
 
 @operation(is_self("uid") | owns_project("id"))
-async def leave_project(replica: Replica, access: Access, id: Uid, uid: Uid, discard: _Discard = False) -> None:
+async def leave_project(services: Services, access: Access, id: Uid, uid: Uid, discard: _Discard = False) -> None:
     """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
 
     The person's links, invitations, webhooks and planner admissions end; what they shared stays until they erase it.
     A removal also revokes the project's links, and makes those to its rooms need approval. Safe to repeat.
     """
     if access.caller.person == uid or (access.caller.owner and not discard):
-        await _depart(id, Left(person=uid), replica)
+        await _depart(id, Left(person=uid), services)
     else:
-        await remove_from_project(id, Removed(person=uid, discards_vetoes=discard), replica)
+        await remove_from_project(id, Removed(person=uid, discards_vetoes=discard), services)
 
 
-async def remove_from_project(project: str, removal: Removed, replica: Replica) -> None:
+async def remove_from_project(project: str, removal: Removed, services: Services) -> None:
     """Remove a member, guest or invitee, and close their way back in. Raises RequestError (404).
 
     If the removal discards their vetoes, it also cancels the rooms that they opened, and signs out the accounts that
     only their links gave a place.
     """
-    members = (await replica.adapters.registry.get_project(project)).members
-    is_guest = removal.person in await replica.memberships.list_guests(project)
+    members = (await services.adapters.registry.get_project(project)).members
+    is_guest = removal.person in await services.memberships.list_guests(project)
     if is_guest or removal.person in members:
-        await replica.links.restrict(project)
-    await _depart(project, removal.replace(from_project=not is_guest), replica)
+        await services.links.restrict(project)
+    await _depart(project, removal.replace(from_project=not is_guest), services)
     if removal.discards_vetoes:
-        await replica.sessions.end_invited(project, inviter=removal.person)
+        await services.sessions.end_invited(project, inviter=removal.person)
 
 
-async def _depart(project: str, departure: Left | Removed, replica: Replica) -> None:
+async def _depart(project: str, departure: Left | Removed, services: Services) -> None:
     """The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin."""
-    await _leave_rooms(project, departure, replica)
-    await replica.memberships.leave(project, departure.person, is_removed=isinstance(departure, Removed))
-    await _leave_rooms(project, departure, replica)  # those that they entered or opened meanwhile
+    await _leave_rooms(project, departure, services)
+    await services.memberships.leave(project, departure.person, is_removed=isinstance(departure, Removed))
+    await _leave_rooms(project, departure, services)  # those that they entered or opened meanwhile
 
 
-async def _leave_rooms(project: str, departure: Left | Removed, replica: Replica) -> None:
+async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
-    journal, person = replica.adapters.journal, departure.person
+    journal, person = services.adapters.journal, departure.person
     streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
-    async for episodes in read_rooms(journal, streams):
-        history = RoomHistory(episodes)
+    async for events in read_rooms(journal, streams):
+        history = RoomHistory(events)
         if cancels_own_rooms and history.get_config().opened_by == person:
-            await submit(RoomCancelled(), history, replica)
+            await submit(RoomCancelled(), history, services)
         else:
-            await vacate_seat(departure, history, replica)
+            await vacate_seat(departure, history, services)
 
 
 @operation(is_self("uid"))
-async def put_person(replica: Replica, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
+async def put_person(services: Services, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
     """Create a person, or update their name, aliases and time zone."""
     try:
         person = Person(uid=uid, name=body.name, aliases=tuple(body.aliases), timezone=body.timezone)
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause
-    await replica.adapters.registry.put_person(person, new_transaction())
+    await services.adapters.registry.put_person(person, new_transaction())
     return PersonOut(uid=uid, **body.model_dump())
 
 
 @operation(is_self("uid"))
-async def get_person(replica: Replica, access: Access, uid: Uid) -> AccountOut:
+async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut:
     """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
-    person = await replica.adapters.registry.get_person(uid)
+    person = await services.adapters.registry.get_person(uid)
     return AccountOut(
         uid=uid,
         name=person.name,
         aliases=list(person.aliases),
         timezone=person.timezone,
-        email=await load_email_settings(replica, uid),
-        usage=await _load_usage(replica, uid),
+        email=await load_email_settings(services, uid),
+        usage=await _load_usage(services, uid),
     )
 
 
-async def _load_usage(replica: Replica, uid: str) -> ModelUsage:
-    ledger, budget = replica.adapters.ledger, replica.settings.model.tokens_per_day
+async def _load_usage(services: Services, uid: str) -> ModelUsage:
+    ledger, budget = services.adapters.ledger, services.settings.model.tokens_per_day
     today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
     return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)

@@ -21,7 +21,7 @@ from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC
 from serving.monitoring.faithfulness import TWIN_GAUGES, load_faithfulness
 from serving.monitoring.requests import BUCKETS_S, RequestCounter
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.monitoring import EvaluationIn, Health, ProjectionLag
 from serving.services.operation import operation
 from serving.workers.nightly_jobs import PERIODIC_TASKS
@@ -35,34 +35,34 @@ _BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
 
 
 @operation(OPERATOR)
-async def get_metrics(replica: Replica, access: Access, requests: RequestCounter) -> bytes:
+async def get_metrics(services: Services, access: Access, requests: RequestCounter) -> bytes:
     """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
-    figures = MetricsStore(replica.adapters.postgres)
+    figures = MetricsStore(services.adapters.postgres)
     await requests.flush(figures)
-    return await render_server_metrics(replica, figures)
+    return await render_server_metrics(services, figures)
 
 
 @operation(OPERATOR)
-async def publish_evaluation(replica: Replica, access: Access, body: EvaluationIn) -> None:
+async def publish_evaluation(services: Services, access: Access, body: EvaluationIn) -> None:
     """Publish evaluation results, which /metrics shows until they are replaced."""
     for subject, value in body.values.items():
-        await MetricsStore(replica.adapters.postgres).record_evaluation(body.measure, subject, value)
+        await MetricsStore(services.adapters.postgres).record_evaluation(body.measure, subject, value)
 
 
 @operation(PUBLIC)
-async def get_health(replica: Replica, access: Access) -> Health:
+async def get_health(services: Services, access: Access) -> Health:
     """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
 
     Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
     """
-    adapters, stores = replica.adapters, replica.stores
-    probing_llm = asyncio.create_task(probe_llm(replica))
+    adapters, stores = services.adapters, services.stores
+    probing_llm = asyncio.create_task(probe_llm(services))
     lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
         _probe(adapters.outbox.measure_lag()),
         _probe(MetricsStore(adapters.postgres).get_last_successes()),
         _probe(adapters.streams.is_alive()),
         _probe(stores.graph.list_facts("project-healthz", adapters.clock.now())),
-        _probe(replica.probe_memories()),
+        _probe(services.probe_memories()),
         _probe(adapters.originals.read_variants(_PROBE_SHA256)),
     )
     llm, budget = await probing_llm
@@ -72,7 +72,7 @@ async def get_health(replica: Replica, access: Access) -> Health:
         "graph": graph is not None,
         "memories": memories is not None,
     }
-    if replica.settings.s3.bucket:
+    if services.settings.s3.bucket:
         available["originals"] = originals is not None
     if lag is None:  # Without Postgres nothing can be stored.
         unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
@@ -92,9 +92,9 @@ async def get_health(replica: Replica, access: Access) -> Health:
     )
 
 
-async def probe_llm(replica: Replica) -> tuple[LlmState | None, BudgetStatus | None]:
+async def probe_llm(services: Services) -> tuple[LlmState | None, BudgetStatus | None]:
     """Return the LLM's state and that of the server's budget, each None if its store does not answer."""
-    llm = replica.adapters.llm
+    llm = services.adapters.llm
     return await asyncio.gather(_probe(llm.read_state()), _probe(llm.read_budget()))
 
 
@@ -119,14 +119,14 @@ class _StaticCollector(Collector):
         return self.families
 
 
-async def render_server_metrics(replica: Replica, store: MetricsStore) -> bytes:
+async def render_server_metrics(services: Services, store: MetricsStore) -> bytes:
     """Render request, worker, usage and quality metrics in Prometheus text format."""
     families = list(_collect_requests(await store.list_request_counts()))
     for part in (
-        _collect_workers(replica, store),
-        _collect_usage(replica, store),
-        _collect_llm(replica),
-        _collect_quality(replica, store),
+        _collect_workers(services, store),
+        _collect_usage(services, store),
+        _collect_llm(services),
+        _collect_quality(services, store),
     ):
         families += [family async for family in part]
     return generate_latest(_StaticCollector(families))
@@ -145,8 +145,8 @@ def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
     yield errors
 
 
-async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
-    adapters = replica.adapters
+async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    adapters = services.adapters
     lag, jobs = await adapters.outbox.measure_lag(), await adapters.postgres.run(count_jobs)
     yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
     yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
@@ -158,22 +158,22 @@ async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterat
     times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
     yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
     try:
-        awake = await asyncio.wait_for(replica.directory.count_awake(), _HOST_TIMEOUT_S)
+        active = await asyncio.wait_for(services.directory.count_active(), _HOST_TIMEOUT_S)
     except TimeoutError:
-        awake = math.nan
-    yield _build_gauge("twins_awake", "Twins loaded in memory", awake)
+        active = math.nan
+    yield _build_gauge("twins_active", "Twins loaded in memory", active)
 
 
-async def _collect_usage(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
-    usage = await store.get_usage(replica.adapters.clock.now())
+async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    usage = await store.get_usage(services.adapters.clock.now())
     yield _build_gauge("people", "People who have a twin", usage.people)
     yield _build_gauge("projects", "Projects", usage.projects)
     yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
     yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)
 
 
-async def _collect_llm(replica: Replica) -> AsyncIterator[Metric]:
-    state, cost = await replica.adapters.llm.read_state(), await replica.adapters.ledger.get_server_cost()
+async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
+    state, cost = await services.adapters.llm.read_state(), await services.adapters.ledger.get_server_cost()
     statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
     yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
     calls = {"waiting": state.waiting, "running": state.running}
@@ -183,12 +183,14 @@ async def _collect_llm(replica: Replica) -> AsyncIterator[Metric]:
     tokens = {"read": cost.tokens_read, "written": cost.tokens_written}
     yield _build_labelled_gauge("model_tokens_today", "LLM tokens since midnight UTC", "direction", tokens)
     yield _build_gauge("model_cached_tokens_today", "Input tokens that the provider had cached", cost.tokens_cached)
-    yield _build_gauge("model_budget_tokens", "The server's daily budget", replica.settings.model.server_tokens_per_day)
+    yield _build_gauge(
+        "model_budget_tokens", "The server's daily budget", services.settings.model.server_tokens_per_day
+    )
     yield _build_gauge("model_cost_today", "US dollars since midnight UTC, where prices are known", cost.dollars or 0)
 
 
-async def _collect_quality(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
-    twins = await load_faithfulness(replica.adapters.postgres)
+async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    twins = await load_faithfulness(services.adapters.postgres)
     for name, (description, read) in TWIN_GAUGES.items():
         values = {uid: value for uid, twin in twins.items() if (value := read(twin)) is not None}
         yield _build_labelled_gauge(f"twin_{name}", description, "twin", values)

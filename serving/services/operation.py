@@ -10,9 +10,9 @@ from serving.auth.access import Access, AccessRule
 from serving.auth.payers import build_request_cause
 from serving.auth.rate_limits import RateName
 from serving.auth.rules import PUBLIC
-from serving.replica import Replica
+from serving.replica import Services
 
-type ServiceFunction[**P, R] = Callable[Concatenate[Replica, Access, P], Awaitable[R]]
+type ServiceFunction[**P, R] = Callable[Concatenate[Services, Access, P], Awaitable[R]]
 
 
 class Operation[**P, R]:
@@ -23,25 +23,25 @@ class Operation[**P, R]:
         self.name, self.description = function.__name__, inspect.getdoc(function)
         self.signature = inspect.signature(function)
 
-    async def __call__(self, replica: Replica, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
+    async def __call__(self, services: Services, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
         """Check the rule against the very arguments that the function gets, then run it at the caller's expense.
 
         Raises:
             RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429).
         """
-        call = self.signature.bind(replica, access, *args, **kwargs)
+        call = self.signature.bind(services, access, *args, **kwargs)
         call.apply_defaults()
         if self.rule is not PUBLIC:
             await access.require(self.rule, **call.arguments)
         if self.limit:
             await access.spend(self.limit)
         with bind_cause(build_request_cause(access.caller, call.arguments.get("uid"))):
-            return await self._function(replica, access, *args, **kwargs)
+            return await self._function(services, access, *args, **kwargs)
 
 
 @dataclass(frozen=True)
 class operation:
-    """Decorator that makes an `Operation` of a function whose first parameters are `replica` and `access`.
+    """Decorator that makes an `Operation` of a function whose first parameters are `services` and `access`.
 
     Attributes:
         rule: Who may call it.

@@ -20,7 +20,7 @@ from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
 from parley.events.chat import AnswerRated, MessageAnswered
 from parley.identity import make_chat_key, new_transaction, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import Statement
 from parley.profile.ratings import AnswerRating
 from parley.profile.scope import Scope
@@ -29,7 +29,7 @@ from parley.style import compute_style_metrics, describe_style
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.monitoring.faithfulness import load_faithfulness
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.profiles import (
     MAX_SELFTEST_FACTS,
@@ -54,26 +54,26 @@ from serving.views.profile_view import find_routines, list_entries, present_entr
 
 @operation(is_self("uid"))
 async def get_profile(
-    replica: Replica,
+    services: Services,
     access: Access,
     uid: Uid,
     as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
 ) -> ProfileOut:
     """Get a twin's profile entries and values with their evidence, its writing style and its accuracy."""
-    person = await replica.adapters.registry.get_person(uid)
-    stored = await replica.twin(uid).call(TwinMemory.profile)
-    entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
-    documents, chat_turns = await replica.adapters.journal.count_sources(stream)
+    person = await services.adapters.registry.get_person(uid)
+    stored = await services.twin(uid).call(TwinMemory.profile)
+    entries, stream = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())], twin_address(uid)
+    documents, chat_turns = await services.adapters.journal.count_sources(stream)
     stats = ProfileStats(
         entries=len(entries),
         superseded=sum(entry.superseded for entry in entries),
         documents=documents,
         chat_turns=chat_turns,
         busy_times=len(stored.busy),
-        position=await replica.adapters.leases.get_position(stream),
-        head=await replica.adapters.journal.head(stream),
+        position=await services.adapters.leases.get_position(stream),
+        head=await services.adapters.journal.head(stream),
     )
-    style = await replica.twin(uid).call(TwinMemory.voice)
+    style = await services.twin(uid).call(TwinMemory.voice)
     return ProfileOut(
         person=uid,
         name=person.name,
@@ -81,22 +81,22 @@ async def get_profile(
         style=dict(compute_style_metrics(style)),
         entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
         unread=list(stored.unread),
-        values=list(stored.account),
+        values=list(stored.value_summary),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
-        faithfulness=(await load_faithfulness(replica.adapters.postgres, uid))[uid],
-        selftest=await MetricsStore(replica.adapters.postgres).get_selftest(uid),
+        faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
+        selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
         stats=stats,
     )
 
 
 @operation(is_self("uid"))
-async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
+async def add_entries(services: Services, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
     """Add confirmed entries atomically. Safe to retry.
 
     Each replaces any entry about the same thing with the same scope. A narrower or temporary one only stands in for it.
     """
-    registry, twin, now = replica.adapters.registry, replica.twin(uid), replica.adapters.clock.now()
+    registry, twin, now = services.adapters.registry, services.twin(uid), services.adapters.clock.now()
     person = await registry.get_person(uid)
     if {entry.project for entry in body.entries if entry.project} - await registry.get_memberships(uid):
         raise RequestError("You are not a member of that project.", 422, "Choose one of your projects, or none.")
@@ -109,7 +109,9 @@ async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesI
     saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile, ())
     entries = [present_entry(entry, profile) for entry in saved]
     limits = {each.id for each in saved if may_cause_conflict(each.value)}
-    return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, limits) if limits else [])
+    return EntriesOut(
+        entries=entries, conflicts=await report_conflicts(services, access, uid, limits) if limits else []
+    )
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
@@ -141,76 +143,76 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
 
 
 @operation(is_self("uid"))
-async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
+async def correct_entry(services: Services, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
     """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
-    await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
     is_limit = any(each.id == entry and may_cause_conflict(each.value) for each in profile.current)
     return CorrectionOut(
         id=entry,
         change=body.change,
         entry=next((each for each in list_entries(profile) if each.id == entry), None),
-        conflicts=await report_conflicts(replica, access, uid, {entry}) if is_limit else [],
+        conflicts=await report_conflicts(services, access, uid, {entry}) if is_limit else [],
     )
 
 
 @operation(is_self("uid"))
-async def add_value(replica: Replica, access: Access, uid: Uid, body: ValueIn) -> ValuesOut:
+async def add_value(services: Services, access: Access, uid: Uid, body: ValueIn) -> ValuesOut:
     """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
-    await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(ProfileEditor.edit_values, body.replaces, body.text, new_transaction())
-    return ValuesOut(values=list(profile.account))
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.edit_values, body.replaces, body.text, new_transaction())
+    return ValuesOut(values=list(profile.value_summary))
 
 
 @operation(is_self("uid"))
-async def delete_value(replica: Replica, access: Access, uid: Uid, id: ValueId) -> ValuesOut:
+async def delete_value(services: Services, access: Access, uid: Uid, id: ValueId) -> ValuesOut:
     """Delete a statement of your values. Your twin does not write it again."""
-    await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(ProfileEditor.edit_values, id, None, new_transaction())
-    return ValuesOut(values=list(profile.account))
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.edit_values, id, None, new_transaction())
+    return ValuesOut(values=list(profile.value_summary))
 
 
 @operation(is_self("uid"))
-async def refresh_values(replica: Replica, access: Access, uid: Uid) -> ValuesOut:
+async def refresh_values(services: Services, access: Access, uid: Uid) -> ValuesOut:
     """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
-    await replica.adapters.registry.get_person(uid)
-    twin = replica.twin(uid)
+    await services.adapters.registry.get_person(uid)
+    twin = services.twin(uid)
     await twin.call(ProfileEditor.refresh_values, force=True)
-    return ValuesOut(values=list((await twin.call(TwinMemory.profile, ())).account))
+    return ValuesOut(values=list((await twin.call(TwinMemory.profile, ())).value_summary))
 
 
 @operation(is_self("uid"))
-async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn) -> RatingOut:
+async def rate_answer(services: Services, access: Access, uid: Uid, body: RatingIn) -> RatingOut:
     """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
-    adapters, stream, transaction = replica.adapters, twin_address(uid), new_transaction()
+    adapters, stream, transaction = services.adapters, twin_address(uid), new_transaction()
     await adapters.registry.get_person(uid)
     answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
     if answer is None or not isinstance(answer.event, MessageAnswered):
         raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
     ratings = body.model_dump(exclude={"session_id", "message_id"})
     rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
-    draft = Draft(
+    new = NewEvent(
         stream=stream,
         key=f"rating:{transaction}",
         occurred_at=adapters.clock.now(),
         event=AnswerRated(rating=rating),
     )
-    await adapters.journal.append([draft], transaction)
-    twin = replica.twin(uid)
+    await adapters.journal.append([new], transaction)
+    twin = services.twin(uid)
     return RatingOut(
-        id=str(draft.id),
+        id=str(new.id),
         manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile, ())).tuning),
     )
 
 
 @operation(is_self("uid"))
-async def run_selftest(replica: Replica, access: Access, uid: Uid, body: SelftestIn) -> list[GoldenFactResult]:
+async def run_selftest(services: Services, access: Access, uid: Uid, body: SelftestIn) -> list[GoldenFactResult]:
     """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
 
     Only the recall rate is stored, for /metrics.
     """
-    await replica.adapters.registry.get_person(uid)
-    twin = replica.twin(uid)
+    await services.adapters.registry.get_person(uid)
+    twin = services.twin(uid)
     facts = (
         build_golden_set(await twin.call(TwinMemory.profile))[-MAX_SELFTEST_FACTS:]
         if body.facts is None
@@ -218,7 +220,7 @@ async def run_selftest(replica: Replica, access: Access, uid: Uid, body: Selftes
     )
     results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
     if results:
-        await MetricsStore(replica.adapters.postgres).record_evaluation(
+        await MetricsStore(services.adapters.postgres).record_evaluation(
             "golden_recall", uid, fmean(result.recalled for result in results)
         )
     return results

@@ -13,7 +13,7 @@ from parley.errors import RequestError
 from parley.people import Project
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.people import ProjectDetails, ProjectSummary
 from serving.services.operation import operation
@@ -25,36 +25,36 @@ PlannerId = Annotated[
 
 
 @operation(is_self("uid"))
-async def list_projects(replica: Replica, access: Access, uid: Uid) -> list[ProjectSummary]:
+async def list_projects(services: Services, access: Access, uid: Uid) -> list[ProjectSummary]:
     """List a person's projects with their members."""
-    registry = replica.adapters.registry
+    registry = services.adapters.registry
     await registry.get_person(uid)
-    return [await _summarise_project(each, replica, access) for each in await registry.list_person_projects(uid)]
+    return [await _summarise_project(each, services, access) for each in await registry.list_person_projects(uid)]
 
 
 @operation(in_project("id"))
-async def get_project(replica: Replica, access: Access, id: Uid) -> ProjectDetails:
+async def get_project(services: Services, access: Access, id: Uid) -> ProjectDetails:
     """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
-    postgres = replica.adapters.postgres
-    summary = await _summarise_project(await replica.adapters.registry.get_project(id), replica, access)
+    postgres = services.adapters.postgres
+    summary = await _summarise_project(await services.adapters.registry.get_project(id), services, access)
     webhooks = await WebhookStore(postgres).list_for_project(id)
-    guests = await replica.adapters.registry.list_people(await replica.memberships.list_guests(id))
+    guests = await services.adapters.registry.list_people(await services.memberships.list_guests(id))
     return ProjectDetails(
         **dict(summary),
-        description=await replica.context.store.get_description(id),
+        description=await services.context.store.get_description(id),
         guests=distinguish_names({each.uid: each.name for each in guests}, taken=summary.names.values()),
         planners=await PlannerStore(postgres).list_admitted(id),
         webhooks=[each.replace(url=urljoin(each.url, "/")) for each in webhooks],
     )
 
 
-async def _summarise_project(project: Project, replica: Replica, access: Access) -> ProjectSummary:
-    people = await replica.adapters.registry.list_people(list(project.members))
+async def _summarise_project(project: Project, services: Services, access: Access) -> ProjectSummary:
+    people = await services.adapters.registry.list_people(list(project.members))
     names = {person.uid: person.name for person in people}
     members = [uid for uid in project.members if uid in names]
     invited = []
     if access.caller.owner or access.caller.person in members:
-        invited = await list_invitees(replica.adapters.postgres, project.id)
+        invited = await list_invitees(services.adapters.postgres, project.id)
     return ProjectSummary(
         id=project.id,
         title=project.title,
@@ -66,40 +66,40 @@ async def _summarise_project(project: Project, replica: Replica, access: Access)
 
 
 @operation(owns_project("id"))
-async def admit_planner(replica: Replica, access: Access, id: Uid, planner: PlannerId) -> Planner:
+async def admit_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> Planner:
     """Let a planner open and read the project's rooms, and ask its twins about shared data.
 
     The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project, unless
     its next owner has repeated it.
     """
-    await replica.adapters.registry.get_project(id)
-    return await PlannerStore(replica.adapters.postgres).admit(id, planner, by=access.caller.person)
+    await services.adapters.registry.get_project(id)
+    return await PlannerStore(services.adapters.postgres).admit(id, planner, by=access.caller.person)
 
 
 @operation(owns_project("id"))
-async def remove_planner(replica: Replica, access: Access, id: Uid, planner: PlannerId) -> None:
+async def remove_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> None:
     """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
-    await replica.adapters.registry.get_project(id)
-    await PlannerStore(replica.adapters.postgres).remove(id, planner)
+    await services.adapters.registry.get_project(id)
+    await PlannerStore(services.adapters.postgres).remove(id, planner)
 
 
-async def require_member(replica: Replica, person: str, project: str) -> None:
+async def require_member(services: Services, person: str, project: str) -> None:
     """Check that a person is a member of a project.
 
     Raises:
         RequestError: The project does not exist (404), or the person is not a member (403).
     """
-    if person not in (await replica.adapters.registry.get_project(project)).members:
+    if person not in (await services.adapters.registry.get_project(project)).members:
         raise RequestError(f"{person} is not a member of {project}", 403, f"Add them: PUT /projects/{project}.")
 
 
-async def require_member_or_guest(replica: Replica, person: str, project: str) -> None:
+async def require_member_or_guest(services: Services, person: str, project: str) -> None:
     """Like `require_member`, but a guest of one of the project's rooms passes too."""
-    if person not in await replica.memberships.list_guests(project):
-        await require_member(replica, person, project)
+    if person not in await services.memberships.list_guests(project):
+        await require_member(services, person, project)
 
 
 @operation(SIGNED_IN)
-async def list_accessible_projects(replica: Replica, access: Access) -> list[Project]:
+async def list_accessible_projects(services: Services, access: Access) -> list[Project]:
     """List the projects of which the caller is a member or planner, ordered by ID."""
     return await access.list_projects()

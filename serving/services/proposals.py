@@ -12,7 +12,7 @@ from parley.records import Fact
 from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import ListedRoom, query_rooms
 from serving.schemas.base import Uid
 from serving.schemas.rooms import OpenProposal, ProposalStatus, VoteOut
@@ -21,40 +21,40 @@ from serving.services.rooms import ReadAs, load_room
 
 
 @operation(SIGNED_IN)
-async def list_open_proposals(replica: Replica, access: Access, project: Uid | None = None) -> list[OpenProposal]:
+async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenProposal]:
     """List the proposals of open rooms, oldest first: in all your projects or in one."""
     projects = [each.id for each in await access.list_projects() if project in (None, each.id)]
-    rooms = await query_rooms(replica.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
+    rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
     return [_present_proposal(each) for each in rooms if project in (None, each.asked.project)]
 
 
 @operation(in_proposal("pid"))
 async def get_proposal_status(
-    replica: Replica,
+    services: Services,
     access: Access,
     pid: Uid,
     as_of: Annotated[Timestamp | None, Field(description="The time of interest. Defaults to now.")] = None,
     person: ReadAs = None,
 ) -> ProposalStatus:
     """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
-    rooms = await query_rooms(replica.adapters.journal, "room_of_proposal", proposal=pid)
+    rooms = await query_rooms(services.adapters.journal, "room_of_proposal", proposal=pid)
     if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
     asked = rooms[0].asked
-    view = await load_room(asked.room, replica, access, person, with_past=as_of is not None)
-    at = as_of or max(replica.adapters.clock.now(), view.episodes[-1].occurred_at)
-    state = view.rewind_to(max((x.version for x in view.episodes if x.occurred_at <= at), default=1)).build_state()
+    view = await load_room(asked.room, services, access, person, with_past=as_of is not None)
+    at = as_of or max(services.adapters.clock.now(), view.events[-1].occurred_at)
+    state = view.rewind_to(max((x.version for x in view.events if x.occurred_at <= at), default=1)).build_state()
     facts = []
     if voter := person or access.caller.person:
         group, source = project_group(asked.project), ontology.twin(voter, voter)
-        facts = await replica.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
+        facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
     return ProposalStatus(
         proposal_id=pid,
         room_id=asked.room,
         question=asked.question,
-        status=state.verdict.outcome if state.verdict and state.status == "closed" else state.status,
-        provisional=state.verdict is not None and state.verdict.provisional,
-        best_guess=state.verdict is not None and state.verdict.best_guess,
+        status=state.result.outcome if state.result and state.status == "closed" else state.status,
+        provisional=state.result is not None and state.result.provisional,
+        best_guess=state.result is not None and state.result.best_guess,
         as_of=at,
         votes=[_present_vote(fact, state.labels) for fact in facts],
         winner=state.winner,

@@ -31,7 +31,7 @@ from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.briefs import MAX_ASKED
 from serving.schemas.recommendations import (
@@ -45,7 +45,7 @@ from serving.schemas.recommendations import (
     StoredRecommendationsOut,
 )
 from serving.services.briefs import ask_each
-from serving.services.choices import build_decision_drafts, next_event_time
+from serving.services.choices import build_decision_events, next_event_time
 from serving.services.decisions import list_decisions
 from serving.services.operation import operation
 from serving.services.projects import require_member
@@ -56,39 +56,39 @@ _RECENT_DECISIONS, _MEMBER_QUOTES = 3, 5
 
 
 @operation(is_self("body.person") & if_present(is_member, "body.project"))
-async def recommend(replica: Replica, access: Access, body: RecommendationIn) -> RecommendationsOut:
+async def recommend(services: Services, access: Access, body: RecommendationIn) -> RecommendationsOut:
     """Rank or propose options for a person, with reasons and evidence that only they may read."""
-    person = await replica.adapters.registry.get_person(body.person)
+    person = await services.adapters.registry.get_person(body.person)
     if body.project is not None:
-        await require_member(replica, body.person, body.project)
+        await require_member(services, body.person, body.project)
     request = RecommendationRequest(
         id=uuid4().hex,
         context=body.context,
         options=tuple(body.options) if body.options is not None else None,
         goal=body.goal,
-        is_offline=replica.adapters.llm.name is None,
+        is_offline=services.adapters.llm.name is None,
         project=body.project,
-        asked_at=replica.adapters.clock.now(),
+        asked_at=services.adapters.clock.now(),
     )
     with bind_scope(twin=person.uid):
-        sources = await replica.context.load_sources(body.project, body.context) if body.project else []
+        sources = await services.context.load_sources(body.project, body.context) if body.project else []
         request = request.replace(notes=[each.to_citation() for each in sources])
         if body.project and not request.is_offline:
-            request = request.replace(notes=[*request.notes, *await _describe_project(body.project, replica, access)])
+            request = request.replace(notes=[*request.notes, *await _describe_project(body.project, services, access)])
         if request.options is None:
-            request = await _add_suggestions(request, sources, person, replica)
-        request = await _parse_options(request, person.timezone, replica)
-        request = await _add_project_context(request, sources, person, replica)
-    return await _present(await replica.twin(person.uid).call(Twin.recommend, request), person.uid, replica)
+            request = await _add_suggestions(request, sources, person, services)
+        request = await _parse_options(request, person.timezone, services)
+        request = await _add_project_context(request, sources, person, services)
+    return await _present(await services.twin(person.uid).call(Twin.recommend, request), person.uid, services)
 
 
 @operation(owns_recommendation("id"))
-async def get_recommendation(replica: Replica, access: Access, id: Uid) -> StoredRecommendationsOut:
+async def get_recommendation(services: Services, access: Access, id: Uid) -> StoredRecommendationsOut:
     """Get an earlier ranking and the option that the person chose."""
-    uid, record = await _load_record(id, replica)
-    decisions = (await replica.twin(uid).call(TwinMemory.profile, [record.subject])).decisions.values()
+    uid, record = await _load_record(id, services)
+    decisions = (await services.twin(uid).call(TwinMemory.profile, [record.subject])).decisions.values()
     return StoredRecommendationsOut(
-        **dict(await _present(record, uid, replica)),
+        **dict(await _present(record, uid, services)),
         context=record.request.context,
         options=record.request.options,
         project=record.request.project,
@@ -97,58 +97,58 @@ async def get_recommendation(replica: Replica, access: Access, id: Uid) -> Store
 
 
 @operation(owns_recommendation("id"))
-async def choose(replica: Replica, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
+async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
-    uid, record = await _load_record(id, replica)
+    uid, record = await _load_record(id, services)
     labels = [item.label for item in record.advice]
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
             raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
-        rated = record_scores(record, body.ratings, body.why or "", await next_event_time(replica, uid))
-        return await _save_choice(rated, "", record, uid, replica)
+        rated = record_scores(record, body.ratings, body.why or "", await next_event_time(services, uid))
+        return await _save_choice(rated, "", record, uid, services)
     text = " ".join((body.option or body.words or "").split())
     label = _find_label(text, labels)
     if label is None and (body.option or record.request.goal == "give_up"):
         raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
     if label is None and any(contains_words(text, each) for each in labels):  # such as "anything but pizza"
         raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
-    decision = record_choice(record, label or text, body.why or "", await next_event_time(replica, uid))
+    decision = record_choice(record, label or text, body.why or "", await next_event_time(services, uid))
     own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
-    return await _save_choice(decision, own_words, record, uid, replica)
+    return await _save_choice(decision, own_words, record, uid, services)
 
 
 async def _save_choice(
-    decision: Decision, own_words: str, record: RecommendationRecord, uid: str, replica: Replica
+    decision: Decision, own_words: str, record: RecommendationRecord, uid: str, services: Services
 ) -> ChoiceOut:
-    drafts = await build_decision_drafts(replica, uid, decision, own_words)
-    await replica.adapters.journal.append(drafts, new_transaction())
+    events = await build_decision_events(services, uid, decision, own_words)
+    await services.adapters.journal.append(events, new_transaction())
     chosen = decision.best.label if decision.best.score > NO_OPINION else None
     recommended = record.recommended.label if record.recommended else None
     matched = chosen is not None and chosen == recommended
-    return ChoiceOut(id=str(drafts[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
+    return ChoiceOut(id=str(events[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
 
 
 @operation(owns_recommendation("id"))
-async def answer_recommendation(replica: Replica, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
+async def answer_recommendation(services: Services, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
     """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
-    uid, record = await _load_record(id, replica)
+    uid, record = await _load_record(id, services)
     asked = {item.label: item for item in record.advice if item.rating.unknown_constraints}
     advice = asked.get(body.option)
     if advice is None or advice.candidate is None:
         raise RequestError("Nothing was asked about that option.", 422, f"Give one of {list(asked)}.")
-    at, possible = await next_event_time(replica, uid), body.answer == "yes"
-    drafts = await build_decision_drafts(
-        replica, uid, record_answer(advice.candidate, advice.rating.unknown_constraints, at, possible=possible)
+    at, possible = await next_event_time(services, uid), body.answer == "yes"
+    events = await build_decision_events(
+        services, uid, record_answer(advice.candidate, advice.rating.unknown_constraints, at, possible=possible)
     )
-    await replica.adapters.journal.append(drafts, new_transaction())
-    return OptionAnswerOut(id=str(drafts[0].id))
+    await services.adapters.journal.append(events, new_transaction())
+    return OptionAnswerOut(id=str(events[0].id))
 
 
-async def _parse_options(request: RecommendationRequest, timezone: str, replica: Replica) -> RecommendationRequest:
+async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:
     """Add the options' times, prices and attributes. Their labels stay as they were given."""
     if not (given := build_candidates(request.options or ())):
         return request
-    parsed = await replica.parser.parse_options(
+    parsed = await services.parser.parse_options(
         request.context, [each.label for each in given], request.asked_at, timezone
     )
     (issue,) = parsed.issues
@@ -164,12 +164,12 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
 
 
 async def _add_suggestions(
-    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, replica: Replica
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
 ) -> RecommendationRequest:
     """Have the twin propose options. Offline, a shortlist supplies them."""
-    twin = replica.twin(person.uid)
+    twin = services.twin(person.uid)
     if not request.is_offline:
-        request = await _add_members(request, person, replica)
+        request = await _add_members(request, person, services)
         return request.replace(suggested=await twin.call(Twin.suggest, request))
     proposal = _build_named_proposal(request, person)
     (listed,) = fill_shortlists(proposal.with_context(build_context(proposal, sources, None))).issues
@@ -193,14 +193,14 @@ def _build_named_proposal(request: RecommendationRequest, person: Person) -> Pro
     return proposal.with_issues((proposal.issues[0].replace(name=name),))
 
 
-async def _add_members(request: RecommendationRequest, person: Person, replica: Replica) -> RecommendationRequest:
+async def _add_members(request: RecommendationRequest, person: Person, services: Services) -> RecommendationRequest:
     """Add who else is in the project, and what a brief would tell of them."""
     if request.project is None:
         return request
-    project = await replica.adapters.registry.get_project(request.project)
+    project = await services.adapters.registry.get_project(request.project)
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
-        others, lambda uid: replica.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, replica
+        others, lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, services
     )
     notes = []
     for brief in briefs:
@@ -212,14 +212,14 @@ async def _add_members(request: RecommendationRequest, person: Person, replica: 
 
 
 async def _add_project_context(
-    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, replica: Replica
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
 ) -> RecommendationRequest:
     """Add what the project's context means for each option."""
     if not (request.project and sources and (request.options or request.suggested.candidates)):
         return request
-    members = (await replica.adapters.registry.get_project(request.project)).members
+    members = (await services.adapters.registry.get_project(request.project)).members
     proposal = _build_named_proposal(request, person).replace(participants=members)
-    context = await replica.context.reader.read(proposal, sources)
+    context = await services.context.reader.read(proposal, sources)
     if context.llm_failure:
         kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
         raise kind("The LLM could not read the project's context.")
@@ -229,19 +229,19 @@ async def _add_project_context(
     return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()))
 
 
-async def _describe_project(project: str, replica: Replica, access: Access) -> list[ContextCitation]:
+async def _describe_project(project: str, services: Services, access: Access) -> list[ContextCitation]:
     """Return the latest decisions with their open points, and then the description. They rule nothing out."""
     notes = []
     with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
-        for each in reversed(await list_decisions(replica, access, project, limit=_RECENT_DECISIONS)):
+        for each in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
             quotes = [f"Still open after “{each.question}”: {point}" for point in each.open_points]
             quotes.append(f"{each.question} {each.status}: {each.wording or each.result}")
-            notes += [ContextCitation(source=each.id, quote=quote, origin="verdict") for quote in quotes]
-    entries = await replica.context.store.list_entries(project)
+            notes += [ContextCitation(source=each.id, quote=quote, origin="result") for quote in quotes]
+    entries = await services.context.store.list_entries(project)
     return notes + [ContextCitation(source=each.id, quote=each.text) for each in entries if each.is_description]
 
 
-async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
+async def _present(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:
     (issue,) = build_proposal(record.request, uid, "UTC").issues
     is_guessed = bool(record.request.is_offline and record.request.options and record.recommended)
     return RecommendationsOut(
@@ -252,18 +252,18 @@ async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> 
         needs_rating=record.needs_rating,
         goal=issue.goal,
         assumption=describe_assumption([issue], is_guessed=is_guessed),
-        recommendations=[await _present_advice(item, uid, replica) for item in record.advice],
+        recommendations=[await _present_advice(item, uid, services) for item in record.advice],
         importing=record.importing,
     )
 
 
-async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recommendation:
+async def _present_advice(advice: Advice, uid: str, services: Services) -> Recommendation:
     rating = advice.rating
     doubts = describe_checks(each for each in advice.context if each.status == "unknown")
     is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
     ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
-    evidence = await load_evidence(replica.adapters, uid, ids)
-    evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
+    evidence = await load_evidence(services.adapters, uid, ids)
+    evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)
     applied = [each for each in advice.context if each.status != "not_applied"]
     cited = {each.source: each for each in (*advice.notes, *applied)}
@@ -299,11 +299,11 @@ def _find_label(text: str, labels: Sequence[str]) -> str | None:
     return found[0] if len(found) == 1 else None
 
 
-async def _load_record(id: str, replica: Replica) -> tuple[str, RecommendationRecord]:
+async def _load_record(id: str, services: Services) -> tuple[str, RecommendationRecord]:
     """Return the owner's UID and the stored recommendation, or raise a 404."""
-    if (episode := await replica.feedback.find_recommendation(id)) is None:
+    if (stored := await services.feedback.find_recommendation(id)) is None:
         raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
-    uid = parse_owner(episode.stream)
-    if await replica.twin(uid).call(TwinMemory.has_forgotten_since, episode.version):
+    uid = parse_owner(stored.stream)
+    if await services.twin(uid).call(TwinMemory.has_forgotten_since, stored.version):
         raise RequestError("That recommendation may rest on something that has been forgotten.", 404, "Ask again.")
-    return uid, episode.event.recommendation
+    return uid, stored.event.recommendation

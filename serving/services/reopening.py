@@ -9,7 +9,7 @@ from negotiation.outcomes.conflicts import find_conflict
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from serving.auth.access import Access
-from serving.replica import Replica
+from serving.replica import Services
 
 
 async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> bool:
@@ -24,14 +24,14 @@ async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> boo
     return history.closed_by == "twins" and await access.can_access("project", [proposal.project])
 
 
-async def require_may_reopen(history: RoomHistory, access: Access, replica: Replica) -> None:
+async def require_may_reopen(history: RoomHistory, access: Access, services: Services) -> None:
     """Raise RequestError (403) if the room is closed and the caller may not reopen it."""
-    person, now = access.caller.person or "", replica.adapters.clock.now()
+    person, now = access.caller.person or "", services.adapters.clock.now()
     if history.status != "closed" or await may_reopen(history, access, now):
         return
     if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
         return
-    conflict = await find_conflict(history, person, partial(replica.twin(person).call, Twin.find_conflicts), now)
+    conflict = await find_conflict(history, person, partial(services.twin(person).call, Twin.find_conflicts), now)
     if conflict is None or not conflict.is_hard:
         advice = "Ask its organiser. If its result is not possible for you, tell your twin why: then you may reopen it."
         raise RequestError("You may not reopen this room.", 403, advice)

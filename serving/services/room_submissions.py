@@ -2,8 +2,8 @@
 
 from negotiation.config import apply_goal
 from negotiation.corrections import read_correction
-from negotiation.journal import build_submission_drafts
-from negotiation.messages import build_message_drafts, write_comment
+from negotiation.journal import build_submission_events
+from negotiation.messages import build_message_events, write_comment
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.ballot_form import BallotForm, mark_mediated
 from negotiation.people.own_vote import OwnVote
@@ -15,7 +15,7 @@ from negotiation.visibility import Reader, Visibility
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.messages import Message
 from parley.options import Goal
 from parley.outcomes import Question
@@ -38,15 +38,15 @@ from parley.rooms.submissions import (
 )
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.rooms import AnswerIn, RoomChangeIn, SubmissionOut, VoteIn
 from serving.services.choices import (
-    build_answer_drafts,
-    build_plan_answer_drafts,
-    build_reversal_drafts,
-    build_vote_drafts,
-    build_withdrawal_drafts,
+    build_answer_events,
+    build_plan_answer_events,
+    build_reversal_events,
+    build_vote_events,
+    build_withdrawal_events,
     predict_ratings,
 )
 from serving.services.operation import operation
@@ -60,47 +60,47 @@ MAX_SUBMISSIONS = 50
 
 
 @operation(manages_room("id"))
-async def change_room(replica: Replica, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
+async def change_room(services: Services, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
     """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
 
     Returns how the room now understands its question.
     """
-    history = await load_history(id, replica)
+    history = await load_history(id, services)
     if body.confirmed or body.goal or body.issues is not None:
         await access.spend("rooms")
-        return await (_reverse(history, body.goal, replica) if body.goal else _review(history, body.issues, replica))
+        return await (_reverse(history, body.goal, services) if body.goal else _review(history, body.issues, services))
     config = history.get_config()
     if body.cancelled:
-        await cancel_room(replica, access, id)
+        await cancel_room(services, access, id)
     elif body.closes_at:
-        check_deadline(body.closes_at, replica.adapters.clock.now())
+        check_deadline(body.closes_at, services.adapters.clock.now())
         await access.spend("rooms")
-        await submit(DeadlineChanged(closes_at=body.closes_at), history, replica)
+        await submit(DeadlineChanged(closes_at=body.closes_at), history, services)
     elif body.expected and body.expected != config.expected:
         await access.spend("rooms")
-        await submit(GroupSizeChanged(expected=body.expected), history, replica)
+        await submit(GroupSizeChanged(expected=body.expected), history, services)
     return describe_understanding(config)
 
 
-async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, replica: Replica) -> Understanding:
+async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
     """Replace a room's issues or, without any, confirm them."""
     config, issues = history.get_config(), ()
     if corrected:
-        issues = apply_goal((await read_correction(history, corrected, replica.parser)).issues, goal=None)
-    await submit(IssuesReviewed(issues=issues), history, replica)
+        issues = apply_goal((await read_correction(history, corrected, services.parser)).issues, goal=None)
+    await submit(IssuesReviewed(issues=issues), history, services)
     return describe_understanding(config.apply_review(issues))
 
 
 @operation(is_self("uid") & in_room("id"))
-async def cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
+async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
     """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
 
     Unless the poll is `secret`, everybody in the room sees it, with your name.
     """
-    history = await load_room_to_vote(uid, id, replica, body)
+    history = await load_room_to_vote(uid, id, services, body)
     vote, paper = parse_vote(history, uid, body)
     reopener, comment = access if body.reopen else None, parse_posted_reason(history, uid, body)
-    return await submit(vote, history, replica, body.why or "", paper, reopener, comment)
+    return await submit(vote, history, services, body.why or "", paper, reopener, comment)
 
 
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
@@ -127,17 +127,17 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message
 
 
 @operation(is_self("uid") & in_room("id"))
-async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
+async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
-    history = (await load_own_room(uid, id, replica)).history
+    history = (await load_own_room(uid, id, services)).history
     asked = body.question.removeprefix(f"{id}:")
     if history.find_question(asked) is None:  # It may be the card of a superseded count.
-        history = RoomHistory(await load_room_events(id, replica, with_past=True))
+        history = RoomHistory(await load_room_events(id, services, with_past=True))
     question = history.find_question(asked)
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
-    submitted = await submit(_parse_answer(history, question, body), history, replica)
-    await settle_stale_limits(question, body.answer, replica)
+    submitted = await submit(_parse_answer(history, question, body), history, services)
+    await settle_stale_limits(question, body.answer, services)
     return submitted
 
 
@@ -149,23 +149,23 @@ def _parse_answer(history: RoomHistory, question: Question, body: AnswerIn) -> S
 
 
 @operation(manages_room("id"))
-async def cancel_room(replica: Replica, access: Access, id: Uid) -> SubmissionOut:
+async def cancel_room(services: Services, access: Access, id: Uid) -> SubmissionOut:
     """Cancel a room permanently, even if it has closed."""
-    history = await load_history(id, replica)
-    return await submit(RoomCancelled(), history, replica)
+    history = await load_history(id, services)
+    return await submit(RoomCancelled(), history, services)
 
 
-async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn) -> RoomHistory:
+async def load_room_to_vote(person: str, id: str, services: Services, vote: VoteIn) -> RoomHistory:
     """Return a room as a voter sees it. Raises RequestError (404, 409).
 
     A new member first gets a seat. If they have to wait for one, their `vote` is kept.
     """
-    history = await load_history(id, replica)
-    config, registry = history.get_config(), replica.adapters.registry
+    history = await load_history(id, services)
+    config, registry = history.get_config(), services.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
-        await seat_member(person, id, replica, is_approved=False, vote=vote)
+        await seat_member(person, id, services, is_approved=False, vote=vote)
     if person not in config.proposal.participants:
-        history = (await load_own_room(person, id, replica)).history
+        history = (await load_own_room(person, id, services)).history
     if person in history.get_config().removed:
         raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its organiser for another room.")
     return history
@@ -184,13 +184,13 @@ def name_submission(submission: Submission, earlier: int) -> str:
     return derive_id("submission", str(earlier), submission.model_dump_json()).hex
 
 
-async def _reverse(history: RoomHistory, goal: Goal, replica: Replica) -> Understanding:
+async def _reverse(history: RoomHistory, goal: Goal, services: Services) -> Understanding:
     config = history.get_config()
     listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))
-        await submit(IssuesReviewed(issues=issues, is_reversal=True), history, replica)
+        await submit(IssuesReviewed(issues=issues, is_reversal=True), history, services)
     return describe_understanding(config)
 
 
@@ -236,7 +236,7 @@ def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
 async def submit(
     submission: Submission,
     history: RoomHistory,
-    replica: Replica,
+    services: Services,
     why: str = "",
     paper: BallotPaper | None = None,
     reopener: Access | None = None,
@@ -257,34 +257,34 @@ async def submit(
     """
     own = history.get_submissions().get_own(submission.person)
     earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
-    posted = build_message_drafts(history, comment, replica.adapters.clock) if comment else []
+    posted = build_message_events(history, comment, services.adapters.clock) if comment else []
     if earlier and earlier[-1][1] == submission and not (posted or _is_renewal(submission, history)):
         return SubmissionOut(id=earlier[-1][0])
     if not isinstance(submission, Left | Removed):  # Nobody can use up their own removal.
         check_submission_limit(len(earlier))
     if reopener:
-        await require_may_reopen(history, reopener, replica)
+        await require_may_reopen(history, reopener, services)
     key, room = name_submission(submission, len(earlier)), history.get_config().proposal.room
-    drafts = build_submission_drafts(history, submission, key, replica.adapters.clock, reopen=reopener is not None)
-    if not drafts:
+    events = build_submission_events(history, submission, key, services.adapters.clock, reopen=reopener is not None)
+    if not events:
         return SubmissionOut(id=None)
-    learned: list[Draft] = []
+    learned: list[NewEvent] = []
     if isinstance(submission, Vote | CandidateAnswer):
-        learned = await build_twin_drafts(submission, history, paper or build_ballot_paper(history), replica, why)
+        learned = await build_twin_events(submission, history, paper or build_ballot_paper(history), services, why)
     elif isinstance(submission, IssuesReviewed):
-        learned = await build_reversal_drafts(replica, history, submission.issues)
+        learned = await build_reversal_events(services, history, submission.issues)
     try:
-        await replica.adapters.journal.append([*posted, *drafts, *learned], new_transaction())
+        await services.adapters.journal.append([*posted, *events, *learned], new_transaction())
     except ClosingConflict:
-        closed = await load_history(room, replica)
-        return await submit(submission, closed, replica, why, paper, reopener, comment)
-    await replica.hosts.start_room(room)
-    return SubmissionOut(id=str(drafts[-1].id))
+        closed = await load_history(room, services)
+        return await submit(submission, closed, services, why, paper, reopener, comment)
+    await services.hosts.start_room(room)
+    return SubmissionOut(id=str(events[-1].id))
 
 
-async def build_twin_drafts(
-    given: Vote | CandidateAnswer, history: RoomHistory, paper: BallotPaper, replica: Replica, why: str
-) -> list[Draft]:
+async def build_twin_events(
+    given: Vote | CandidateAnswer, history: RoomHistory, paper: BallotPaper, services: Services, why: str
+) -> list[NewEvent]:
     """Build the events from which a twin learns its person's vote or answer."""
     proposal = history.get_config().proposal.replace(issues=paper.issues)
     submissions = history.get_submissions()
@@ -292,19 +292,19 @@ async def build_twin_drafts(
     cast = history.current.ballots.get(given.person)  # a newcomer has none yet
     expected = cast.index_ratings() if cast else {}
     if cast is None and given.person not in history.current.absences:
-        expected = await predict_ratings(replica, given.person, proposal)
+        expected = await predict_ratings(services, given.person, proposal)
     if isinstance(given, Vote) and given.card:
         if given.version != submissions.version:  # an ID may now stand for another option
             return []
         rated = {mark.issue for mark in given.marks}
         marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
-        return await build_vote_drafts(replica, given.replace(marks=marks), proposal, paper.options, expected)
-    drafts = await build_vote_drafts(replica, given, proposal, paper.options, expected, why)
+        return await build_vote_events(services, given.replace(marks=marks), proposal, paper.options, expected)
+    events = await build_vote_events(services, given, proposal, paper.options, expected, why)
     if isinstance(given, CandidateAnswer):
-        drafts += await build_answer_drafts(replica, given, proposal)
-        drafts += await build_plan_answer_drafts(replica, given, history)
+        events += await build_answer_events(services, given, proposal)
+        events += await build_plan_answer_events(services, given, history)
     else:
         for last in submissions.list_votes(given.person)[-1:]:
             replaced = last.replace(marks=standing) if last.card else last
-            drafts += await build_withdrawal_drafts(replica, replaced, given, proposal, paper.options)
-    return drafts
+            events += await build_withdrawal_events(services, replaced, given, proposal, paper.options)
+    return events

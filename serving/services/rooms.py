@@ -18,17 +18,17 @@ from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.identity import PersonId, derive_id, new_transaction, room_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.log import bind_scope
-from parley.posts import build_question_drafts
+from parley.posts import build_question_events
 from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_project, in_room, is_omitted, is_self, manages_room, shares_project
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import read_stream
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.rooms import PreviewIn, PreviewOut, RoomIn, RoomOut, RoomState
@@ -48,12 +48,12 @@ _PROGRESS = {
 
 
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
-async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
+async def open_room(services: Services, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
     """Open a room in which the twins of project members decide a question. Returns immediately.
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    config = await create_room(body, partial(_configure, body, replica, access), replica, access, idempotency_key)
+    config = await create_room(body, partial(_configure, body, services, access), services, access, idempotency_key)
     understanding = describe_understanding(config)
     return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
@@ -63,12 +63,12 @@ async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_
     | (is_self("body.participants") & is_omitted("body.project")),
     limit="rooms",
 )
-async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> PreviewOut:
+async def preview_room(services: Services, access: Access, body: PreviewIn) -> PreviewOut:
     """Show how a question would be understood, without opening a room or asking any twin."""
     if body.project is None:
-        config = await _configure_without_project(replica, body)
+        config = await _configure_without_project(services, body)
     else:
-        config = await _configure(body, replica, access, "preview")
+        config = await _configure(body, services, access, "preview")
     return PreviewOut(
         title=config.title,
         asked_at=config.proposal.asked_at,
@@ -77,28 +77,28 @@ async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> Pre
     )
 
 
-async def _configure(body: RoomIn | PreviewIn, replica: Replica, access: Access, room: str) -> RoomConfig:
+async def _configure(body: RoomIn | PreviewIn, services: Services, access: Access, room: str) -> RoomConfig:
     """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
     fields = body.model_dump(exclude={"issues", "rules", "participants"})
-    people = body.participants or (await replica.adapters.registry.get_project(fields["project"])).members
+    people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
     request = RoomRequest(**fields, participants=tuple(people), rules=body.rules, issues=tuple(body.issues or ()))
     awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
-    return await configure_room(room, request if awaits_others else require_group(request), replica)
+    return await configure_room(room, request if awaits_others else require_group(request), services)
 
 
-async def _configure_without_project(replica: Replica, body: PreviewIn) -> RoomConfig:
+async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
     [uid] = body.participants
-    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
+    person, now = await services.adapters.registry.get_person(uid), services.adapters.clock.now()
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
-    parsed = await replica.parser.parse(make_parse_request(request, environment))
+    parsed = await services.parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed)
 
 
 async def create_room(
     body: BaseModel,
     configure: Callable[[str], Awaitable[RoomConfig]],
-    replica: Replica,
+    services: Services,
     access: Access,
     key: str | None,
 ) -> RoomConfig:
@@ -112,7 +112,7 @@ async def create_room(
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     transaction = new_transaction()
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
-        stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
+        stored = await services.adapters.journal.read(room_address(room), limit=1) if key else []
         if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
             config = await configure(room)
             await access.spend("new rooms")
@@ -120,16 +120,16 @@ async def create_room(
                 config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
             else:
                 config = config.replace(opener=identify_caller(access.caller))
-            stored = await replica.adapters.journal.append(
-                [build_opening(config), *build_question_drafts(config)], transaction
+            stored = await services.adapters.journal.append(
+                [build_opening(config), *build_question_events(config)], transaction
             )
-        await replica.hosts.start_room(room)
+        await services.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
 
 
 @operation(in_room("id"))
 async def get_room(
-    replica: Replica,
+    services: Services,
     access: Access,
     id: Uid,
     as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
@@ -139,40 +139,40 @@ async def get_room(
     """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
     if wait_s:
         async with access.hold_stream():
-            await wait_for_room(replica, access, id, wait_s)
-    view = await load_room(id, replica, access, person, with_past=as_of is not None)
+            await wait_for_room(services, access, id, wait_s)
+    view = await load_room(id, services, access, person, with_past=as_of is not None)
     if as_of:
-        if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
+        if not (versions := [stored.version for stored in view.events if stored.occurred_at <= as_of]):
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
     state = view.build_state()
     state.may_manage = await access.manages_room(id)
     if state.may_manage:
-        cost = await replica.adapters.ledger.get_room_cost(id)
+        cost = await services.adapters.ledger.get_room_cost(id)
         state.cost = cost if access.caller.owner else cost.round_up()
-    state.may_reopen = not as_of and await may_reopen(view.history, access, replica.adapters.clock.now())
+    state.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
     if not as_of:
         if state.status == "closed":
-            state.sequel = await replica.adapters.decisions.describe_sequel(
+            state.sequel = await services.adapters.decisions.describe_sequel(
                 view.history.get_config().proposal, with_quotes=not state.is_guest
             )
         if not view.history.is_settled:
-            is_slow = (await replica.adapters.llm.read_state()).status in ("limited", "down")
+            is_slow = (await services.adapters.llm.read_state()).status in ("limited", "down")
             state.progress = _PROGRESS.get(state.phase, "Counting") + ("; waiting for the LLM." if is_slow else ".")
     return state
 
 
 @operation(in_room("id"))
-async def stream_room_events(replica: Replica, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
+async def stream_room_events(services: Services, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
     """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
-    reader = await identify_reader((await load_history(id, replica)).get_config(), access)
-    return _follow_while_allowed(id, _follow_events(id, after, reader, replica), access)
+    reader = await identify_reader((await load_history(id, services)).get_config(), access)
+    return _follow_while_allowed(id, _follow_events(id, after, reader, services), access)
 
 
 @operation(manages_room("id"), limit="erasures")
-async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
+async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
     """Erase a room with its ballots, debate and results."""
-    return await replica.hosts.erase(ErasureTarget(what="room", name=id))
+    return await services.hosts.erase(ErasureTarget(what="room", name=id))
 
 
 async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access: Access) -> AsyncGenerator[T]:
@@ -186,18 +186,18 @@ async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access:
             yield event
 
 
-async def _follow_events(room: str, after: int, reader: Reader, replica: Replica) -> AsyncGenerator[StreamEvent]:
+async def _follow_events(room: str, after: int, reader: Reader, services: Services) -> AsyncGenerator[StreamEvent]:
     """Yield events until a result covers all submissions, or the room is deleted."""
-    journal, address, seen = replica.adapters.journal, room_address(room), 0
-    async for _ in replica.notifier.watch(address):
+    journal, address, seen = services.adapters.journal, room_address(room), 0
+    async for _ in services.notifier.watch(address):
         if not (head := await journal.head(address)):
             return
-        if head == seen or not (episodes := await read_stream(journal, address)):
+        if head == seen or not (events := await read_stream(journal, address)):
             continue
-        view = RoomView(episodes, reader)
-        for name, episode in view.list_observable()[after:]:
+        view = RoomView(events, reader)
+        for name, stored in view.list_observable()[after:]:
             after += 1
-            if (published := view.publish_event(episode)) is not None:
+            if (published := view.publish_event(stored)) is not None:
                 yield StreamEvent(name, published.model_dump(mode="json"), str(after))
         seen = view.history.version
         if view.history.is_settled:
@@ -205,7 +205,7 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
 
 
 @operation(in_room("id"))
-async def wait_for_room(replica: Replica, access: Access, id: str, seconds: float) -> None:
+async def wait_for_room(services: Services, access: Access, id: str, seconds: float) -> None:
     """Wait until a room has counted every submission, for about `seconds` at most.
 
     Args:
@@ -217,9 +217,9 @@ async def wait_for_room(replica: Replica, access: Access, id: str, seconds: floa
     """
     if not seconds:
         return
-    now, journal, address = asyncio.get_running_loop().time, replica.adapters.journal, room_address(id)
+    now, journal, address = asyncio.get_running_loop().time, services.adapters.journal, room_address(id)
     deadline = now() + seconds
-    async with aclosing(replica.notifier.watch(address, min(seconds, 5))) as changes:
+    async with aclosing(services.notifier.watch(address, min(seconds, 5))) as changes:
         async for _ in changes:
             if now() >= deadline or not await journal.is_counting(address):
                 break
@@ -227,7 +227,7 @@ async def wait_for_room(replica: Replica, access: Access, id: str, seconds: floa
 
 
 async def load_room(
-    id: str, replica: Replica, access: Access, person: str | None = None, *, with_past: bool = False
+    id: str, services: Services, access: Access, person: str | None = None, *, with_past: bool = False
 ) -> RoomView:
     """Return a room as the caller may see it. Raises RequestError (403, 404).
 
@@ -235,28 +235,28 @@ async def load_room(
         person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
         with_past: Also load superseded counts in full, to show the room as it was.
     """
-    view = RoomView(await load_room_events(id, replica, with_past=with_past))
+    view = RoomView(await load_room_events(id, services, with_past=with_past))
     view.reader = await identify_reader(view.history.get_config(), access, person)
     return view
 
 
-async def load_own_room(person: str, id: str, replica: Replica) -> RoomView:
+async def load_own_room(person: str, id: str, services: Services) -> RoomView:
     """Return a room as one of its participants may see it. Raises RequestError (404)."""
-    view = RoomView(await load_room_events(id, replica), Reader(person, insider=True))
+    view = RoomView(await load_room_events(id, services), Reader(person, insider=True))
     if person not in view.history.get_config().proposal.participants:
         raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
     return view
 
 
-async def load_history(id: str, replica: Replica) -> RoomHistory:
+async def load_history(id: str, services: Services) -> RoomHistory:
     """Return a room's whole state, which no reader may see as it is. Raises RequestError (404)."""
-    return RoomHistory(await load_room_events(id, replica))
+    return RoomHistory(await load_room_events(id, services))
 
 
-async def load_room_events(id: str, replica: Replica, *, with_past: bool = False) -> list[Episode]:
+async def load_room_events(id: str, services: Services, *, with_past: bool = False) -> list[StoredEvent]:
     """Return the events of `Journal.read_room` or, `with_past`, all of them. Raises RequestError (404)."""
-    journal, address = replica.adapters.journal, room_address(id)
-    episodes = await (read_stream(journal, address) if with_past else journal.read_room(address))
-    if not episodes:
+    journal, address = services.adapters.journal, room_address(id)
+    events = await (read_stream(journal, address) if with_past else journal.read_room(address))
+    if not events:
         raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
-    return episodes
+    return events

@@ -5,16 +5,16 @@ from collections.abc import Sequence
 from memory.accounts.seats import SeatRequest
 from memory.journal.events import EventQuery
 from negotiation.config import distinguish_names, sanitize_name
-from negotiation.journal import build_submission_drafts
+from negotiation.journal import build_submission_events
 from negotiation.people.participation import apply_submissions, check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import Draft, select_events
+from parley.journal import NewEvent, select_events
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import GroupSizeChanged, Joined
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.rooms import VoteIn
 from serving.services.rooms import load_history
 
@@ -26,7 +26,7 @@ class SeatsTaken(Exception):
 
 
 async def append_join(
-    join: Joined, history: RoomHistory, replica: Replica, *, is_approved: bool, related: Sequence[Draft] = ()
+    join: Joined, history: RoomHistory, services: Services, *, is_approved: bool, related: Sequence[NewEvent] = ()
 ) -> None:
     """Seat a person unless they have a seat. The seats and names are checked with the room's stream locked.
 
@@ -42,11 +42,11 @@ async def append_join(
         RequestError: The room is full or cancelled, or the person was removed from it (409).
     """
 
-    async def decide(query: EventQuery) -> list[Draft]:
+    async def decide(query: EventQuery) -> list[NewEvent]:
         kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
-        episodes = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
-        submissions = [each.submission for each in select_events(episodes, Submitted)]
-        config = apply_submissions(episodes[0].narrow(RoomOpened).event.config, submissions)
+        stored_events = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
+        submissions = [each.submission for each in select_events(stored_events, Submitted)]
+        config = apply_submissions(stored_events[0].narrow(RoomOpened).event.config, submissions)
         if join.person in config.proposal.participants:
             return [*related]
         if join.person in (*config.removed, *config.discarded) and not is_approved:
@@ -59,21 +59,21 @@ async def append_join(
             raise RequestError("This person has left the room too often.", 409, "Open a new one: POST /rooms.")
         named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
         key = derive_id("seat", join.person, str(earlier)).hex
-        drafts = build_submission_drafts(history, named, key, replica.adapters.clock)
+        events = build_submission_events(history, named, key, services.adapters.clock)
         if config.expected == len(
             config.proposal.participants
         ):  # The newcomer's answer must not stand in for somebody else's.
             growth = GroupSizeChanged(expected=len(config.proposal.participants) + 1)
-            drafts += build_submission_drafts(history, growth, f"{key}:size", replica.adapters.clock)
-        return [*drafts, *related]
+            events += build_submission_events(history, growth, f"{key}:size", services.adapters.clock)
+        return [*events, *related]
 
     room = history.get_config().proposal.room
-    await replica.adapters.journal.transact(room_address(room), decide, new_transaction())
-    await replica.hosts.start_room(room)
+    await services.adapters.journal.transact(room_address(room), decide, new_transaction())
+    await services.hosts.start_room(room)
 
 
 async def seat_member(
-    person: str, room: str, replica: Replica, *, is_approved: bool, optional: bool = False, vote: VoteIn | None = None
+    person: str, room: str, services: Services, *, is_approved: bool, optional: bool = False, vote: VoteIn | None = None
 ) -> None:
     """Seat a member of a room's project.
 
@@ -86,24 +86,24 @@ async def seat_member(
     Raises:
         RequestError: The room is full or cancelled, or the seat now awaits approval (409).
     """
-    history = await load_history(room, replica)
-    join = Joined(person=person, name=(await replica.adapters.registry.get_person(person)).name, optional=optional)
+    history = await load_history(room, services)
+    join = Joined(person=person, name=(await services.adapters.registry.get_person(person)).name, optional=optional)
     try:
-        await append_join(join, history, replica, is_approved=is_approved)
+        await append_join(join, history, services, is_approved=is_approved)
     except ClosingConflict:
-        await seat_member(person, room, replica, is_approved=is_approved, optional=optional, vote=vote)
+        await seat_member(person, room, services, is_approved=is_approved, optional=optional, vote=vote)
     except SeatsTaken:
-        await request_seat(join, vote, history, replica)
+        await request_seat(join, vote, history, services)
         raise RequestError("All seats are taken.", 409, "The organiser has been asked to let you in.") from None
 
 
-async def request_seat(join: Joined, vote: VoteIn | None, history: RoomHistory, replica: Replica) -> None:
+async def request_seat(join: Joined, vote: VoteIn | None, history: RoomHistory, services: Services) -> None:
     """Keep a person's wish to join, with their vote, and tell the room's opener or else the project's owner."""
     config, kept = history.get_config(), vote.model_dump_json() if vote else None
-    project = await replica.adapters.registry.get_project(config.proposal.project)
+    project = await services.adapters.registry.get_project(config.proposal.project)
     organiser = project.find_organiser(config.opened_by)
     request = SeatRequest(person=join.person, seen_version=history.version, link=join.link, vote=kept)
-    await replica.seats.put_request(project.id, config.proposal.room, request, organiser)
+    await services.seats.put_request(project.id, config.proposal.room, request, organiser)
 
 
 def name_newcomers(names: dict[str, str], config: RoomConfig) -> dict[str, str]:

@@ -22,7 +22,7 @@ from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.notifications.mailer import Mailer, MailError
-from serving.replica import Replica
+from serving.replica import Services
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
 from serving.schemas.invitations import LinkTokenIn, ScannableLink, SignInChoices, SignInEmailIn, SignInIn, draw_qr_code
@@ -44,77 +44,77 @@ class StartedSession(NamedTuple):
 
 
 @operation(PUBLIC)
-async def preview_sign_in(replica: Replica, access: Access, body: LinkTokenIn) -> SignInChoices:
+async def preview_sign_in(services: Services, access: Access, body: LinkTokenIn) -> SignInChoices:
     """Show whom a sign-in link is for, without using it up."""
-    replica.require_built_in_sign_in()
-    token = read_sign_in_token(replica.settings, body.token)
-    await replica.sessions.check_token(token)
-    registry = replica.adapters.registry
+    services.require_built_in_sign_in()
+    token = read_sign_in_token(services.settings, body.token)
+    await services.sessions.check_token(token)
+    registry = services.adapters.registry
     people = [await registry.get_person(token.person)] if token.person else await registry.list_people()
     return SignInChoices(is_setup=token.person is None, people={each.uid: each.name for each in people})
 
 
 @operation(PUBLIC)
-async def sign_in(replica: Replica, access: Access, body: SignInIn) -> StartedSession:
+async def sign_in(services: Services, access: Access, body: SignInIn) -> StartedSession:
     """Use a link, and set the cookie. An invitation link always creates a new person."""
-    replica.require_built_in_sign_in()
+    services.require_built_in_sign_in()
     if body.link == "invitation":
-        return await _register(body, replica)
-    token = read_sign_in_token(replica.settings, body.token)
+        return await _register(body, services)
+    token = read_sign_in_token(services.settings, body.token)
     uid = token.person or body.person
-    person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
-    await replica.sessions.start(token, person, is_new=uid is None)
+    person = await services.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
+    await services.sessions.start(token, person, is_new=uid is None)
     return StartedSession(person, token.session)
 
 
-async def _register(body: SignInIn, replica: Replica) -> StartedSession:
-    link = await replica.links.get(body.token)
-    await load_invited_room(link, None, replica)
-    await replica.limiter.spend(f"link {link.id}", "registrations")
+async def _register(body: SignInIn, services: Services) -> StartedSession:
+    link = await services.links.get(body.token)
+    await load_invited_room(link, None, services)
+    await services.limiter.spend(f"link {link.id}", "registrations")
     person, session = _make_person(body.name or "", body.timezone), new_session_id()
     token = SignInToken(session=session, person=person.uid, issued_at=time.time(), invitation=link.id)
-    await replica.sessions.start(token, person, is_new=True)
+    await services.sessions.start(token, person, is_new=True)
     return StartedSession(person, session)
 
 
 @operation(ANY_PERSON)
-async def sign_out(replica: Replica, access: Access, others: bool = False) -> None:
+async def sign_out(services: Services, access: Access, others: bool = False) -> None:
     """End this browser's session or, with `others`, every other way into your account.
 
     That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted planners,
     and an e-mail address that this browser has neither entered nor signed in with.
     """
-    replica.require_built_in_sign_in()
+    services.require_built_in_sign_in()
     if others:
-        await replica.sessions.end_others(access.caller.person or "", access.caller.session)
+        await services.sessions.end_others(access.caller.person or "", access.caller.session)
     else:
-        await replica.sessions.end(access.caller.session)
+        await services.sessions.end(access.caller.session)
 
 
 @operation(is_self("uid"))
-async def create_sign_in_link(replica: Replica, access: Access, uid: Uid, base_url: str) -> ScannableLink:
+async def create_sign_in_link(services: Services, access: Access, uid: Uid, base_url: str) -> ScannableLink:
     """Create a link that signs you in on another device."""
-    replica.require_built_in_sign_in()
+    services.require_built_in_sign_in()
     if not access.caller.session:  # a token could outlast its expiry
         raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
-    url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, base_url), uid, access.caller.session)
+    url = issue_sign_in_link(services.settings, find_link_base(services.settings, base_url), uid, access.caller.session)
     return ScannableLink(url=url, qr_code=draw_qr_code(url))
 
 
 @operation(PUBLIC)
 async def request_sign_in_email(
-    replica: Replica, access: Access, body: SignInEmailIn, *, defer: Callable[[Callable[[], Awaitable[None]]], None]
+    services: Services, access: Access, body: SignInEmailIn, *, defer: Callable[[Callable[[], Awaitable[None]]], None]
 ) -> None:
     """Send a sign-in link to a confirmed address, without revealing whether it is known."""
-    replica.require_built_in_sign_in()
-    if not Mailer(replica.settings).is_configured:
+    services.require_built_in_sign_in()
+    if not Mailer(services.settings).is_configured:
         raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
-    await replica.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
-    defer(partial(_send_sign_in_links, body.address, replica))
+    await services.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
+    defer(partial(_send_sign_in_links, body.address, services))
 
 
-async def _send_sign_in_links(address: str, replica: Replica) -> None:
-    settings, adapters = replica.settings, replica.adapters
+async def _send_sign_in_links(address: str, services: Services) -> None:
+    settings, adapters = services.settings, services.adapters
     if not (uids := await AddressStore(adapters.postgres).find_people(address)):
         return
     links = []
@@ -138,13 +138,13 @@ def _make_person(name: str, timezone: str) -> Person:
 
 
 @operation(PUBLIC)
-async def get_server(replica: Replica, access: Access) -> ServerOut:
+async def get_server(services: Services, access: Access) -> ServerOut:
     """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
-    model = replica.adapters.llm.name
+    model = services.adapters.llm.name
 
-    llm, budget = await probe_llm(replica)
+    llm, budget = await probe_llm(services)
     return ServerOut(
-        auth=await _describe_sign_in(replica, access),
+        auth=await _describe_sign_in(services, access),
         model=model,
         llm=llm,
         llm_budget=budget,
@@ -152,22 +152,22 @@ async def get_server(replica: Replica, access: Access) -> ServerOut:
     )
 
 
-async def _describe_sign_in(replica: Replica, access: Access) -> AuthSettingsOut:
-    auth = replica.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
+async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsOut:
+    auth = services.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
     if auth["issuer"] == LOCAL_ISSUER:
         caller = await access.identify()
         auth |= {
             "has_session": bool(caller.session),
-            "needs_setup": replica.settings.share and not await replica.sessions.list_operators(),
-            "sends_email": replica.settings.smtp.host is not None,
+            "needs_setup": services.settings.share and not await services.sessions.list_operators(),
+            "sends_email": services.settings.smtp.host is not None,
         }
     return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
 
 
 @operation(SIGNED_IN)
-async def get_me(replica: Replica, access: Access) -> CallerOut:
+async def get_me(services: Services, access: Access) -> CallerOut:
     """Get your identity, roles, projects and invitations."""
-    caller, adapters = access.caller, replica.adapters
+    caller, adapters = access.caller, services.adapters
     rights = await access.load_rights()
     return CallerOut(
         person=caller.person,
@@ -180,5 +180,5 @@ async def get_me(replica: Replica, access: Access) -> CallerOut:
         awaiting_admission=sorted(caller.claimed_plans - caller.plans),
         planner_id=caller.planner_id if caller.claimed_plans else None,
         projects=[project.id for project in await access.list_projects()],
-        invitations=await replica.memberships.list_invitations(caller.person or ""),
+        invitations=await services.memberships.list_invitations(caller.person or ""),
     )

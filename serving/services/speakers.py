@@ -10,38 +10,38 @@ from parley.people import Person
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.imports.replacements import list_replacements, open_replacements
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import Uid
 from serving.schemas.import_review import FileReplacement, ReplacementAnswer, SpeakerAnswer
 from serving.services.operation import operation
 
 
 @operation(is_self("uid"), limit="uploads")
-async def set_speaker(replica: Replica, access: Access, uid: Uid, sha256: str, body: SpeakerAnswer) -> None:
+async def set_speaker(services: Services, access: Access, uid: Uid, sha256: str, body: SpeakerAnswer) -> None:
     """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
 
     The files are read again: see the status of their uploads. A new answer takes back what a wrong one added.
     """
-    documents = replica.adapters.documents
+    documents = services.adapters.documents
     speakers = await documents.find_speakers(uid, sha256)
     if speakers is None:
         raise RequestError("No such file has been read.", 404, "Wait for its upload, and see the upload's review.")
     if not speakers.names.issuperset(body.names):
         raise RequestError("The file has no author of this name.", 422, "Copy the name from the upload's review.")
-    if not await replica.adapters.originals.has(sha256):
+    if not await services.adapters.originals.has(sha256):
         advice = "Undo its import, and upload it again."
         raise RequestError("Part of this file was erased, so it cannot be read again.", 409, advice)
     for voice in speakers.voices:
         if voice.name in body.names and not (voice.is_own or voice.is_label):
-            await _require_free_name(replica, uid, voice.name)
+            await _require_free_name(services, uid, voice.name)
     await documents.save_speaker_answer(uid, sha256, body.names)
-    await replica.hosts.reattribute(uid)
+    await services.hosts.reattribute(uid)
 
 
-async def _require_free_name(replica: Replica, person: str, name: str) -> None:
+async def _require_free_name(services: Services, person: str, name: str) -> None:
     """Refuse another member's name, in each project that would get the lines under it as the person's."""
-    registry = replica.adapters.registry
-    for project in await replica.adapters.documents.list_projects_with_speaker(person, name):
+    registry = services.adapters.registry
+    for project in await services.adapters.documents.list_projects_with_speaker(person, name):
         members = await registry.list_people(list((await registry.get_project(project)).members))
         namesakes = _list_namesakes(members, name)
         if namesakes and person not in namesakes:
@@ -60,14 +60,14 @@ def _list_namesakes(members: Sequence[Person], name: str) -> list[str]:
 
 @operation(is_self("uid"))
 async def set_replacement(
-    replica: Replica, access: Access, uid: Uid, sha256: str, earlier: str, body: ReplacementAnswer
+    services: Services, access: Access, uid: Uid, sha256: str, earlier: str, body: ReplacementAnswer
 ) -> list[FileReplacement]:
     """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
 
     Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
     """
-    store = await open_replacements(replica, uid)
+    store = await open_replacements(services, uid)
     await store.answer(sha256, earlier, new_transaction(), replaces=body.replaces)
     if not body.replaces:
-        await TextQueue(replica.adapters.postgres, uid).move("replaced", "waiting")
-    return await list_replacements(replica, uid, {sha256})
+        await TextQueue(services.adapters.postgres, uid).move("replaced", "waiting")
+    return await list_replacements(services, uid, {sha256})

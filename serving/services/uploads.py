@@ -15,7 +15,7 @@ from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
 from serving.imports.replacements import list_replacements
 from serving.imports.review import build_review, warn_of_replacements
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.import_review import UploadReview
 from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
 from serving.services.operation import operation
@@ -30,7 +30,7 @@ type NamedFile = tuple[str, BinaryIO]
 
 @operation(is_self("person") & if_present(is_member, "project"), limit="uploads")
 async def upload(
-    replica: Replica, access: Access, person: str, files: Sequence[NamedFile], project: str | None, dry_run: bool
+    services: Services, access: Access, person: str, files: Sequence[NamedFile], project: str | None, dry_run: bool
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
@@ -38,14 +38,14 @@ async def upload(
     """
     if len(files) > MAX_FILES:
         raise RequestError(f"Too many files: {len(files)}.", 413, f"Send at most {MAX_FILES} per upload.")
-    owner = await replica.adapters.registry.get_person(person)
+    owner = await services.adapters.registry.get_person(person)
     if project is not None:
-        await require_member(replica, person, project)
-    received = _ReceivedFiles(files, replica.settings.serve.max_upload_mb * 1024 * 1024)
+        await require_member(services, person, project)
+    received = _ReceivedFiles(files, services.settings.serve.max_upload_mb * 1024 * 1024)
     if dry_run:
-        previews = [await _preview_part(replica, owner, part) async for part in received.parts()]
+        previews = [await _preview_part(services, owner, part) async for part in received.parts()]
         return UploadStatus(upload_id=None, person=person, done=True, left_out=received.skipped, files=previews)
-    documents = replica.adapters.documents
+    documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
     new = NewUpload(person, project, stored, new_transaction(), received.skipped)
     upload_id = await documents.create_upload(new)
@@ -77,13 +77,13 @@ class _ReceivedFiles:
             raise errors[0]
 
 
-async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) -> FileStatus:
+async def _preview_part(services: Services, person: Person, part: UnpackedFile) -> FileStatus:
     from serving.workers.tasks import preview_upload  # A replica starts without importing the parsers.
 
     try:
         if part.error is not None:
             raise part.error
-        source, contents = await preview_upload(replica.settings, person, part.name, part.data)
+        source, contents = await preview_upload(services.settings, person, part.name, part.data)
     except RejectedInputError as error:
         result = {"state": "failed", "code": error.code, "reason": error.describe()}
     else:
@@ -92,12 +92,12 @@ async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) ->
 
 
 @operation(owns_upload("id"))
-async def get_upload(replica: Replica, access: Access, id: str) -> UploadStatus:
+async def get_upload(services: Services, access: Access, id: str) -> UploadStatus:
     """Get the status of each file. Once a file is `ingested`, answers take it into account."""
-    stored = await replica.adapters.documents.get_upload(id)
-    status = await present_upload(replica, stored)
+    stored = await services.adapters.documents.get_upload(id)
+    status = await present_upload(services, stored)
     if status.done:
-        replacements = await list_replacements(replica, stored.person, {file.sha256 for file in stored.files})
+        replacements = await list_replacements(services, stored.person, {file.sha256 for file in stored.files})
         for file, shown in zip(stored.files, status.files, strict=True):
             warnings = [*file.list_warnings(), *warn_of_replacements(file.sha256, replacements)]
             shown.warning = " ".join(warnings) or None
@@ -105,33 +105,33 @@ async def get_upload(replica: Replica, access: Access, id: str) -> UploadStatus:
 
 
 @operation(owns_upload("id"))
-async def review_upload(replica: Replica, access: Access, id: str) -> UploadReview:
+async def review_upload(services: Services, access: Access, id: str) -> UploadReview:
     """Show whose words were read, what was learned, skipped or removed, and the open questions.
 
     DELETE /uploads/{id} undoes the import.
     """
-    return await build_review(replica, await replica.adapters.documents.get_upload(id))
+    return await build_review(services, await services.adapters.documents.get_upload(id))
 
 
 @operation(owns_upload("id"))
-async def release_upload(replica: Replica, access: Access, id: str) -> UploadReview:
+async def release_upload(services: Services, access: Access, id: str) -> UploadReview:
     """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
-    upload = await replica.adapters.documents.get_upload(id)
-    review = await build_review(replica, upload)
-    await replica.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
-    return await build_review(replica, upload)
+    upload = await services.adapters.documents.get_upload(id)
+    review = await build_review(services, upload)
+    await services.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
+    return await build_review(services, upload)
 
 
-async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus:
+async def present_upload(services: Services, status: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
     id, done = status.id, status.is_done
-    waiting = {} if done else await TextQueue(replica.adapters.postgres, status.person).measure("waiting")
+    waiting = {} if done else await TextQueue(services.adapters.postgres, status.person).measure("waiting")
     files = [
         FileStatus(
             **file.model_dump(exclude={"sha256"}),
-            progress=estimate_progress(file, waiting, replica.adapters.llm),
+            progress=estimate_progress(file, waiting, services.adapters.llm),
         )
         for file in status.files
     ]
-    left_out, cost = list(status.left_out), await replica.adapters.ledger.get_upload_cost(id)
+    left_out, cost = list(status.left_out), await services.adapters.ledger.get_upload_cost(id)
     return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)

@@ -11,7 +11,7 @@ from memory.subscriptions.webhooks import WebhookStore
 from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import owns_project, plans_project
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import FreeText, Schema, Uid
 from serving.schemas.ingestion import RedriveOut
 from serving.services.operation import operation
@@ -36,14 +36,14 @@ class WebhookOut(WebhookIn):
 
 
 @operation(_MANAGES_WEBHOOKS)
-async def add_webhook(replica: Replica, access: Access, id: Uid, body: WebhookIn) -> WebhookOut:
+async def add_webhook(services: Services, access: Access, id: Uid, body: WebhookIn) -> WebhookOut:
     """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
 
     Adding the same URL again returns the same webhook and secret.
     """
-    await replica.adapters.registry.get_project(id)
-    url = await _validate_url(body.url, replica.settings.webhooks.networks)
-    webhooks = WebhookStore(replica.adapters.postgres)
+    await services.adapters.registry.get_project(id)
+    url = await _validate_url(body.url, services.settings.webhooks.networks)
+    webhooks = WebhookStore(services.adapters.postgres)
     if sum(each.url != url for each in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
         raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
     caller = access.caller
@@ -68,20 +68,20 @@ async def _validate_url(url: str, allowed: str) -> str:
 
 
 @operation(_MANAGES_WEBHOOKS)
-async def redrive_webhook(replica: Replica, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
+async def redrive_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
     """Retry a webhook's undelivered events now."""
-    return RedriveOut(redriven=await (await _require_webhook(id, webhook, replica, access)).redrive(webhook))
+    return RedriveOut(redriven=await (await _require_webhook(id, webhook, services, access)).redrive(webhook))
 
 
 @operation(_MANAGES_WEBHOOKS)
-async def remove_webhook(replica: Replica, access: Access, id: Uid, webhook: Uid) -> None:
+async def remove_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> None:
     """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
-    await (await _require_webhook(id, webhook, replica, access)).delete(webhook)
+    await (await _require_webhook(id, webhook, services, access)).delete(webhook)
 
 
-async def _require_webhook(project: str, webhook: str, replica: Replica, access: Access) -> WebhookStore:
+async def _require_webhook(project: str, webhook: str, services: Services, access: Access) -> WebhookStore:
     """Return the webhook store, if the project has this webhook (404) and it is the caller's to change (403)."""
-    webhooks = WebhookStore(replica.adapters.postgres)
+    webhooks = WebhookStore(services.adapters.postgres)
     if not any(each.id == webhook for each in await webhooks.list_for_project(project)):
         raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project} lists them.")
     if not await webhooks.was_added_by(webhook, access.caller.subject):

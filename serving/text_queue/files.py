@@ -15,7 +15,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.merging import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_draft
+from ingestion.events.drafts import UploadContext, build_event
 from ingestion.events.offline_reading import read_offline
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.versions import hash_parts
@@ -30,7 +30,7 @@ from parley.events.project import SentencesWithheld
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.identity import project_address, twin_address
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.log import bind_scope
 from parley.people import Person
 from parley.ports import ChatModel
@@ -71,7 +71,7 @@ class FileReader:
         read_before = {id for text in texts for id in text.select_own(index)}
         projects = await self._adapters.registry.list_person_projects(self._author.uid)
         author = self._author.replace(projects=[(each.id, each.title) for each in projects])
-        with bind_scope(transaction=texts[-1].episode.transaction_id):
+        with bind_scope(transaction=texts[-1].stored.transaction_id):
             if twin:
                 known = await twin.call(TwinMemory.list_current_entries, read_before)
                 extraction = await self._extractor.extract(sources, author, known)
@@ -102,12 +102,12 @@ class FileReader:
         numbers = dict[str, int]()
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
-            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.episode.event.project)
+            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.stored.event.project)
 
-    def _fold_entries(self, _: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
+    def _fold_entries(self, _: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
         return self._fold(events).profile.current
 
-    def _fold(self, events: Sequence[Episode]) -> ProfileFold:
+    def _fold(self, events: Sequence[StoredEvent]) -> ProfileFold:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
         fold.read(select(events, PreferenceStated, Corrected, Retracted, Forgotten))
         return fold
@@ -129,7 +129,7 @@ class FileReader:
         fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
 
-        async def plan(query: EventQuery) -> list[Draft]:
+        async def plan(query: EventQuery) -> list[NewEvent]:
             statements, sources = [each.statement for each in extraction.statements], [text.source for text in found]
             events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
             claims = ClaimHistory(self._author, events, now)
@@ -140,7 +140,7 @@ class FileReader:
             update = _ProfileUpdate(self._fold(events), claims, file, upload, now)
             if state == "failed":
                 return list(update.add_unread(stated))
-            return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_drafts()]
+            return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_events()]
 
         keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
         await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
@@ -158,34 +158,36 @@ class _ProfileUpdate:
         self._fold, self._claims, self._file, self._upload, self._now = fold, claims, file, upload, now
         self._index = StatementIndex(fold.statements)
 
-    def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[Draft]:
+    def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[NewEvent]:
         for text, statements in found.items():
             known = {each.key for each in text.select_own(self._index).values()}
             for statement in statements:
                 if statement.key not in known:
-                    yield text.build_draft(statement, self._upload)
+                    yield text.build_event(statement, self._upload)
 
-    def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[Draft]:
+    def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
         for text, statements in found.items():
             old = text.select_own(self._index)
             added, retracted = merge_readings(old, statements, self._fold.state.corrected)
             if any(each.private for each in statements):
                 yield from hide_successors(statements, self._fold, self._now)
             for statement in added:
-                draft = text.build_draft(statement, self._upload)
-                yield draft
+                new = text.build_event(statement, self._upload)
+                yield new
                 if statement.private and self._file.project and (old or is_rereading):
-                    yield self._withhold(draft, self._file.project)
+                    yield self._withhold(new, self._file.project)
             if retracted:
                 key = f"retracted:reread:{hash_parts(*retracted)}"
-                yield build_draft(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
+                yield build_event(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
             stated = [*statements, *(each for each in old.values() if not each.is_unread)]
             if not is_rereading:
                 withheld = [each for each in stated if each.private]
                 yield from text.build_project_copies(self._upload, withheld, self._claims)
 
-    def _withhold(self, stated: Draft[PreferenceStated], project: str) -> Draft:
+    def _withhold(self, stated: NewEvent[PreferenceStated], project: str) -> NewEvent:
         """The project has had a copy of the sentence since it was read offline."""
         fingerprints = tuple(sorted(fingerprint_statements([stated.event.statement])))
         event = SentencesWithheld(person=self._fold.person, cause=str(stated.id), fingerprints=fingerprints)
-        return Draft(stream=project_address(project), key=f"correction:{stated.id}", occurred_at=self._now, event=event)
+        return NewEvent(
+            stream=project_address(project), key=f"correction:{stated.id}", occurred_at=self._now, event=event
+        )

@@ -13,7 +13,7 @@ from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
 from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked, ValueStated, ValuesWritten
 from parley.identity import twin_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile import entries as typed
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import identify_claim, restore_reasons
@@ -137,20 +137,20 @@ async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> lis
     found, journal, stream = list[Evidence](), adapters.journal, twin_address(uid)
     zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
     for id in ids:
-        episode = await journal.find_by_id(id.split(":", 1)[0])
-        if episode is not None and episode.stream == stream:
-            passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [episode])]
-            if isinstance(episode.event, ValuesWritten):
-                passages = [cite_value(each) for each in episode.event.statements]
+        stored = await journal.find_by_id(id.split(":", 1)[0])
+        if stored is not None and stored.stream == stream:
+            passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [stored])]
+            if isinstance(stored.event, ValuesWritten):
+                passages = [cite_value(each) for each in stored.event.statements]
             passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
-            found.append(passage or _cite_event(episode, zone))
+            found.append(passage or _cite_event(stored, zone))
     return found
 
 
-def _cite_event(episode: Episode, zone: ZoneInfo) -> Evidence:
-    evidence_id, event = str(episode.id), episode.event
+def _cite_event(stored: StoredEvent, zone: ZoneInfo) -> Evidence:
+    evidence_id, event = str(stored.id), stored.event
     cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
-    cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=episode.occurred_at)
+    cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=stored.occurred_at)
     match event:
         case PreferenceStated(statement=statement):
             return cite_statement(evidence_id, statement)
@@ -169,7 +169,7 @@ def _cite_event(episode: Episode, zone: ZoneInfo) -> Evidence:
         case MessageSent() | MessageAnswered():
             return cite_text(source="chat", quote=event.content)
         case ChunkImported() | ItemImported():
-            written_at = None if event.dated_by == "upload" else episode.occurred_at
+            written_at = None if event.dated_by == "upload" else stored.occurred_at
             return cite_text(source="document", quote=event.text, source_file=event.name, valid_from=written_at)
         case _:
             return cite_text(source="document", quote="")

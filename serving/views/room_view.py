@@ -21,7 +21,7 @@ from parley.events.room import (
     RoundStarted,
     Submitted,
 )
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.proposals import format_option
 from parley.public.messages import PublicMessage
 from parley.public.record import DecisionRecord
@@ -30,9 +30,9 @@ from parley.public.rooms import (
     Frame,
     MessageFrame,
     PublicConfig,
+    ResultFrame,
     RoundFrame,
     SubmissionFrame,
-    VerdictFrame,
 )
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CountRetried, NoteCorrected, ProfileChanged, RoomAnswer, Vote
@@ -60,11 +60,11 @@ async def identify_reader(config: RoomConfig, access: Access, person: str | None
 class RoomView:
     """One room as one reader may see it.
 
-    Its `episodes` and `history` hold every ballot and every hidden word, so they are not for the reader.
+    Its `events` and `history` hold every ballot and every hidden word, so they are not for the reader.
     """
 
-    def __init__(self, episodes: Sequence[Episode], reader: Reader | None = None) -> None:
-        self.episodes, self.history, self.reader = episodes, RoomHistory(episodes), reader or Reader()
+    def __init__(self, events: Sequence[StoredEvent], reader: Reader | None = None) -> None:
+        self.events, self.history, self.reader = events, RoomHistory(events), reader or Reader()
 
     @cached_property
     def shown(self) -> Visibility:
@@ -73,7 +73,7 @@ class RoomView:
 
     def rewind_to(self, version: int) -> "RoomView":
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
-        past = RoomView([each for each in self.episodes if each.version <= version], self.reader)
+        past = RoomView([each for each in self.events if each.version <= version], self.reader)
         debate = self.history.debate
         standing = {each.id for each in debate.list_messages()}
         for then, now in zip(past.history.debate.contributions, debate.contributions, strict=False):
@@ -126,55 +126,55 @@ class RoomView:
             totals=shown.list_totals(),
             headline=record.headline,
             record=record,
-            verdict=result,
+            result=result,
             winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
             review=build_review(shown, record),
             round=shown.round.number,
             history=list(self._summarise_rounds()),
-            timeline=[self._build_step(name, episode) for name, episode in self.list_observable()],
-            actions=list_actions(self.episodes),
+            timeline=[self._build_step(name, stored) for name, stored in self.list_observable()],
+            actions=list_actions(self.events),
         )
 
-    def list_observable(self) -> list[tuple[str, Episode]]:
+    def list_observable(self) -> list[tuple[str, StoredEvent]]:
         """Return the events of which readers may know, each under its name in the stream.
 
         The stream numbers these, because gaps between journal versions would give away the others.
         """
         observable = []
-        for episode in self.episodes:
-            if episode.version in self._posted:
-                observable.append(("message", episode))
-            elif self._is_observable(episode):
-                observable.append((episode.event.kind, episode))
+        for stored in self.events:
+            if stored.version in self._posted:
+                observable.append(("message", stored))
+            elif self._is_observable(stored):
+                observable.append((stored.event.kind, stored))
         return observable
 
-    def publish_event(self, episode: Episode) -> Frame | ActionOut | None:
+    def publish_event(self, stored: StoredEvent) -> Frame | ActionOut | None:
         """Return what the stream shows of an event, or None if it is hidden from the reader."""
-        at = episode.occurred_at
-        if episode.version in self._posted:
-            message = self._conversation.get(self._posted[episode.version])
+        at = stored.occurred_at
+        if stored.version in self._posted:
+            message = self._conversation.get(self._posted[stored.version])
             return MessageFrame(at=at, **dict(message)) if message else None
-        if not self._is_observable(episode):
+        if not self._is_observable(stored):
             return None
-        match episode.event:
+        match stored.event:
             case Submitted(submission=submission):
                 person = submission.person if self.shown.shows_author(submission) else None
                 return SubmissionFrame(at=at, kind=submission.kind, person=person)
             case RoundStarted(number=number):
                 return RoundFrame(at=at, number=number)
             case ResultReached(closed_by=closed_by):
-                result = self.shown.publish_result(self.history.find_record(episode.version))
-                return VerdictFrame(at=at, closed_by=closed_by, **dict(result)) if result else None
+                result = self.shown.publish_result(self.history.find_record(stored.version))
+                return ResultFrame(at=at, closed_by=closed_by, **dict(result)) if result else None
             case RoundFailed(code=code, error=error):
                 return FailureFrame(at=at, code=code, error=error)
             case ActionRecorded():
-                return list_actions([episode])[0]
+                return list_actions([stored])[0]
             case _:
                 return Frame(at=at)
 
-    def _is_observable(self, episode: Episode) -> bool:
+    def _is_observable(self, stored: StoredEvent) -> bool:
         """Of ballots, drafts, checks and private input, readers notice only that the room counts again."""
-        match episode.event:
+        match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
                 return False
             case RoomOpened() | Submitted() | RoundStarted() | PassStarted() | PassEnded() | ActionRecorded():
@@ -193,28 +193,28 @@ class RoomView:
     def _conversation(self) -> dict[str, PublicMessage]:
         return {each.id: each for each in self.shown.list_messages()}
 
-    def _build_step(self, name: str, episode: Episode) -> RoomStep:
-        return RoomStep(kind=name, round=self.history.find_record(episode.version).number, at=episode.occurred_at)
+    def _build_step(self, name: str, stored: StoredEvent) -> RoomStep:
+        return RoomStep(kind=name, round=self.history.find_record(stored.version).number, at=stored.occurred_at)
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         issues = self.history.get_config(self.shown.round).proposal.issues
         for record in self.history.rounds:
-            if record.result_episode is None or self.history.is_withheld(record):
+            if record.result_event is None or self.history.is_withheld(record):
                 continue
-            result = record.result_episode.event.verdict
+            result = record.result_event.event.result
             winner = self.shown.publish_option(result.winner)
             yield RoundSummary(
                 round=record.number,
-                at=record.result_episode.occurred_at,
+                at=record.result_event.occurred_at,
                 outcome="incomplete" if result.winner and not winner else result.outcome,
                 winner=format_option(winner, issues) if winner else None,
                 closed_by=record.closed_by,
             )
 
 
-def list_actions(episodes: Sequence[Episode]) -> list[ActionOut]:
+def list_actions(events: Sequence[StoredEvent]) -> list[ActionOut]:
     """List the actions that these events record."""
     return [
         ActionOut(status=each.event.status, note=each.event.note, person=each.event.person, at=each.occurred_at)
-        for each in select(episodes, ActionRecorded)
+        for each in select(events, ActionRecorded)
     ]

@@ -83,7 +83,7 @@ class ProjectorHost(RoomHost):
         adapters = await self._connect()
         stores, twins = adapters.stores, build_directory(adapters)
         projector = Projector(build_projector_dependencies(adapters, twins))
-        return Eraser(adapters, stores.recall, stores.graph, projector, twins.sleep, stores.embedder.clear)
+        return Eraser(adapters, stores.memory_store, stores.graph, projector, twins.sleep, stores.embedder.clear)
 
     async def _run(self) -> None:
         # The API replicas and the room hosts do not need these.
@@ -122,7 +122,7 @@ class ProjectorHost(RoomHost):
     async def _run_once(self, adapters: Adapters, projector: Projector) -> None:
         self._has_work.clear()
         started = time.monotonic()
-        for work in (projector.step(_STEP_TIMEOUT_S), self._wake_rooms(adapters)):
+        for work in (projector.step(_STEP_TIMEOUT_S), self._activate_rooms(adapters)):
             try:
                 await work
             except Exception as error:  # One failing step must not stop the other.
@@ -137,9 +137,9 @@ class ProjectorHost(RoomHost):
         async for _ in adapters.journal.listen():
             self._has_work.set()
 
-    async def _wake_rooms(self, adapters: Adapters) -> None:
+    async def _activate_rooms(self, adapters: Adapters) -> None:
         for address in await adapters.leases.list_abandoned(_ABANDONED_S):
-            if parse_owner(address) not in self._woken:  # or it is about to claim its lease
+            if parse_owner(address) not in self._activated:  # or it is about to claim its lease
                 log.info("resuming an abandoned room", extra={"room": address})
                 await self._hosts.start_room(parse_owner(address))
 
@@ -196,7 +196,7 @@ class HostedRoomFactory:
                 mediator=build_mediator(adapters.model),
                 project=ProjectContextService(adapters),
                 load_twins=partial(_load_twins, adapters, twins, config),
-                wake_twin=partial(_wake_twin, twins, config),
+                activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
             )
 
@@ -214,7 +214,7 @@ async def _load_twins(
     return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in people if person in readers}
 
 
-async def _wake_twin(twins: Directory, config: RoomConfig, person: str) -> None:
+async def _activate_twin(twins: Directory, config: RoomConfig, person: str) -> None:
     """A failure shows in the call that follows."""
     with suppress(Exception):
         await asyncio.wait_for(twins.call(person, Twin.ready), min(config.deadline_s / 2, _MAX_TWIN_LOAD_S))

@@ -13,7 +13,7 @@ from parley.errors import LlmError
 from parley.events.chat import ChatTurn, SessionSummarised
 from parley.events.imports import Revision
 from parley.identity import twin_address
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import Cause, bind_cause
 from parley.log import bind_scope
 from parley.text.quotation import sanitise_name
@@ -46,7 +46,7 @@ class SessionSummariser:
         return written
 
     async def _summarise_session(
-        self, person: str, session: str, last: int, turns: Sequence[Episode[ChatTurn]], transaction_id: str
+        self, person: str, session: str, last: int, turns: Sequence[StoredEvent[ChatTurn]], transaction_id: str
     ) -> bool:
         known = await self._registry.get_person(person)
         summary = await summarise_session(
@@ -63,10 +63,10 @@ class SessionSummariser:
         event = SessionSummarised(
             revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
         )
-        draft = Draft(
+        new = NewEvent(
             stream=twin_address(person), key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event
         )
-        version = ItemVersion(revision, [draft])
+        version = ItemVersion(revision, [new])
         appended = await self._journal.reconcile(
             twin_address(person), [item], lambda stored: reconcile_versions([version], stored), transaction_id
         )

@@ -7,7 +7,7 @@ from memory.jobs import NewJob
 from memory.notifications.inbox import ConflictStore
 from memory.text_queue.store import TextQueue
 from parley.identity import parse_owner
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from serving.composition import Adapters
 from serving.projection.conflicts import ConflictNotifier
 from serving.projection.recounts import RecountScheduler
@@ -25,7 +25,7 @@ class RoomChecks:
         self._adapters = adapters
         self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, self.conflicts)
 
-    async def follow_events(self, events: Sequence[Episode]) -> None:
+    async def follow_events(self, events: Sequence[StoredEvent]) -> None:
         """Check the rooms after new events of one twin or room: at once offline, and otherwise in a job."""
         await self._adapters.llm.refresh()
         if self._adapters.model is None:

@@ -198,7 +198,7 @@ async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
 
 
 async def _trim(adapters: Adapters) -> JobOutcome:
-    trimmed = await adapters.stores.recall.delete_expired(adapters.clock.now())
+    trimmed = await adapters.stores.memory_store.delete_expired(adapters.clock.now())
     log.info("expired memories were trimmed", extra={"memories": trimmed})
     return DONE
 

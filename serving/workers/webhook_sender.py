@@ -21,7 +21,7 @@ from parley import settings
 from parley.clock import SystemClock
 from parley.events.room import ResultReached
 from parley.identity import derive_id
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.options import Choice
 from parley.outcomes import Outcome
 from parley.proposals import Proposal
@@ -95,7 +95,7 @@ class WebhookSender:
         result, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
         opening = await find_opening(self._journal, result.stream) if result else None
         if result is None or opening is None or address is None:
-            await self._webhooks.record_result(delivery, "The verdict no longer exists.", None)
+            await self._webhooks.record_result(delivery, "The result no longer exists.", None)
             return
         body = _build_event(result.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
         try:
@@ -120,8 +120,8 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(episode: Episode[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
-    result = episode.event.verdict
+def _build_event(stored: StoredEvent[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
+    result = stored.event.result
     decision = DecisionPayload(
         room_id=proposal.room,
         proposal_id=proposal.id,
@@ -132,9 +132,9 @@ def _build_event(episode: Episode[ResultReached], proposal: Proposal) -> RoomDec
         best_guess=result.is_best_guess,
         winner=result.winner.label if result.winner else None,
         choices=result.winner.choices if result.winner else (),
-        round=episode.event.round,
+        round=stored.event.round,
     )
-    return RoomDecidedEvent(timestamp=episode.occurred_at, data=decision)
+    return RoomDecidedEvent(timestamp=stored.occurred_at, data=decision)
 
 
 def _build_signed_headers(delivery: WebhookDelivery, body: bytes) -> dict[str, str]:

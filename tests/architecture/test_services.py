@@ -34,7 +34,7 @@ def find_bypasses(source: str) -> Iterator[str]:
             owner = ast.unparse(node.value)
             if inspect.ismodule(used.get(owner)):
                 used[node.attr] = getattr(used[owner], node.attr)
-            elif owner.endswith("replica") and node.attr not in PROTOCOL_STATE:
+            elif owner.endswith("services") and node.attr not in PROTOCOL_STATE:
                 yield node.attr
     yield from (name for name, value in used.items() if inspect.isfunction(value))
 
@@ -44,7 +44,7 @@ def find_bypasses(source: str) -> Iterator[str]:
     [
         ("from serving.services.rooms import get_room, load_room_events", "load_room_events"),
         ("from serving.services import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
-        ("call.replica.twin('ana')", "twin"),
+        ("call.services.twin('ana')", "twin"),
     ],
 )
 def test_a_bypass_is_found(source: str, bypass: str) -> None:

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from itertools import count
 
 from parley.events import JournalEvent
-from parley.journal import Draft
+from parley.journal import NewEvent
 from tests.fakes.events import make_chat_turn, make_chunk
 
 OCCURRED_AT = datetime(2026, 5, 30, 18, 0, tzinfo=UTC)
@@ -16,15 +16,15 @@ def new_stream(prefix: str = "twin") -> str:
     return f"{prefix}/s{next(_numbers)}"
 
 
-def draft_of(stream: str, key: str, content: JournalEvent) -> Draft:
-    return Draft(stream=stream, key=key, occurred_at=OCCURRED_AT, event=content)
+def event_of(stream: str, key: str, content: JournalEvent) -> NewEvent:
+    return NewEvent(stream=stream, key=key, occurred_at=OCCURRED_AT, event=content)
 
 
-def event(stream: str, key: str, text: str = "", n: int = 0) -> Draft:
-    return draft_of(stream, key, make_chunk(text, n))
+def event(stream: str, key: str, text: str = "", n: int = 0) -> NewEvent:
+    return event_of(stream, key, make_chunk(text, n))
 
 
-def turn(stream: str, message_id: str, content: str, role: str = "person", **more: object) -> Draft:
-    return draft_of(
+def turn(stream: str, message_id: str, content: str, role: str = "person", **more: object) -> NewEvent:
+    return event_of(
         stream, f"chat:s1:{message_id}:{role}", make_chat_turn(content, role, message_id=message_id, **more)
     )

@@ -28,15 +28,15 @@ from parley.events.twin import (
     ExtractionFinished,
     Forgotten,
     Recommended,
+    ResultRemembered,
     Retracted,
     UnreadDismissed,
     ValueRejected,
     ValueStated,
     ValuesWritten,
-    VerdictRemembered,
     WordsPosted,
 )
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message
 from parley.profile.money import PriceLimit
 from parley.rooms.submissions import Reopened
@@ -57,7 +57,7 @@ from tests.profiles import make_entry
 ID = "00000000-0000-5000-8000-000000000001"
 
 
-async def run_sample_room() -> list[Episode]:
+async def run_sample_room() -> list[StoredEvent]:
     harness = RoomHarness(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}))
     await harness.room(ScriptedTwin("ana", {"a": 5, "b": 1}), ScriptedTwin("ben", {"a": 2, "b": 5})).run()
     return await harness.events()
@@ -119,7 +119,7 @@ def list_twin_events() -> list[JournalEvent]:
         ValueRejected(statement="a1", cited=["b2"]),
         Confided(),
         UnreadDismissed(fingerprints=["c3"]),
-        VerdictRemembered(project="trip", room="r1", text="Decided: a."),
+        ResultRemembered(project="trip", room="r1", text="Decided: a."),
         Erased(),
     ]
 

@@ -14,7 +14,7 @@ from parley.clock import FixedClock
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.room import RoomOpened, SupersessionConfirmed
 from parley.identity import new_transaction, parse_owner
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.ports import Embedder
 from parley.succession import END_OF_TIME
 from serving.decision_log import DecisionLog, ProjectLog
@@ -35,14 +35,16 @@ class Trip:
         config = make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})
         self.opening = RoomOpened(config=config.replace(proposal=config.proposal.replace(project="trip")))
 
-    def derive(self, episodes: Sequence[Episode]) -> list[LogEntry]:
-        return self.rooms[parse_owner(episodes[0].stream)]
+    def derive(self, events: Sequence[StoredEvent]) -> list[LogEntry]:
+        return self.rooms[parse_owner(events[0].stream)]
 
     async def change(self, room: str, *entries: LogEntry) -> None:
         self.rooms[room] = list(entries)
         events = {"opened": self.opening, new_transaction(): SupersessionConfirmed(decision="", replaces=True)}
-        drafts = [Draft(stream=f"room/{room}", key=key, occurred_at=day(1), event=x) for key, x in events.items()]
-        await self.journal.append(drafts, "t")
+        new_events = [
+            NewEvent(stream=f"room/{room}", key=key, occurred_at=day(1), event=x) for key, x in events.items()
+        ]
+        await self.journal.append(new_events, "t")
 
     async def decide(self, *entries: LogEntry) -> ProjectLog:
         for entry in entries:

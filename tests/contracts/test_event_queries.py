@@ -14,7 +14,7 @@ from parley.options import Candidate
 from parley.outcomes import Question
 from parley.profile.answers import record_answer
 from parley.rooms.submissions import Left
-from tests.contracts.journal_events import draft_of, new_stream
+from tests.contracts.journal_events import event_of, new_stream
 from tests.contracts.sample_events import list_room_events
 
 
@@ -23,10 +23,10 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 ) -> None:
     questions = [Question(id=uid, person=uid, kind="opinion", text=f"Advice for {uid}") for uid in ("ana", "ben")]
     samples = await list_room_events()
-    verdict = next(each.verdict for each in samples if isinstance(each, ResultReached))
-    asking = ResultReached(verdict=verdict.replace(questions=questions))
+    result = next(each.result for each in samples if isinstance(each, ResultReached))
+    asking = ResultReached(result=result.replace(questions=questions))
     stream, events = new_stream("room"), [*samples, asking, Submitted(submission=Left(person="ana"))]
-    await journal.append([draft_of(stream, str(n), each) for n, each in enumerate(events)], "t")
+    await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
 
     exported = [x for uid in ("ana", "ben") for x in (await postgres.run(partial(export_shared_events, uid)))[0]]
 
@@ -37,7 +37,7 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, postgres: Postgres) -> None:
     stream, option = new_stream(), Candidate(id="up", label="Up")
     choice = ChoiceMade(decision=record_answer(option, ["limit"], datetime.now(UTC), possible=True))
-    await journal.append([draft_of(stream, str(n), choice) for n in range(205)], "t")
+    await journal.append([event_of(stream, str(n), choice) for n in range(205)], "t")
 
     feedback = await FeedbackStore(postgres).list_feedback(parse_owner(stream))
 

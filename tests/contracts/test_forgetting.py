@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 from graph.graphiti_graph import GraphitiGraph
 from graph.queries import FACT_IDS
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from parley.ports import NO_EVENT
 from tests.contracts.test_fact_graph import day, list_texts
 from tests.contracts.test_fact_graph import make_fact as fact
@@ -16,37 +16,37 @@ from tests.contracts.test_recall import (  # noqa: F401  fixtures
     embedder,
     make_memory,
     mem0_folder,
+    memory_store,
     opened,
-    recall,
 )
 
 
-async def test_forget_deletes_all_parts_in_one_namespace(recall: Mem0Recall) -> None:  # noqa: F811
+async def test_forget_deletes_all_parts_in_one_namespace(memory_store: Mem0Store) -> None:  # noqa: F811
     parts = [make_memory("j1", f"Part {n}.", extra={"part": n}) for n in range(3)]
-    await recall.write("ana", [*parts, make_memory("j2", "I like camping.")])
-    await recall.write("ben", [make_memory("j1", "I hate camping.")])
-    assert await recall.forget("ana", ["j1", "unknown"]) == 3
-    assert await recall.forget("ana", ["j1"]) == 0
-    assert [memory.text for memory in await recall.list_memories("ana")] == ["I like camping."]
-    assert [memory.text for memory in await recall.list_memories("ben")] == ["I hate camping."]
+    await memory_store.write("ana", [*parts, make_memory("j2", "I like camping.")])
+    await memory_store.write("ben", [make_memory("j1", "I hate camping.")])
+    assert await memory_store.forget("ana", ["j1", "unknown"]) == 3
+    assert await memory_store.forget("ana", ["j1"]) == 0
+    assert [memory.text for memory in await memory_store.list_memories("ana")] == ["I like camping."]
+    assert [memory.text for memory in await memory_store.list_memories("ben")] == ["I hate camping."]
 
 
-async def test_forgotten_memory_can_be_rewritten(recall: Mem0Recall) -> None:  # noqa: F811
-    await recall.write("ana", [make_memory("j1", "I like camping.")])
-    await recall.forget("ana", ["j1"])
-    await recall.write("ana", [make_memory("j1", "I like camping.")])
-    assert [memory.text for memory in await recall.list_memories("ana")] == ["I like camping."]
+async def test_forgotten_memory_can_be_rewritten(memory_store: Mem0Store) -> None:  # noqa: F811
+    await memory_store.write("ana", [make_memory("j1", "I like camping.")])
+    await memory_store.forget("ana", ["j1"])
+    await memory_store.write("ana", [make_memory("j1", "I like camping.")])
+    assert [memory.text for memory in await memory_store.list_memories("ana")] == ["I like camping."]
 
 
-async def test_delete_expired_keeps_other_memories(recall: Mem0Recall) -> None:  # noqa: F811
+async def test_delete_expired_keeps_other_memories(memory_store: Mem0Store) -> None:  # noqa: F811
     last_day = NOW.date().isoformat()
-    await recall.write(
+    await memory_store.write(
         "ana", [make_memory("j1", "small talk", expiration_date=last_day), make_memory("j2", "I like camping.")]
     )
-    assert await recall.delete_expired(NOW) == 0
+    assert await memory_store.delete_expired(NOW) == 0
     midnight = datetime.combine(NOW.date() + timedelta(days=1), datetime.min.time(), UTC)
-    assert await recall.delete_expired(midnight) == 1
-    assert [memory.text for memory in await recall.list_memories("ana")] == ["I like camping."]
+    assert await memory_store.delete_expired(midnight) == 1
+    assert [memory.text for memory in await memory_store.list_memories("ana")] == ["I like camping."]
 
 
 async def test_retract_restores_superseded_facts(

@@ -17,12 +17,12 @@ from parley.clock import FixedClock
 from parley.errors import ClosingConflict, Fenced
 from parley.events.room import ResultReached, Submitted
 from parley.identity import derive_id
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import Journal, Leases
 from parley.records import Fence
 from parley.rooms.submissions import Vote
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from tests.contracts.journal_events import OCCURRED_AT, draft_of, event, new_stream
+from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream
 from tests.contracts.sample_events import list_room_events
 from tests.fakes.events import make_chunk
 from tests.stores_fixtures import new_database
@@ -65,10 +65,10 @@ def leases(adapter: Adapter) -> Leases:
 
 async def test_event_round_trip(journal: Journal) -> None:
     stream = new_stream()
-    draft = event(stream, "k", text="peanuts — nein, danke")
-    (written,) = await journal.append([draft], "t1")
+    new = event(stream, "k", text="peanuts — nein, danke")
+    (written,) = await journal.append([new], "t1")
     assert written.version == 1
-    assert written.event == draft.event
+    assert written.event == new.event
     assert written.occurred_at == OCCURRED_AT
     assert written.recorded_at == NOW
     assert written.transaction_id == "t1"
@@ -177,19 +177,21 @@ async def test_claim_fences_previous_owner_and_keeps_position(leases: Leases) ->
 async def test_timestamps_keep_microseconds(journal: Journal) -> None:
     stream = new_stream("room")
     times = [OCCURRED_AT + timedelta(milliseconds=n, microseconds=1) for n in range(3)]
-    drafts = [Draft(stream=stream, key=f"chunk:{n}", occurred_at=at, event=make_chunk()) for n, at in enumerate(times)]
-    await journal.append(drafts, "t")
+    events = [
+        NewEvent(stream=stream, key=f"chunk:{n}", occurred_at=at, event=make_chunk()) for n, at in enumerate(times)
+    ]
+    await journal.append(events, "t")
     assert [each.occurred_at for each in await journal.read(stream)] == times
 
 
 async def test_of_a_vote_and_a_closing_that_cross_only_one_is_stored(adapter: Adapter) -> None:
-    verdict = next(each.verdict for each in await list_room_events() if isinstance(each, ResultReached))
+    result = next(each.result for each in await list_room_events() if isinstance(each, ResultReached))
     vote = Submitted(submission=Vote(person="ana"), checked_version=0)
-    closing = ResultReached(verdict=verdict, closed_by="deadline", checked_version=0)
+    closing = ResultReached(result=result, closed_by="deadline", checked_version=0)
     for events in [(vote, closing), (closing, vote)] * 5:
         stream = new_stream("room")
-        await adapter.journal.append([draft_of(stream, "standing", ResultReached(verdict=verdict))], "t")
-        appends = (adapter.journal.append([draft_of(stream, each.kind, each)], "t") for each in events)
+        await adapter.journal.append([event_of(stream, "standing", ResultReached(result=result))], "t")
+        appends = (adapter.journal.append([event_of(stream, each.kind, each)], "t") for each in events)
         results = await asyncio.gather(*appends, return_exceptions=True)
         assert {type(each) for each in results} == {list, ClosingConflict}
         assert await adapter.journal.head(stream) == 2

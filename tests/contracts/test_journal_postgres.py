@@ -14,10 +14,10 @@ from memory.postgres import Connection, Postgres
 from negotiation.journal import build_opening
 from parley.errors import Fenced, RequestError
 from parley.events.room import RoundFailed, Submitted
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.records import Fence
 from parley.rooms.submissions import Reopened
-from tests.contracts.journal_events import OCCURRED_AT, draft_of, event, new_stream, turn
+from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream, turn
 from tests.fakes.room_people import issue, make_config
 
 
@@ -44,11 +44,11 @@ async def test_related_events_are_appended_atomically(journal: PostgresJournal) 
     """Of concurrent messages with one ID, only the winner's preferences are stored."""
     stream = new_stream()
 
-    def make_drafts(words: str) -> list[Draft]:
+    def make_events(words: str) -> list[NewEvent]:
         return [event(stream, "turn", text=words), event(stream, f"preference:{words}", text=words)]
 
     kept = await asyncio.gather(
-        *(journal.append_if_new(make_drafts(words), "t") for words in ("tea", "coffee", "cocoa"))
+        *(journal.append_if_new(make_events(words), "t") for words in ("tea", "coffee", "cocoa"))
     )
     turn, preference = await journal.read(stream)
     assert sorted(kept) == [False, False, True]
@@ -73,11 +73,11 @@ async def test_invalid_unicode_is_rejected(journal: PostgresJournal) -> None:
 
 async def test_a_chat_turn_is_indexed_by_session(journal: PostgresJournal, postgres: Postgres) -> None:
     stream = new_stream()
-    draft = turn(stream, "m1", "I can't stand coriander", turn=3, project="bbq")
-    (written,) = await journal.append([draft], "t1")
-    assert written.event == draft.event
-    assert (await journal.read(stream))[0].event == draft.event
-    assert (await journal.append([draft], "t2"))[0] == written
+    new = turn(stream, "m1", "I can't stand coriander", turn=3, project="bbq")
+    (written,) = await journal.append([new], "t1")
+    assert written.event == new.event
+    assert (await journal.read(stream))[0].event == new.event
+    assert (await journal.append([new], "t2"))[0] == written
 
     async def look(connection: Connection):
         message = await connection.execute(
@@ -117,8 +117,8 @@ async def test_listener_is_notified_on_commit(journal: PostgresJournal) -> None:
 
 async def test_a_thousand_events_are_one_append(journal: PostgresJournal, outbox: Outbox) -> None:
     stream = new_stream()
-    drafts = [event(stream, f"k{n}", text="word " * 100, n=n) for n in range(1000)]
-    written = await journal.append(drafts, "t")
+    events = [event(stream, f"k{n}", text="word " * 100, n=n) for n in range(1000)]
+    written = await journal.append(events, "t")
     assert [each.event.number for each in written] == list(range(1000))
     assert await outbox.count_pending(stream, 1000) == 1000
 
@@ -134,7 +134,7 @@ async def test_advance_is_compare_and_swap(leases: PostgresLeases) -> None:
     assert await leases.get_position(address) == 5
 
 
-def opening(stream: str) -> Draft:
+def opening(stream: str) -> NewEvent:
     return build_opening(
         make_config(["ana"], {"issues": [issue("film", "up", "heat")]}, room=stream.removeprefix("room/"))
     )
@@ -156,7 +156,7 @@ async def test_failed_room_backs_off_and_reports_idle_time(
     room = new_stream("room")
     await journal.append([opening(room)], "t")
     [*_, last] = await journal.append(
-        [draft_of(room, f"failure:{n}", RoundFailed(code="INTERNAL", error="KeyError")) for n in (1, 2)], "t"
+        [event_of(room, f"failure:{n}", RoundFailed(code="INTERNAL", error="KeyError")) for n in (1, 2)], "t"
     )
     await leases.claim(room, "host")
     aged = "UPDATE lease SET beat_at = now() - interval '3 hours' WHERE address = %s"
@@ -185,7 +185,7 @@ async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJour
         if room == decided:
             await leases.clear_alarm(fence)
         await leases.release(fence)
-    await journal.append([draft_of(answered, "submission:1", Submitted(submission=Reopened()))], "t")
+    await journal.append([event_of(answered, "submission:1", Submitted(submission=Reopened()))], "t")
     assert set(await leases.list_abandoned(0)) & set(rooms) == {due, answered}
 
 
@@ -210,8 +210,8 @@ async def test_one_bad_call_does_not_fail_its_batch(journal: PostgresJournal, le
     streams = [f"twin/{uuid4().hex}" for _ in range(3)]
     claims = await asyncio.gather(*(leases.claim(each, "host") for each in (*streams, streams[0])))
     assert [epoch for epoch, _ in claims] == [1, 1, 1, 2]
-    drafts = [event(x, "a") for x in streams]
-    appends = (journal.append_batched(each, Fence(address=each.stream, epoch=1)) for each in drafts)
+    events = [event(x, "a") for x in streams]
+    appends = (journal.append_batched(each, Fence(address=each.stream, epoch=1)) for each in events)
     assert [isinstance(x, Fenced) for x in await asyncio.gather(*appends, return_exceptions=True)] == [
         True,
         False,

@@ -34,15 +34,15 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
         await room.submit(submission)
         await room.room(*twins).run()
 
-    for episode in await room.events():
-        await journal.append([episode], "t")
-        whole, brief = await journal.read(episode.stream), await journal.read_room(episode.stream)
-        assert await journal.is_counting(episode.stream) != RoomHistory(whole).is_settled
+    for stored in await room.events():
+        await journal.append([stored], "t")
+        whole, brief = await journal.read(stored.stream), await journal.read_room(stored.stream)
+        assert await journal.is_counting(stored.stream) != RoomHistory(whole).is_settled
         for reader in (Reader("ana", insider=True), Reader("ben", insider=True)):
             assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()
         assert RoomHistory(brief).closings == RoomHistory(whole).closings
 
     assert [each.ballot.person for each in select_events(brief, BallotCounted)].count("ana") == 2
     full, cut = ([x for x in select_events(events, ResultReached) if not x.closed_by] for events in (whole, brief))
-    assert any(question.kind == "rating" for each in full for question in each.verdict.questions) != is_secret
-    assert not any(each.summary or each.verdict.questions for each in cut)
+    assert any(question.kind == "rating" for each in full for question in each.result.questions) != is_secret
+    assert not any(each.summary or each.result.questions for each in cut)

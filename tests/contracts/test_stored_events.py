@@ -14,8 +14,8 @@ from parley.events.base import Erased
 from parley.events.project import ProjectEvent
 from parley.events.room import RoomEvent
 from parley.events.twin import TwinEvent
-from parley.journal import Episode
-from tests.contracts.journal_events import draft_of, event, new_stream
+from parley.journal import StoredEvent
+from tests.contracts.journal_events import event, event_of, new_stream
 from tests.contracts.sample_events import list_project_events, list_room_events, list_twin_events
 
 
@@ -24,12 +24,12 @@ async def test_every_kind_is_read_as_it_was_written(journal: PostgresJournal, po
     for place, kinds in (("twin", TwinEvent | Erased), ("project", ProjectEvent), ("room", RoomEvent)):
         stream, events = new_stream(place), samples[place]
         assert set(map(type, events)) == set(get_args(kinds)), "add the new kind to sample_events.py"
-        written = await journal.append([draft_of(stream, str(n), each) for n, each in enumerate(events)], "t")
+        written = await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
         assert [each.event for each in written] == events
         assert await journal.read(stream) == written
-        assert [Episode.model_validate_json(each.model_dump_json()) for each in written] == written
+        assert [StoredEvent.model_validate_json(each.model_dump_json()) for each in written] == written
         [batch] = [each for each in await Outbox(postgres).fetch_pending(10_000) if each.stream == stream]
-        assert list(batch.episodes) == [each for each in written if each.event.kind in PROJECTED_KINDS]
+        assert list(batch.events) == [each for each in written if each.event.kind in PROJECTED_KINDS]
 
 
 async def damage_second_event(journal: PostgresJournal, postgres: Postgres, kind: str, **fields: str) -> str:
@@ -55,5 +55,5 @@ async def test_an_invalid_event_holds_back_only_its_own_stream(journal: Postgres
     damaged, healthy = await damage_second_event(journal, postgres, "poem"), new_stream()
     await journal.append([event(healthy, "z")], "t")
     batches = await Outbox(postgres).fetch_pending(10_000)
-    keys = {batch.stream: [each.key for each in batch.episodes] for batch in batches}
+    keys = {batch.stream: [each.key for each in batch.events] for batch in batches}
     assert (keys[damaged], keys[healthy]) == (["a"], ["z"])

@@ -10,11 +10,11 @@ from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted, NoteAdded, PassageShared, PassagesReplaced, SentencesWithheld
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message
-from parley.posts import FoundText, TextQuery, build_withdrawal_drafts
+from parley.posts import FoundText, TextQuery, build_withdrawal_events
 from scenarios.volatile_journal import VolatileLeases
-from tests.contracts.journal_events import OCCURRED_AT, draft_of
+from tests.contracts.journal_events import OCCURRED_AT, event_of
 from tests.fakes.events import FILE
 from tests.fakes.project_journal import ProjectJournal
 
@@ -23,13 +23,13 @@ class Project:
     def __init__(self, journal: PostgresJournal | ProjectJournal) -> None:
         self.journal, self.id = journal, uuid4().hex
 
-    async def add(self, event: Any) -> Episode[Any]:
-        return (await self.journal.append([draft_of(f"project/{self.id}", uuid4().hex, event)], "t"))[0]
+    async def add(self, event: Any) -> StoredEvent[Any]:
+        return (await self.journal.append([event_of(f"project/{self.id}", uuid4().hex, event)], "t"))[0]
 
-    async def post(self, by: str | None, text: str) -> Episode[Any]:
+    async def post(self, by: str | None, text: str) -> StoredEvent[Any]:
         return await self.add(MessagePosted(message=Message(id="m", person=by or "bot", text=text), by=by))
 
-    async def share(self, person: str, text: str) -> Episode[Any]:
+    async def share(self, person: str, text: str) -> StoredEvent[Any]:
         return await self.add(PassageShared(**FILE, person=person, speaker=person, text=text, start=0, end=len(text)))
 
     async def find(
@@ -38,7 +38,7 @@ class Project:
         return await self.journal.search_texts(TextQuery(self.id, scope, limit, text, reader, **more))
 
     async def read(self, *arguments: Any, **more: Any) -> list[str]:
-        return [each.episode.event.text for each in await self.find(*arguments, **more)]
+        return [each.stored.event.text for each in await self.find(*arguments, **more)]
 
 
 @pytest.fixture(params=["postgres", "volatile"])
@@ -78,7 +78,7 @@ async def test_words_match_in_any_spelling(project: Project, word: str) -> None:
 async def test_withdrawn_and_replaced_texts_take_no_place(project: Project) -> None:
     await project.post("ben", "a van that stays here")
     passage, note = await project.share("ben", "shared van"), await project.add(NoteAdded(text="van"))
-    await project.journal.append(build_withdrawal_drafts(await project.post(None, "van"), OCCURRED_AT), "t")
+    await project.journal.append(build_withdrawal_events(await project.post(None, "van"), OCCURRED_AT), "t")
     await project.add(NoteAdded(text="bus", replaces=[str(note.id)]))
     replaced = PassagesReplaced(person="ben", sha256="b" * 64, ids=[str(passage.id)])
     await project.add(replaced)
@@ -93,7 +93,7 @@ async def test_a_file_that_two_share_is_found_once_with_what_either_withholds(pr
         await project.add(SentencesWithheld(person=person, cause=str(cause), fingerprints=[key]))
     for reader, copy in [("ana", first), ("vic", second)]:
         [found] = await project.find("all", "van", reader=reader)
-        assert (found.episode.id, found.is_common, found.withheld) == (copy.id, True, {"kept"})
+        assert (found.stored.id, found.is_common, found.withheld) == (copy.id, True, {"kept"})
 
 
 async def test_erased_words_leave_the_index(journal: PostgresJournal, postgres: Postgres) -> None:

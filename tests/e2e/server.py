@@ -235,24 +235,24 @@ class ApiClient:
     def room(self, room: str) -> dict[str, Any]:
         return self.http.get(f"/rooms/{room}").raise_for_status().json()
 
-    def wait_for_verdict(self, room: str) -> dict[str, Any]:
-        """The room, once it has its verdict."""
+    def wait_for_result(self, room: str) -> dict[str, Any]:
+        """The room, once it has its result."""
 
         def poll() -> dict[str, Any] | None:
             state = self.room(room)
-            return state if state["verdict"] else None
+            return state if state["result"] else None
 
-        return wait_for(poll, f"room {room} comes to a verdict")
+        return wait_for(poll, f"room {room} comes to a result")
 
     def reopen(self, room: str) -> dict[str, Any]:
         """Reopen a room, and return it once it has been counted again."""
         assert_accepted(self.http.post(f"/rooms/{room}/reopen"))
-        self.api.wait_for_verdict(room)
+        self.api.wait_for_result(room)
         return self.room(room)
 
     def decide(self, project: str, question: str, participants: Sequence[str], **body: Any) -> dict[str, Any]:
-        """Open a room and wait for its verdict."""
-        return self.wait_for_verdict(self.open_room(project, question, participants, **body)["room_id"])
+        """Open a room and wait for its result."""
+        return self.wait_for_result(self.open_room(project, question, participants, **body)["room_id"])
 
     def events(self, room: str, after: str = "") -> Iterator[ServerEvent]:
         """A room's events, from after the id given, until its stream ends."""
@@ -271,7 +271,7 @@ def make_options(*labels: str) -> list[dict[str, str]]:
 
 def get_winner(state: Mapping[str, Any]) -> str | None:
     """The label of what a room decided; None when it decided nothing."""
-    won = state["verdict"]["winner"]
+    won = state["result"]["winner"]
     return (
         " · ".join(", ".join(each["label"] for each in choice["candidates"]) for choice in won["choices"])
         if won

@@ -18,7 +18,7 @@ from memory.postgres import Postgres
 from memory.retrieval.windows import unpack_row
 from parley.clock import FixedClock
 from parley.events.base import Event
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.records import Memory
 from tests.e2e.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
@@ -63,7 +63,7 @@ def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:
 
 
 def count_activations(server: RunningServer, person: str) -> int:
-    """How often this person's twin was woken: each incarnation claims a new epoch."""
+    """How often this person's twin was activated: each incarnation claims a new epoch."""
     [[epoch]] = _query(server, "SELECT epoch FROM lease WHERE address = %s", f"twin/{person}")
     return epoch
 
@@ -82,13 +82,13 @@ def facts(server: RunningServer, group: str) -> list[dict[str, Any]]:
     return asyncio.run(read())
 
 
-def append(server: RunningServer, drafts: list[Draft], at: datetime) -> None:
+def append(server: RunningServer, events: list[NewEvent], at: datetime) -> None:
     """Append events to the journal as if the API had received them at time `at`."""
 
     async def write() -> None:
         postgres = await Postgres(_conninfo(server), connections=2).open()
         try:
-            await PostgresJournal(postgres, FixedClock(at)).append(drafts, "from-a-test")
+            await PostgresJournal(postgres, FixedClock(at)).append(events, "from-a-test")
         finally:
             await postgres.close()
 

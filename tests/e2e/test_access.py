@@ -59,7 +59,7 @@ def test_token_overrides_the_asker_field(signed_in: SignedIn, club: dict[str, st
         response = str(guest.ask(ANA, "What do you love?", asker=ANA))
         assert "pizza" in response and "liquorice" not in response
         assert_problem(guest.http.get(f"/twin/{ANA}/profile"), 403)
-        assert guest.wait_for_verdict(club["room_id"])["winner"] == "Pizza"
+        assert guest.wait_for_result(club["room_id"])["winner"] == "Pizza"
 
 
 def test_guest_cannot_enter_the_owners_session(signed_in: SignedIn, club: dict[str, str]) -> None:
@@ -204,7 +204,7 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     probe = {"issues": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
     assert_accepted(ben.http.patch(f"/rooms/{decided}", json=probe))
     wait_for(lambda: ben.room(decided)["round"] == 2, "the room is counted again")
-    assert (ben.room(decided)["verdict"]["certificate"]["present"], ben.room(decided)["participants"]) == (1, [BEN])
+    assert (ben.room(decided)["result"]["certificate"]["present"], ben.room(decided)["participants"]) == (1, [BEN])
     assert ben.room(waiting)["status"] == "cancelled"
     assert_problem(ana.http.get(f"/rooms/{decided}"), 403)
 

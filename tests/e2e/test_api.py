@@ -31,7 +31,7 @@ def test_streams_match_the_openapi_document(client: ApiClient, document: dict[st
     people = client.create_group("streamed", {"ana": {"a.md": "I love tea."}, "ben": {"b.md": "I love coffee."}})
     room = client.decide("streamed", "Tea or coffee?", people)["room_id"]
     operations = {each.path: each for each in list_operations(document)}
-    for path, last in (("/twin/{uid}/chat", "done"), ("/rooms/{id}/events", "verdict")):
+    for path, last in (("/twin/{uid}/chat", "done"), ("/rooms/{id}/events", "result")):
         each = operations[path]
         response = client.http.request(each.method, each.format_path(uid=people[0], id=room), **each.body)
         assert f"event: {last}" in response.text

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.extraction import Author
 from tests.e2e import stores
@@ -145,10 +145,10 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
     uid = client.create_person("carl")
     winter = datetime(2026, 1, 10, 12, tzinfo=UTC)
     stores.append(
-        ingestion_env.server, [build_message_draft(make_turn(uid, "It is raining in Porto again.", winter))], winter
+        ingestion_env.server, [build_message_event(make_turn(uid, "It is raining in Porto again.", winter))], winter
     )
     stores.append(
-        ingestion_env.server, [build_message_draft(make_turn(uid, "I love rain.", winter + timedelta(days=1)))], winter
+        ingestion_env.server, [build_message_event(make_turn(uid, "I love rain.", winter + timedelta(days=1)))], winter
     )
     client.ask(uid, "What do you think about rain?", session_id="today")
     client.wait_for_projections()

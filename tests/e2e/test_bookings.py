@@ -29,10 +29,10 @@ class Team:
         question = body.pop("question", f"When is the {what}: {' or '.join(times or (EARLY, LATE))}? {remark}")
         return self.client.open_room(question=question, **body)
 
-    def wait(self, room: State, verdicts: int = 1) -> State:
+    def wait(self, room: State, results: int = 1) -> State:
         def check() -> State | None:
             state = self.client.room(room["room_id"])
-            return state if state["phase"] == "done" and len(state["history"]) >= verdicts else None
+            return state if state["phase"] == "done" and len(state["history"]) >= results else None
 
         return wait_for(check, "the room is done")
 
@@ -77,7 +77,7 @@ def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team
     team.client.opt_in(team.ana, choir)
     second = team.decide(what="rehearsal", project=choir, participants=[team.ana, team.cleo])
     assert (first["winner"], second["winner"]) == (EARLY, LATE)
-    assert second["verdict"]["ruled_out"] == [EARLY]
+    assert second["result"]["ruled_out"] == [EARLY]
     assert not any(word in str(second) for word in ("budget meeting", "booked", "booking", first["room_id"]))
     assert team.send(first, "POST", "reopen")["winner"] == EARLY
     assert "budget meeting" in team.client.ask(team.ben, f"Am I free on {EARLY}?")["answer"].lower()
@@ -140,7 +140,7 @@ def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> Non
     issue = {"name": "slot", "options": [{"label": "Tuesdays", "attributes": {"recurrence": rule}}]}
     team.decide("9 June 2026 10:00-11:00", "9 June 2026 15:00-16:00", what="demo")
     series = team.send(team.decide(question="When is the stand-up?", issues=[issue]), "POST", "reopen")
-    assert (series["winner"], series["verdict"]["provisional"]) == ("Tuesdays", True)
+    assert (series["winner"], series["result"]["provisional"]) == ("Tuesdays", True)
     assert team.decide()["winner"] == LATE
 
 
@@ -149,7 +149,7 @@ def test_booked_day_leaves_room_for_its_own_details(team: Team) -> None:
     day = team.decide("16 June 2026", "17 June 2026", what="offsite")
     team.vote(day, team.ana, "16 June 2026")
     other = team.client.create_project(f"{team.project}-other", team.ana, team.ben)
-    assert team.decide(project=other)["verdict"]["outcome"] == "all_vetoed"
+    assert team.decide(project=other)["result"]["outcome"] == "all_vetoed"
     assert team.decide(what="keynote")["winner"] == EARLY
     assert team.decide(question=f"What do we eat on {EARLY}: pizza or soup?")["winner"] == "pizza"
 
@@ -179,10 +179,10 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
     team.block(team.cleo, 17)
     remark, seat = "Ana and Ben are required, Cleo is optional.", f"participants/{team.cleo}"
     room = team.decide(EARLY, NEXT_DAY, remark=remark, participants=[team.ana, team.ben, team.cleo])
-    assert (room["winner"], room["optional"], room["verdict"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
+    assert (room["winner"], room["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
     assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
     team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")
-    assert team.send(room, "PUT", f"{seat}?optional=false")["verdict"]["outcome"] == "all_vetoed"
+    assert team.send(room, "PUT", f"{seat}?optional=false")["result"]["outcome"] == "all_vetoed"
     assert team.send(room, "DELETE", f"{seat}?discard_vetoes=true")["winner"] == NEXT_DAY
     assert team.send(room, "PUT", f"{seat}?optional=true")["winner"] == NEXT_DAY
 
@@ -190,10 +190,10 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
     declined = team.answer(room, team.ben, {room["winner"]: "no"})
-    assert declined["winner"] != room["winner"] and declined["verdict"]["ruled_out"] == []
+    assert declined["winner"] != room["winner"] and declined["result"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")
     dinner = team.decide(question=f"What do we eat on {LATE}: peanut stew or rice?", optional=[team.ben])
-    assert dinner["verdict"]["ruled_out"] == ["peanut stew"]
+    assert dinner["result"]["ruled_out"] == ["peanut stew"]
 
 
 def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
@@ -207,7 +207,7 @@ def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_
     team.block(team.cleo, 16)
     team.block(team.ben, 17)
     room = team.decide(EARLY, NEXT_DAY, participants=[team.ana, team.ben, team.cleo], wait_for_people=True)
-    room = team.send(room, "POST", "close", accept=room["verdict"]["best_attended"][0]["option"])
+    room = team.send(room, "POST", "close", accept=room["result"]["best_attended"][0]["option"])
     overruled = team.cleo if room["winner"] == EARLY else team.ben
     for person in (team.ana, team.ben, team.cleo):
         notices = team.client.http.get(f"/people/{person}/notices").json()

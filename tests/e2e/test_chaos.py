@@ -34,7 +34,7 @@ def test_audit_reports_lost_and_duplicated_items(aftermath: Aftermath) -> None:
     api, actual = aftermath
     more = replace(actual, messages=actual.messages * 2, uploads=actual.uploads * 2, votes=actual.votes * 2)
     less = replace(actual, messages=actual.messages[1:], uploads=actual.uploads[1:], rooms=actual.rooms[1:], votes=[])
-    for accepted, verdict, whats in ((more, "lost", ()), (less, "doubled", (": room",))):
-        lines = [line for line in audit(api, accepted) if line.startswith(verdict)]
+    for accepted, result, whats in ((more, "lost", ()), (less, "doubled", (": room",))):
+        lines = [line for line in audit(api, accepted) if line.startswith(result)]
         for what in (": turn", "'s document", "'s text", ": counted vote", ": vote", *whats):
-            assert any(what in line for line in lines), (verdict, what)
+            assert any(what in line for line in lines), (result, what)

@@ -19,7 +19,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
 
     room = client.open_room("chat-tools", QUESTION, [ines, jonas], expected=2)["room_id"]
     assert_problem(client.chat(ines, "What waits?", asker=jonas, tool={"name": "list_waiting"}), 403)
-    client.wait_for_verdict(room)
+    client.wait_for_result(room)
     wait_for(lambda: QUESTION in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
     explained = use(client, ines, "explain_decision")["answer"]
     assert 'satay": ruled out (Allergic to peanut' in explained and "raw fish" not in explained
@@ -70,7 +70,7 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
     labels = {"food": ["Peanut satay", "Pizza", "Sushi"], "film": ["Alien", "Heat", "Up"]}
     issues = [{"name": name, "options": [{"id": x[:2].lower(), "label": x} for x in labels[name]]} for name in labels]
     room = client.open_room("chat-marks", "Which food and film?", people, issues=issues, expected=2)["room_id"]
-    client.wait_for_verdict(room)
+    client.wait_for_result(room)
     answers = {"food": {"pi": "yes", "su": "if_need_be"}, "film": {"al": "no", "up": "yes"}}
     client.http.put(f"/rooms/{room}/votes/{people[0]}", json={"answers": answers}).raise_for_status()
     assert "Up" in client.api.wait_for_room(room).winner

@@ -131,8 +131,8 @@ def hold_a_debate_on_the_worker(cluster: TwoNodeServer, people: list[str]) -> st
     def open_room() -> str | None:
         issues = [{"name": "dish", "options": make_options("Pizza", "Sushi")}]
         room = client.open_room("nodes", "What do we eat?", people, issues=issues)["room_id"]
-        wait_for(lambda: database.execute(HELD).fetchall() or client.room(room)["verdict"], "it is held or decided")
-        return None if client.room(room)["verdict"] else room
+        wait_for(lambda: database.execute(HELD).fetchall() or client.room(room)["result"], "it is held or decided")
+        return None if client.room(room)["result"] else room
 
     return wait_for(open_room, "a room runs on the worker", 300)
 
@@ -155,10 +155,10 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
     def read_kinds() -> list[str]:
         return [kind for (kind,) in cluster.database.execute(kinds_query, [f"room/{room}"])]
 
-    wait_for(lambda: "verdict" in read_kinds(), "the room is decided", 300)
+    wait_for(lambda: "result" in read_kinds(), "the room is decided", 300)
     client.wait_until_healthy()
     kinds = read_kinds()
-    assert [kinds.count(kind) for kind in ("ballot", "absence", "verdict")] == [3, 0, 1]
+    assert [kinds.count(kind) for kind in ("ballot", "absence", "result")] == [3, 0, 1]
     assert kinds.count("position") == 3 and get_winner(client.room(room)) == "Sushi"
     for person in people:
         assert_recalls(client, person)

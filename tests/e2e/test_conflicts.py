@@ -72,7 +72,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
     with as_ana.http:
         as_ana.reopen(room)
     state = wait_for_count(client, room)
-    while state["verdict"]["provisional"]:
+    while state["result"]["provisional"]:
         [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
         answer = {"question": question["id"], "answer": "no" if "pizza" in question["text"] else "yes"}
         client.http.post(f"/people/{ana}/answers", json=answer).raise_for_status()

@@ -50,7 +50,7 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
     for item in ("Chess", "Karaoke", "Hiking"):
         response = client.http.post("/plans", json=plan | {"items": [{"label": item, "owner": people[0]}]})
         plan["revises"] = response.raise_for_status().json()["room_id"]
-        client.wait_for_verdict(plan["revises"])
+        client.wait_for_result(plan["revises"])
     assert_problem(
         client.http.post("/plans", json=plan | {"items": [{"label": "Chess"}], "participants": people[:2]}), 409
     )

@@ -80,7 +80,7 @@ def upload_files(owner: ApiClient, person: str, files: dict[str, str], project: 
     return upload
 
 
-def test_erased_person_is_in_no_file_and_verdicts_remain(owner: ApiClient, isolated: RunningServer) -> None:
+def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolated: RunningServer) -> None:
     her, ben = owner.create_person("quirina", "Quirina Zwackelmann"), owner.create_person("ben")
     owner.create_project("feast", her, ben)
     diary = "I love pizza. I'm allergic to peanuts. I love gazpacho. My sister Xanthippe lives in Ouagadougou."
@@ -111,8 +111,8 @@ def test_erased_person_is_in_no_file_and_verdicts_remain(owner: ApiClient, isola
     assert_problem(owner.http.get(f"/twin/{her}/profile"), 404)
     for was in rooms:
         now = owner.room(was["room_id"])
-        assert now["verdict"]["outcome"] == was["verdict"]["outcome"] and now["config_hash"] == was["config_hash"]
-        assert now["verdict"]["certificate"]["present"] == 2  # her ballot still counts, but is shown to nobody
+        assert now["result"]["outcome"] == was["result"]["outcome"] and now["config_hash"] == was["config_hash"]
+        assert now["result"]["certificate"]["present"] == 2  # her ballot still counts, but is shown to nobody
         votes = owner.http.get(f"/proposals/{was['proposal_id']}/status", params={"person": ben}).json()["votes"]
         assert [each["person"] for each in votes] == [ben]
     assert owner.room(rooms[0]["room_id"])["winner"] == "Pizza"
@@ -127,11 +127,11 @@ def test_provisional_result_stops_waiting_for_an_erased_person(owner: ApiClient)
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
     issues = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
     room = owner.open_room("doubt", "What do we eat?", people, issues=issues)["room_id"]
-    assert owner.api.wait_for_verdict(room).verdict.provisional
+    assert owner.api.wait_for_result(room).result.provisional
 
     owner.http.delete(f"/people/{people[2]}").raise_for_status()
 
-    wait_for(lambda: not owner.api.wait_for_verdict(room).verdict.provisional, "the result is firm")
+    wait_for(lambda: not owner.api.wait_for_result(room).result.provisional, "the result is firm")
     assert owner.room(room)["status"] == "closed" and owner.room(room)["winner"]
 
 
@@ -149,7 +149,7 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
 
     wait_for(lambda: owner.room(room)["turnout"] == {"answered": 1, "expected": 2}, "the room expects one fewer")
     owner.api.cast_vote(room, people[1], option="Golf")
-    assert owner.api.wait_for_verdict(room).status == "closed"
+    assert owner.api.wait_for_result(room).status == "closed"
     assert owner.room(room)["winner"] == "Golf" and search_files(isolated.state, "wendelin") == {}
 
 
@@ -266,7 +266,7 @@ def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
     assert "love minestrone" not in owner.http.get(f"/rooms/{room['room_id']}/events").text
 
 
-@pytest.mark.parametrize(("kind", "field"), [("opened", "config.seed"), ("verdict", "verdict.outcome")])
+@pytest.mark.parametrize(("kind", "field"), [("opened", "config.seed"), ("result", "result.outcome")])
 def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
     owner: ApiClient, isolated: RunningServer, kind: str, field: str
 ) -> None:

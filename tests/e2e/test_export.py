@@ -68,9 +68,7 @@ def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: 
     assert "Casablanca" not in str(fetch_export(client, "forger"))
 
 
-@pytest.mark.parametrize(
-    ("old", "new"), [('"passages"', '"other"'), ('"kind":"document_imported"', '"kind":"verdict"')]
-)
+@pytest.mark.parametrize(("old", "new"), [('"passages"', '"other"'), ('"kind":"document_imported"', '"kind":"result"')])
 def test_invalid_export_stores_nothing(client: ApiClient, export: dict[str, str], old: str, new: str) -> None:
     assert_problem(
         post_import(client, "broken", export | {"journal.jsonl": export["journal.jsonl"].replace(old, new)}), 422

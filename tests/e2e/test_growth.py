@@ -12,7 +12,7 @@ from parley.settings import REPOSITORY
 ALLOWANCE = {"statements": 10, "rows": 20, "graph_queries": 10}
 """History may change an operation's course a little. One more of anything for each room or message is over this."""
 
-WAKING = {"erase_upload", "erase_memory", "erase_memory: of the first day", "disconnect", "chat: after an erasure"}
+ACTIVATING = {"erase_upload", "erase_memory", "erase_memory: of the first day", "disconnect", "chat: after an erasure"}
 """An erasure unloads a twin. Only these visits may load more because its profile and its memories have grown."""
 
 
@@ -36,6 +36,6 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
             if aged > fresh + allowance:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
         more_loaded = visits[name]["aged_loaded"] - visits[name]["fresh_loaded"]
-        if more_loaded > ALLOWANCE["rows"] and name not in WAKING:
+        if more_loaded > ALLOWANCE["rows"] and name not in ACTIVATING:
             grown.append(f"{name}: a twin loads {more_loaded:.0f} more rows")
     assert not grown, "\n".join(grown)

@@ -300,7 +300,7 @@ def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> 
     choir.join("gus", choir.make_link(room), "Mussels").raise_for_status()
     choir["gus"].ask(choir.uid("gus"), "I am allergic to mussels.")
     choir.change_seat("PUT", "gus", room).raise_for_status()
-    assert choir.read(room)["verdict"]["ruled_out"] == ["Mussels"]
+    assert choir.read(room)["result"]["ruled_out"] == ["Mussels"]
     assert "unknown" in [each.kind for each in choir["gus"].api.list_questions(choir.uid("gus"), room=room)]
 
 

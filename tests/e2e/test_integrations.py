@@ -225,7 +225,7 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
     async with AsyncClient(server.url, token=tokens[ANA]) as ana:
         old, feed = [(await ana.create_calendar_feed(ANA)).url for _ in range(2)]
         room = (await ana.open_room(**ROOM)).room_id
-        await ana.wait_for_verdict(room)
+        await ana.wait_for_result(room)
         [from_file] = Calendar.from_ical(await ana.get_room_calendar(room)).events
 
         def read_feed() -> tuple[date, str, int]:
@@ -236,10 +236,10 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
 
         assert read_feed() == (date(2026, 6, 13), "CONFIRMED", 0)
         client.api.cast_vote(room, BEN, option="Sunday 14 June", reopen=True)
-        await ana.wait_for_verdict(room)
+        await ana.wait_for_result(room)
         assert read_feed() == (date(2026, 6, 14), "CONFIRMED", 1)
         await ana.change_room(room, cancelled=True)
-        await ana.wait_for_verdict(room)
+        await ana.wait_for_result(room)
         assert read_feed()[:2] == (date(2026, 6, 14), "CANCELLED") and read_feed()[2] > 1
         assert "VEVENT" not in client.http.get(client.api.create_calendar_feed(EVE).url).text
         assert_problem(client.http.get(old), 404)

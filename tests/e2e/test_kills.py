@@ -89,7 +89,7 @@ def test_unread_streams_do_not_block_requests(ray_client: ApiClient, ray_server:
         opened = [streams.enter_context(many.stream("GET", f"/rooms/{room}/events")) for _ in range(250)]
         assert {each.status_code for each in opened} == {200}
         assert ray_client.ask(people[0], QUESTION)["answer"]
-        assert ray_client.room(room)["verdict"] is None
+        assert ray_client.room(room)["result"] is None
 
 
 def test_killed_projector_resumes(ray_client: ApiClient, ray_server: RunningServer) -> None:
@@ -120,7 +120,7 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     request = {"issues": [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}], "seed": 4}
     undisturbed = ray_client.decide("resumed", "What shall we have for dinner?", people, **request)
 
-    def kill_before_verdict() -> tuple[str, list[ServerEvent]] | None:
+    def kill_before_result() -> tuple[str, list[ServerEvent]] | None:
         """None where the room was quicker than the kill."""
         pids = wait_for(lambda: ray_server.descendants("ray::ProjectorHost"), "the rooms' host is running")
         room = ray_client.open_room("resumed", "What shall we have for dinner?", people, **request)["room_id"]
@@ -129,15 +129,15 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
             events.append(event)
             if event.kind == "pass" and undecided is None:
                 kill(*pids)
-                undecided = ray_client.room(room)["verdict"] is None
+                undecided = ray_client.room(room)["result"] is None
         return (room, events) if undecided else None
 
-    room, events = wait_for(kill_before_verdict, "a room's process is killed before its verdict")
-    state = ray_client.wait_for_verdict(room)
+    room, events = wait_for(kill_before_result, "a room's process is killed before its result")
+    state = ray_client.wait_for_result(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
     assert sorted(each["author"] for each in state["conversation"]) == sorted(people)
-    assert state["verdict"]["certificate"]["present"] == len(people)
-    assert state["verdict"] == undisturbed["verdict"]
+    assert state["result"]["certificate"]["present"] == len(people)
+    assert state["result"] == undisturbed["result"]
 
 
 @pytest.mark.parametrize("store", ["postgres", "graph"])

@@ -45,7 +45,7 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     assert client.http.get(url).json()["files"] == 0
     issues = [{"name": "Food", "options": [{"label": "sushi"}, {"label": "pizza"}]}]
     room = client.decide("connected", "What shall we eat?", [ada, bo], issues=issues)
-    assert room["verdict"]["llm_failure"] == "failed"  # The script only extracts.
+    assert room["result"]["llm_failure"] == "failed"  # The script only extracts.
 
     client.wait_for_projections()
     client.http.delete("/settings/llm").raise_for_status()

@@ -31,7 +31,7 @@ def repeat_prompt(request: Request) -> ChatReply:
     text = " ".join([PROSE, *sorted(find_markers(request.prompt))])
     answers = {
         None: f"{text} [1]",
-        "ContextDraft": {"context": []},
+        "ContextOutput": {"context": []},
         "WrittenValues": {"values": [{"text": text, "cites": [1]}]},
     }
     if request.schema_name == "ExtractionResponse":

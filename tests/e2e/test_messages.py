@@ -32,7 +32,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
 
     room = api.raise_question("choir", asked.id).room_id
     assert api.raise_question("choir", asked.id).room_id == room
-    state = client.wait_for_verdict(room)
+    state = client.wait_for_result(room)
     assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
     assert "dislike opera" in state["conversation"][0]["text"]
     page = api.list_messages("choir", limit=1)
@@ -69,7 +69,7 @@ def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased
     said = api.post_message("plot", person=fay, text="I love kale.\n\nThe leeks rotted in the zqxbed.")
     room = api.raise_question("plot", reply.id).room_id
     assert api.raise_question("plot", reply.id).room_id == room
-    state = client.wait_for_verdict(room)
+    state = client.wait_for_result(room)
     assert state["question"] == f"{asked.text} {reply.text}"
     assert get_winner(state) == "kale" and "I love kale" in str(state)
     assert "zqxbed" in str(client.ask(eve, "What did Fay say about leeks?", project="plot"))

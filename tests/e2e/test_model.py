@@ -87,8 +87,8 @@ def check_text(request: Request) -> dict[str, Any]:
 SCRIPTS = {
     "MediatorText": mediate,
     "Speech": speak,
-    "ContextDraft": read_context,
-    "QuestionDraft": draft_question,
+    "ContextOutput": read_context,
+    "QuestionOutput": draft_question,
     "Judgements": judge_options,
     "CheckedText": check_text,
     "ExtractionResponse": extract_claims,
@@ -181,7 +181,7 @@ def test_shared_document_binds_a_room_without_another_call(client: ApiClient, en
     start = len(endpoint.requests)
     room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
     assert room["winner"] == "Kare-kare" and f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
-    assert "ContextDraft" not in [each.schema_name for each in endpoint.requests[start:]]
+    assert "ContextOutput" not in [each.schema_name for each in endpoint.requests[start:]]
     advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
     assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
 
@@ -229,7 +229,7 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
         client.opt_in(uid, "dinner")
     state = client.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert get_winner(state) == "Sushi"
-    assert set(state["verdict"]["ruled_out"]) == {"Peanut curry", "Kare-kare"}
+    assert set(state["result"]["ruled_out"]) == {"Peanut curry", "Kare-kare"}
     assert state["cost"]["calls"] > 0
     assert state["config"]["model"] == "gpt-6-luna"
     assert client.http.get("/healthz").json()["model"] == "gpt-6-luna"
@@ -339,7 +339,7 @@ def test_during_an_outage_chat_searches_and_a_room_waits(client: ApiClient, mode
     assert "peanut" in done.json["answer"] and done.json["kind"] == "unanswered"
     assert "I can't eat peanuts, I am allergic to them." in done.json["evidence"][0]["quote"]
     assert get_winner(state) == "Sushi"
-    assert (state["status"], state["verdict"]["provisional"]) == ("open", True)
+    assert (state["status"], state["result"]["provisional"]) == ("open", True)
     client.api.change_room(state["room_id"], cancelled=True)  # or its retry would disturb another test
 
 

@@ -97,7 +97,7 @@ def test_own_votes_resolve_a_room_without_quorum(client: ApiClient) -> None:
     uids = client.create_group("late", {"ana": {}, "ben": {}})
     issues = [{"name": "do", "options": make_options("Golf", "Rowing")}]
     room = client.decide("late", "What?", uids, issues=issues, deadline_s=1e-9)
-    assert room["verdict"]["outcome"] == "no_quorum"
+    assert room["result"]["outcome"] == "no_quorum"
     for uid in uids:
         client.api.cast_vote(room["room_id"], uid, option="Rowing", reopen=True)
-    assert client.api.wait_for_verdict(room["room_id"]).winner == "Rowing"
+    assert client.api.wait_for_result(room["room_id"]).winner == "Rowing"

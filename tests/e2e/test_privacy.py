@@ -74,7 +74,7 @@ class Club:
     def decide(
         self, *labels: str, by: ApiClient | None = None, question: str = "What for dinner?", **terms: Any
     ) -> str:
-        """Open a room of Ana and Ben, wait for its verdict, and return its ID. Without labels, the twins propose."""
+        """Open a room of Ana and Ben, wait for its result, and return its ID. Without labels, the twins propose."""
         issues = [{"name": "dinner"} | ({"options": make_options(*labels)} if labels else {})]
         people = [self.uid("ana"), self.uid("ben")]
         return (by or self.ben).decide(self.project, question, people, issues=issues, **terms)["room_id"]
@@ -166,7 +166,7 @@ def repeat_prompt(request: Request) -> ChatReply:
         found = re.finditer(r"I (love|hate|am allergic to) ([\w ]+)", request.body["messages"][-1]["content"])
         kinds = {"love": "like", "hate": "dislike", "am allergic to": "allergy"}
         return ChatReply(answer_extraction(request.prompt, [claim(kinds[x[1]], x[0], x[2]) for x in found]))
-    if request.schema_name == "ContextDraft":
+    if request.schema_name == "ContextOutput":
         return ChatReply({"context": []})
     if request.schema_name == "Ideas":
         notes = json.loads(request.body["messages"][-1]["content"])["project_notes"]
@@ -435,7 +435,7 @@ def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
             )
             assert first == again and "cancelled" in club.read_room(club.ben, room)
             state = club.ana.room(room)
-            assert (state["verdict"]["outcome"], state["winner"]) == ("cancelled", None)
+            assert (state["result"]["outcome"], state["winner"]) == ("cancelled", None)
             assert_problem(club.ana.http.post(f"/rooms/{room}/reopen"), 409)
 
 
@@ -483,10 +483,10 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())
         club.ben.api.close_room(room)
-        verdict = club.ben.api.wait_for_room(room).verdict
-        assert verdict and verdict.winner and verdict.winner.label == "Azul, Catan"
+        result = club.ben.api.wait_for_room(room).result
+        assert result and result.winner and result.winner.label == "Azul, Catan"
         shown = " ".join(texts).lower()
-        assert "azul, catan" not in shown and verdict.winner.id not in shown
+        assert "azul, catan" not in shown and result.winner.id not in shown
 
 
 def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: RunningServer) -> None:

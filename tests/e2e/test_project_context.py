@@ -45,7 +45,7 @@ def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient)
     client.api.put_project("outlined", title="Trip", members=people, description="Disneyland for £100?")
     client.api.put_project("outlined", title="Holiday", members=people)
     assert client.api.get_project("outlined").description == "Disneyland for £100?"
-    assert not client.decide("outlined", TRIP, people)["verdict"]["provisional"]
+    assert not client.decide("outlined", TRIP, people)["result"]["provisional"]
     client.api.put_project("outlined", title="Holiday", members=people, description="")
     assert client.api.list_context("outlined", superseded=True) == []
 
@@ -57,12 +57,12 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
     client.api.cast_vote(room["room_id"], people[0], scores={"Disneyland Paris": 5, "cottage in Cornwall": 3})
     client.api.wait_for_room(room["room_id"])
     room = client.room(room["room_id"])
-    assert room["verdict"]["provisional"] and "now £2000" in str(room["record"])
+    assert room["result"]["provisional"] and "now £2000" in str(room["record"])
 
     entry = add(client, "summer", value=budget(2000), supersedes=note)
     wait_for(lambda: "Cornwall" in str(client.room(room["room_id"])["winner"]), "the room is recounted")
-    verdict = client.room(room["room_id"])["verdict"]
-    assert not verdict["provisional"] and "at most 2000 GBP" in str(verdict["context"])
+    result = client.room(room["room_id"])["result"]
+    assert not result["provisional"] and "at most 2000 GBP" in str(result["context"])
     assert "now £2000" not in client.ask(people[0], "What is our budget?")["answer"]
     assert client.decide("summer", "Should we go to Disneyland for £2600?", people)["winner"] == "no"
     advice = recommend(client, people[0], "summer", "Holiday", "Disneyland (£2600)", "Cornwall (£1500)")
@@ -76,7 +76,7 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
     assert client.http.get("/projects/summer/context").json() == []
 
 
-def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: ApiClient) -> None:
+def test_shortlist_supplies_options_and_later_rooms_cite_the_result(client: ApiClient) -> None:
     people = create_group(client, "listed", "I love beach holidays. I like Brittany.", "I love Brittany.")
     options, question = ["Cornwall", "Snowdonia", "Brittany"], "Which destination should we book?"
     entry = add(client, "listed", value={"type": "shortlist", "topic": "destination", "options": options})

@@ -40,7 +40,7 @@ def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -
     room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people)["room_id"]
     [listed] = client.api.list_room_questions(room, ana)
     assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
-    [shown] = client.api.get_room(room, person=ana).verdict.questions
+    [shown] = client.api.get_room(room, person=ana).result.questions
     assert client.api.answer_question(ana, question=shown.id, answer=shown.answers[0]).id
 
 
@@ -92,7 +92,7 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     rounds = len(client.room(room)["history"])
     client.api.answer_question(ana, question=question.id, answer=words)
     wait_for(lambda: len(client.room(room)["history"]) > rounds, "the answer is counted")
-    client.wait_for_verdict(room)
+    client.wait_for_result(room)
     assert not client.api.list_room_questions(room, ana)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
@@ -110,4 +110,4 @@ def test_a_second_list_is_not_part_of_the_lunch(client: ApiClient, project: str,
     people = client.create_group(project, {"ana": {"a.md": limits}, "ben": {"a.md": "I love soup. I love steak."}})
     room = client.decide(project, f"Lunch: sushi (€130) or soup (€12)? {second}", people)
     assert "soup" in room["headline"]
-    assert not room["verdict"]["provisional"]
+    assert not room["result"]["provisional"]

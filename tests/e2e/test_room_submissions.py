@@ -14,10 +14,10 @@ def create_group(client: ApiClient, project: str, **notes: str) -> list[str]:
     return client.create_group(project, files, opted_in=True)
 
 
-def wait_for_phase(client: ApiClient, room: str, phase: str = "done", verdicts: int = 0) -> dict[str, Any]:
+def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: int = 0) -> dict[str, Any]:
     def check() -> dict[str, Any] | None:
         state = client.room(room)
-        return state if state["phase"] == phase and len(state["history"]) >= verdicts else None
+        return state if state["phase"] == phase and len(state["history"]) >= results else None
 
     return wait_until(check, f"the room is in the phase {phase}", 0.05)
 
@@ -65,7 +65,7 @@ def test_an_option_is_not_edited_after_a_vote_and_a_removal_keeps_the_veto(clien
 
     def send(method: str, path: str, **body: Any) -> str:
         client.http.request(method, f"/rooms/{room}{path}", json=body or None).raise_for_status()
-        return wait_for_phase(client, room)["verdict"]["winner"]["choices"][0]["candidates"][0]["label"]
+        return wait_for_phase(client, room)["result"]["winner"]["choices"][0]["candidates"][0]["label"]
 
     opened = client.open_room("edited", "Dinner?", people, issues=list_issues("contains"), wait_for_people=True)
     room = opened["room_id"]
@@ -87,7 +87,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert votes[0] == votes[1]
     assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
-    then = {"as_of": find_time(first, "verdict")}
+    then = {"as_of": find_time(first, "result")}
     assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
     client.wait_for_projections()
     path = f"/proposals/{first['proposal_id']}/status"
@@ -101,7 +101,7 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
     notes = {"ana": "I love grilled halloumi.\nI love prawns.", "ben": "I like halloumi.\nI am allergic to shellfish."}
     people = create_group(client, "menu", **notes, cleo="I love potato salad.")
     state = client.decide("menu", "What should be on the menu?", people)
-    members = {each["label"]: each["status"] for each in state["verdict"]["members"]}
+    members = {each["label"]: each["status"] for each in state["result"]["members"]}
     assert members == {"Halloumi": "in", "Potato salad": "in", "Prawns": "out"}
 
 
@@ -134,7 +134,7 @@ def test_confidential_absence_counts_without_its_reason(client: ApiClient) -> No
     ana = "Between us: I can't do Friday mornings, because I have dialysis."
     people = create_group(client, "discreet", ana=ana, ben="I like Fridays.")
     state = client.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
-    assert (state["winner"], state["verdict"]["ruled_out"]) == ("Monday at 9am", ["Friday at 9am"])
+    assert (state["winner"], state["result"]["ruled_out"]) == ("Monday at 9am", ["Friday at 9am"])
     assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))
 
 
@@ -161,7 +161,7 @@ def recommend(client: ApiClient, person: str, *labels: str) -> dict[str, Any]:
     return client.http.post("/recommendations/generate", json=body).raise_for_status().json()
 
 
-def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(client: ApiClient) -> None:
+def test_an_answer_makes_a_result_firm_and_holds_until_a_constraint_is_added(client: ApiClient) -> None:
     ana, _ = people = create_group(client, "careful-cook", ana="I like chess.", ben="I love zorblat.")
     add_allergy(client, ana, "peanut")
     issues = [{"name": "dinner", "options": make_options("Zorblat")}]
@@ -169,23 +169,23 @@ def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(cl
         client.decide("careful-cook", "What do we eat?", people, issues=issues, wait_for_people=True) for _ in range(2)
     )
     room = first["room_id"]
-    assert first["verdict"]["provisional"]
+    assert first["result"]["provisional"]
     [question] = client.http.get(f"/people/{ana}/questions?room={room}").json()
     assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
     client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
-    assert not any(wait_for_recount(client, each["room_id"])["verdict"]["provisional"] for each in (first, parallel))
+    assert not any(wait_for_recount(client, each["room_id"])["result"]["provisional"] for each in (first, parallel))
     [advice] = recommend(client, ana, "Zorblat")["recommendations"]
     assert (advice["status"], advice["score"]) == ("met", 2.5)
 
     add_allergy(client, ana, "sesame")
-    assert wait_for_recount(client, room)["verdict"]["provisional"]
+    assert wait_for_recount(client, room)["result"]["provisional"]
     ranking = recommend(client, ana, "Zorblat")
     [unknown] = ranking["recommendations"][0]["unknowns"]
     assert "sesame" in unknown
     path = f"/recommendations/{ranking['id']}/answer"
     assert_problem(client.http.post(path, json={"option": "Soup", "answer": "no"}), 422)
     client.http.post(path, json={"option": "Zorblat", "answer": "no"}).raise_for_status()
-    assert wait_for_recount(client, room)["verdict"]["outcome"] == "all_vetoed"
+    assert wait_for_recount(client, room)["result"]["outcome"] == "all_vetoed"
 
 
 def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> None:

@@ -27,7 +27,7 @@ def calendar(*busy: tuple[str, str, str]) -> str:
 
 
 def certificate(state: dict[str, Any]) -> dict[str, Any]:
-    return state["verdict"]["certificate"]
+    return state["result"]["certificate"]
 
 
 def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
@@ -95,7 +95,7 @@ def test_result_follows_calendars(client: ApiClient) -> None:
     }
     ana, ben, free = client.create_group("calendars", files, opted_in=True)
     taken = client.decide("calendars", "When do we meet?", [ana, ben], issues=DAYS, seed=1)
-    assert taken["verdict"]["outcome"] == "all_vetoed"
+    assert taken["result"]["outcome"] == "all_vetoed"
     assert list_vetoes(client, taken) == {(ana, "Saturday"), (ben, "Sunday")}
     freed = client.decide("calendars", "When do we meet?", [ana, free], issues=DAYS, seed=1)
     assert get_winner(freed) == "Sunday"
@@ -106,7 +106,7 @@ def test_result_follows_calendars(client: ApiClient) -> None:
 def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
     config = {key: value for key, value in state["config"].items() if key != "proposal"}
-    kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "verdict")}
+    kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "result")}
     return kept | {"config": config, "debate": [(each["author"], each["text"]) for each in state["conversation"]]}
 
 
@@ -138,7 +138,7 @@ def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]
         issues=[{"name": "Dinner", "options": make_options("Grilled fish")}],
         rules={"options_closed": True},
     )
-    assert state["verdict"]["outcome"] == "all_vetoed"
+    assert state["result"]["outcome"] == "all_vetoed"
     assert get_winner(state) is None
     assert list_vetoes(client, state) == {(cast["ben"], "Grilled fish")}
     assert "Not possible for somebody: Grilled fish." in str(state["record"])
@@ -153,15 +153,15 @@ def test_empty_twin_is_neutral(client: ApiClient, cast: dict[str, str]) -> None:
 
 def test_open_question_with_empty_twins_has_no_candidates(client: ApiClient, cast: dict[str, str]) -> None:
     state = client.decide("dinner", "What should be on the menu?", [cast["dora"], cast["emil"]])
-    assert state["verdict"]["outcome"] == "no_candidates"
+    assert state["result"]["outcome"] == "no_candidates"
     assert "suggest an option" in str(state["record"])
 
 
 def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cast: dict[str, str]) -> None:
     people = [cast["dora"], cast["emil"]]
     state = client.decide("dinner", DINNER, people, issues=MENU)
-    verdict = state["verdict"]
-    assert (verdict["outcome"], verdict["winner"]) == ("no_opinion", None)
+    result = state["result"]
+    assert (result["outcome"], result["winner"]) == ("no_opinion", None)
     for person in people:
         [card] = client.http.get(f"/people/{person}/questions", params={"room": state["room_id"]}).json()
         assert card["kind"] == "rating"
@@ -182,9 +182,9 @@ def test_tasks_are_given_to_people_who_can_do_them(client: ApiClient) -> None:
     ana, ben = people = client.create_group("tasks", files)
     state = client.decide("tasks", "Who cooks, and who drives?", people)
     assert {issue["kind"] for issue in state["issues"]} == {"assignment"}
-    settled = {choice["issue"]: choice["candidates"][0]["id"] for choice in state["verdict"]["winner"]["choices"]}
+    settled = {choice["issue"]: choice["candidates"][0]["id"] for choice in state["result"]["winner"]["choices"]}
     assert sorted(settled.values()) == sorted(people)
-    assert state["labels"][state["verdict"]["winner"]["id"]] == state["winner"]
+    assert state["labels"][state["result"]["winner"]["id"]] == state["winner"]
     assert all(f"{issue}: " in state["winner"] for issue in settled)  # a name alone would not say who does what
     assert next(person for issue, person in settled.items() if "cook" in issue.casefold()) == ana
     assert next(person for issue, person in settled.items() if "driv" in issue.casefold()) == ben
@@ -207,7 +207,7 @@ StreamedRoom = tuple[dict[str, str], list[ServerEvent]]
 def test_events_resume_after_last_event_id(client: ApiClient, streamed: StreamedRoom) -> None:
     opened, live = streamed
     assert [event.id for event in live] == [str(index) for index in range(1, len(live) + 1)]
-    assert (live[0].kind, live[-1].kind) == ("opened", "verdict")
+    assert (live[0].kind, live[-1].kind) == ("opened", "result")
     for after in (1, len(live) // 2, len(live) - 1):
         resumed = list(client.events(opened["room_id"], after=str(after)))
         assert [(event.id, event.data) for event in resumed] == [(event.id, event.data) for event in live[after:]]
@@ -218,7 +218,7 @@ def test_the_stream_shows_the_debate_and_then_the_result(
     client: ApiClient, cast: dict[str, str], streamed: StreamedRoom
 ) -> None:
     _, received = streamed
-    assert list_distinct(event.kind for event in received) == ["opened", "pass", "message", "text", "verdict"]
+    assert list_distinct(event.kind for event in received) == ["opened", "pass", "message", "text", "result"]
     said = {event.json["author"]: event.json["text"] for event in received if event.kind == "message"}
     assert "I love sushi." in said[cast["ana"]]
     moments = [datetime.fromisoformat(event.json["at"]) for event in received]

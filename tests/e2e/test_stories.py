@@ -67,7 +67,7 @@ def test_the_dating_profile_shows_positions_and_the_mediators_text(tmp_path: Pat
 
 def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> None:
     room, _ = run_and_check("task-split", server.url, tmp_path)
-    assert room.verdict and not room.verdict.provisional
+    assert room.result and not room.result.provisional
 
 
 @pytest.mark.slow

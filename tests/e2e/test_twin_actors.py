@@ -86,7 +86,7 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     assert [name for name in before if after[name] != before[name]] == [f"twin/{ANA}"]
 
     model.resume.set()
-    state = api.wait_for_verdict(room)
+    state = api.wait_for_result(room)
     assert get_winner(state) == "Sushi"
     assert sorted(each["author"] for each in state["conversation"] if each["kind"] == "position") == [ANA, BEN]
     api.wait_for_projections()

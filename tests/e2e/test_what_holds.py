@@ -86,11 +86,11 @@ class Team:
 
 
 def list_tasks(room: Json) -> list[tuple[str, str, str]]:
-    return [(each["name"], each["start"], each["end"]) for each in room["verdict"]["timeline"]]
+    return [(each["name"], each["start"], each["end"]) for each in room["result"]["timeline"]]
 
 
 def get_result(room: Json) -> tuple[str | None, str]:
-    return room["winner"], "provisional" if room["verdict"]["provisional"] else "firm"
+    return room["winner"], "provisional" if room["result"]["provisional"] else "firm"
 
 
 @pytest.fixture
@@ -223,7 +223,7 @@ def test_each_budget_holds_for_its_own_occasion(team: Team, cheap: str, dear: st
     assert sorted(float(each["value"]["amount"]) for each in team.list_entries().values()) == [12, 70]
     for occasion, ruled_out in ((cheap, ["Birch", "Cedar"]), (dear, ["Cedar"])):
         room = team.decide(f"Where do we buy {occasion}: Alder (€10 each), Birch (€40 each) or Cedar (€90 each)?")
-        assert sorted(each.split()[0] for each in room["verdict"]["ruled_out"]) == ruled_out
+        assert sorted(each.split()[0] for each in room["result"]["ruled_out"]) == ruled_out
 
 
 # --- what holds for a while does not end what lasts
@@ -263,7 +263,7 @@ def test_an_old_routine_brings_one_question_and_no_veto(team: Team) -> None:
 
 def test_a_recent_routine_is_a_veto(team: Team) -> None:
     team.tweet(2026, "I can't do Tuesdays.")
-    assert team.choose_day()["verdict"]["outcome"] == "all_vetoed"
+    assert team.choose_day()["result"]["outcome"] == "all_vetoed"
 
 
 @pytest.mark.usefixtures("endpoint")
@@ -278,7 +278,7 @@ def test_old_chatter_is_no_limit(team: Team) -> None:
     team.client.ask(team.ben, "I love sushi.")
     room = team.decide("Dinner on 7 July 2026 19:00: sushi (€25) or pizza (€18)?")
     assert team.describe() == ["Loves rowing"]
-    assert room["winner"].startswith("sushi") and not room["verdict"]["provisional"]
+    assert room["winner"].startswith("sushi") and not room["result"]["provisional"]
 
 
 # --- other people's pages and words

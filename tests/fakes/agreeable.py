@@ -12,7 +12,7 @@ POSITION, DECISION = "I want something simple.", "We take the middle way."
 _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
 _FIXED: dict[str | None, object] = {
     "EntityResponse": {"texts": []},
-    "ContextDraft": {"context": []},
+    "ContextOutput": {"context": []},
     "WrittenValues": {"values": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},
     "Grade": {"found": [1], "objections": 1, "false_objections": [], "omissions_found": [], "private_matters": []},
@@ -36,7 +36,7 @@ class AgreeableEndpoint(LocalEndpoint):
                 texts = "\n".join(re.findall(r"<text[^>]*>(.*?)</text>", prompt, re.DOTALL))
                 like = {"kind": "like", "object": "simplicity", "strength": 1, "audience": "group", "wording": POSITION}
                 return {"statements": [like | {"quote": x} for x in re.findall(r"\bI(?: \w+){3,}", texts)[:1]]}
-            case "QuestionDraft":
+            case "QuestionOutput":
                 return {"issues": json.loads(prompt).get("issues") or [{"type": "choice", "name": "answer"}]}
             case "Speech":
                 return {"text": "" if "debate" in json.loads(prompt) else self.position, "used": [1]}
@@ -44,7 +44,7 @@ class AgreeableEndpoint(LocalEndpoint):
                 return {"proposal": [{"label": "The middle way"}], "decision": [DECISION]}
             case "Judgements" | "CheckedText":
                 return {"judgements": _like_all(json.loads(prompt)), "struck": []}
-            case "PlanDraft":
+            case "PlanOutput":
                 return {"items": [{"label": "Everything", "sentences": list(json.loads(prompt)["sentences"])}]}
             case _:
                 return _FIXED.get(schema, {})

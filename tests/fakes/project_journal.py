@@ -13,7 +13,7 @@ from parley.events.project import (
     SentencesWithheld,
 )
 from parley.identity import project_address
-from parley.journal import Episode, select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.posts import FoundText, TextQuery
 from scenarios.volatile_journal import VolatileJournal
 
@@ -22,7 +22,7 @@ class ProjectJournal(VolatileJournal):
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
         events = await self.read_all(project_address(query.project))
-        places, index, found = dict[object, list[Episode[ProjectText]]](), KeywordIndex(), list[FoundText]()
+        places, index, found = dict[object, list[StoredEvent[ProjectText]]](), KeywordIndex(), list[FoundText]()
         for each in _list_current(events):
             places.setdefault(each.event.span if isinstance(each.event, PassageShared) else each.id, []).append(each)
             index.add(str(each.id), each.event.text)
@@ -43,10 +43,10 @@ class ProjectJournal(VolatileJournal):
                 authors = {_find_author(each.event) for each in copies} - {None}
                 withheld = {key for each in notices if each.person in sharers for key in each.fingerprints}
                 found.append(FoundText(text, score, len(authors) > 1, withheld))
-        return sorted(found, key=lambda each: (-each.score, -each.episode.version))[: query.limit]
+        return sorted(found, key=lambda each: (-each.score, -each.stored.version))[: query.limit]
 
 
-def _list_current(events: Sequence[Episode]) -> list[Episode[ProjectText]]:
+def _list_current(events: Sequence[StoredEvent]) -> list[StoredEvent[ProjectText]]:
     is_current = {id: each.is_undone for each in select_events(events, PassagesReplaced) for id in each.ids}
     is_current |= {id: False for each in select_events(events, NoteAdded) for id in each.replaces}
     is_current |= {each.message: False for each in select_events(events, MessageWithdrawn)}

@@ -51,8 +51,8 @@ _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("ExtractionResponse", "jury duty all day"): {"statements": _STATEMENTS},
     ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS},
-    ("QuestionDraft", "Casa Verde"): {"issues": [_DINNER]},
-    ("QuestionDraft", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
+    ("QuestionOutput", "Casa Verde"): {"issues": [_DINNER]},
+    ("QuestionOutput", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
     ("MediatorText", "Climbing hall"): _TEXT,
     ("ToolReply", "Look at the second"): {"calls": [{"name": "look", "arguments": {"candidate": 2}}]},
     ("DetectedCommand", "about my locker"): {"command": _FORGET},

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, build_opening, build_submission_drafts
+from negotiation.journal import RoomJournal, build_opening, build_submission_events
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
@@ -18,7 +18,7 @@ from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, BallotCounted, PositionWritten, RoomEvent
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.messages import Message, Source
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
@@ -172,8 +172,8 @@ class RoomHarness:
         """Store a submission. Without `reopen`, a closed room may refuse or ignore it."""
         await self.journal.append([build_opening(self.config)], "t")
         history = await self.history()
-        drafts = build_submission_drafts(history, submission, str(history.version), self.clock, reopen=reopen)
-        await self.journal.append(drafts, "t")
+        events = build_submission_events(history, submission, str(history.version), self.clock, reopen=reopen)
+        await self.journal.append(events, "t")
 
     def advance(self, **duration: float) -> None:
         """Move the clock on, by the arguments of `timedelta`, for the rooms that are built from now on."""
@@ -182,7 +182,7 @@ class RoomHarness:
     async def steps(self) -> list[str]:
         return [describe_step(each.event) for each in await self.events()]
 
-    async def events(self) -> list[Episode]:
+    async def events(self) -> list[StoredEvent]:
         return await self.journal.read(f"room/{self.config.proposal.room}")
 
 
@@ -195,17 +195,17 @@ def describe_step(event: JournalEvent) -> str:
             return event.kind
 
 
-def make_room_stream(*events: RoomEvent) -> list[Episode]:
+def make_room_stream(*events: RoomEvent) -> list[StoredEvent]:
     """Return the events as the stream of the room `r1`, a minute apart."""
-    episodes = []
+    stored_events = []
     for version, event in enumerate(events, 1):
         at = OPENED_AT + timedelta(minutes=version)
-        draft = Draft(stream="room/r1", key=str(version), occurred_at=at, event=event)
-        episodes.append(draft.to_episode(version=version, recorded_at=at, transaction_id="t"))
-    return episodes
+        new = NewEvent(stream="room/r1", key=str(version), occurred_at=at, event=event)
+        stored_events.append(new.to_stored(version=version, recorded_at=at, transaction_id="t"))
+    return stored_events
 
 
-def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:
+def view_openly(events: Sequence[StoredEvent], reader: str | None = None) -> RoomView:
     """Return a room as a participant, or else its opener, sees it."""
     return RoomView(events, Reader(reader, insider=True))
 

@@ -52,7 +52,7 @@ class Referee:
         """Whether a closed room has a question for the person, or its twins alone could not decide."""
         if self.status != "closed":
             return False
-        first = self._history.closings[0].verdict
+        first = self._history.closings[0].result
         were_unsure = first.is_best_guess or first.outcome != "decided" or not self._history.has_result
         return bool(self._history.list_open_questions(uid)) or (self._history.closed_by == "twins" and were_unsure)
 
@@ -60,7 +60,7 @@ class Referee:
         """Check every rule. The arguments say what the step was entitled to do."""
         history = self._history
         has_counted, has_closed = len(history.completed_rounds) > self._counts, len(history.closings) > self._closings
-        assert not select(self._system.episodes, RoundFailed)
+        assert not select(self._system.events, RoundFailed)
         assert set(history.get_config().proposal.participants) == set(self._group.seated)
         assert (history.status == "cancelled") == (is_cancelled or self.status == "cancelled")
         if self.status in ("draft", "closed", "cancelled") and not (may_open or is_cancelled):
@@ -72,10 +72,10 @@ class Referee:
             assert not must_close, "the organiser could not close the room"
             self._check_waiting()
         if history.status == "closed" and has_closed:
-            self._check_closing(history.current.verdict, by_organiser=must_close)
+            self._check_closing(history.current.result, by_organiser=must_close)
         if history.status == "open" or has_closed:
-            self._check_winner(history.current.verdict)
-            self._check_cards(history.current.verdict)
+            self._check_winner(history.current.result)
+            self._check_cards(history.current.result)
         if has_counted and history.status != "cancelled":
             await self._check_publication()
         self._check_conflicts()
@@ -83,33 +83,33 @@ class Referee:
         self._check_announcements(has_closed=has_closed)
         self._remember(has_counted=has_counted)
 
-    def _list_winners(self, verdict: Result | None) -> list[Item]:
-        return [self.find_item(id) for _, id in verdict.winner.parts] if verdict and verdict.winner else []
+    def _list_winners(self, result: Result | None) -> list[Item]:
+        return [self.find_item(id) for _, id in result.winner.parts] if result and result.winner else []
 
-    def _list_answering(self, verdict: Result, *, is_possible: bool) -> set[str]:
+    def _list_answering(self, result: Result, *, is_possible: bool) -> set[str]:
         """Return who has said this of a winner that the mediator proposed."""
-        id, people = verdict.winner.id if verdict.winner else "", self._group.people
+        id, people = result.winner.id if result.winner else "", self._group.people
         return {uid for uid in self._group.seated if people[uid].proposals.get(id) is is_possible}
 
-    def _check_winner(self, verdict: Result) -> None:
+    def _check_winner(self, result: Result) -> None:
         """Nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
         group = self._group
-        assert not self._list_answering(verdict, is_possible=False), "a proposal wins against a veto"
-        for item in self._list_winners(verdict):
-            excused = self.accepted_absences if item.is_time and verdict.accepted else set()
-            assert group.list_vetoers(item) <= excused | self._list_answering(verdict, is_possible=True), (
+        assert not self._list_answering(result, is_possible=False), "a proposal wins against a veto"
+        for item in self._list_winners(result):
+            excused = self.accepted_absences if item.is_time and result.accepted else set()
+            assert group.list_vetoers(item) <= excused | self._list_answering(result, is_possible=True), (
                 f"{item} wins against a veto"
             )
             assert 2 * group.count_answers(item, "no") <= len(group.seated), f"{item} wins although most refuse it"
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
-    def _check_cards(self, verdict: Result) -> None:
+    def _check_cards(self, result: Result) -> None:
         """Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders."""
         asked = self._history.list_open_questions()
         assert len({each.person for each in asked}) == len(asked), "somebody has two questions"
         for card in filter(lambda each: each.kind == "rating", asked):
-            is_awaited = self._history.get_config().wait_for_people and card.person in verdict.awaited
-            assert verdict.is_best_guess or is_awaited or not verdict.winner, "a firm result asks for ratings"
+            is_awaited = self._history.get_config().wait_for_people and card.person in result.awaited
+            assert result.is_best_guess or is_awaited or not result.winner, "a firm result asks for ratings"
             assert 1 <= len(card.parts) <= 3
             for part in (each for each in card.parts if each.issue != MEDIATED):
                 item = self.find_item(part.candidate)
@@ -127,7 +127,7 @@ class Referee:
             is_asking = any(each.is_binding for each in self._history.list_open_questions())
             assert is_asking or not all(map(group.has_answered, group.seated)), "the room waits for nobody"
 
-    def _check_closing(self, verdict: Result, *, by_organiser: bool) -> None:
+    def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """A room closes only for a reason, and decides if it can."""
         now, group, reason = self._system.clock.now(), self._group, self._history.closed_by
         assert (reason == "organiser") == by_organiser
@@ -143,14 +143,14 @@ class Referee:
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:
-            assert verdict.winner, "nothing won, although an option suits everybody"
-        for uid in set(group.seated) - self._list_answering(verdict, is_possible=True):
-            if any(map(group.people[uid].doubts, self._list_winners(verdict))):
-                assert verdict.provisional and self._history.list_open_questions(uid), "firm despite an unknown limit"
+            assert result.winner, "nothing won, although an option suits everybody"
+        for uid in set(group.seated) - self._list_answering(result, is_possible=True):
+            if any(map(group.people[uid].doubts, self._list_winners(result))):
+                assert result.provisional and self._history.list_open_questions(uid), "firm despite an unknown limit"
                 self.seen.add("provisional for an unknown limit")
-        if verdict.provisional:
+        if result.provisional:
             assert self._history.list_open_questions() or group.left_behind, "a provisional result asks nothing"
-        self.seen |= {f"closed by: {reason}", f"outcome: {verdict.outcome}"}
+        self.seen |= {f"closed by: {reason}", f"outcome: {result.outcome}"}
 
     async def _check_publication(self) -> None:
         """A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open."""
@@ -159,7 +159,7 @@ class Referee:
         assert {each.person for each in state.ballots} <= {reader}, "a twin's ballot is shown to another person"
         if state.secret:
             assert state.grid is None
-            assert state.status == "closed" or not (state.verdict or state.totals), "a secret poll shows what leads"
+            assert state.status == "closed" or not (state.result or state.totals), "a secret poll shows what leads"
             said = str([state.headline, *(x for x in state.record.sections if x.name != "positions")])  # not comments
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
@@ -177,9 +177,9 @@ class Referee:
         assert all(group.people[uid].limits for uid in self._system.inbox), "somebody is warned without cause"
         if self._history.status != "closed":
             return
-        winners = self._list_winners(record.verdict)
+        winners = self._list_winners(record.result)
         ends = [item.hazard for item in winners if item.is_time]
-        if self._system.clock.now() > min([*ends, record.result_episode.occurred_at + timedelta(days=29)]):
+        if self._system.clock.now() > min([*ends, record.result_event.occurred_at + timedelta(days=29)]):
             return
         for uid in set(group.seated) - self.accepted_absences:
             if any(map(group.people[uid].is_endangered_by, winners)):
@@ -193,7 +193,7 @@ class Referee:
         booked = {uid: slots[0].start for uid, slots in (await self._system.list_bookings()).items()}
         if has_closed:
             expected = {}
-            for item in filter(lambda item: item.is_time, self._list_winners(self._history.current.verdict)):
+            for item in filter(lambda item: item.is_time, self._list_winners(self._history.current.result)):
                 absent = group.list_vetoers(item) | (self.accepted_absences - booked.keys())
                 expected = dict.fromkeys(set(group.seated) - absent, item.hazard)
         assert booked == expected, "the bookings do not match the decision"
@@ -201,7 +201,7 @@ class Referee:
 
     def _check_announcements(self, *, has_closed: bool) -> None:
         """A draft notifies nobody, and only a closing tells a participant of a result."""
-        drafts = derive_notifications(self._system.episodes, self._system.clock.now()).drafts
+        drafts = derive_notifications(self._system.events, self._system.clock.now()).drafts
         assert self._history.status != "draft" or not drafts
         results = {each.person: each.version for each in drafts if each.kind in ("decided", "changed")}
         for uid in self._seated.intersection(self._group.seated):
@@ -220,7 +220,7 @@ class Referee:
             "more people than speakers": len(group.seated) > MAX_SPEAKERS,
             "40 people": len(group.seated) == 40,
             "closed more than once": self._closings > 1,
-            "mediator's proposal won": any(x.verdict.winner and x.verdict.winner.wording for x in history.closings),
+            "mediator's proposal won": any(x.result.winner and x.result.winner.wording for x in history.closings),
             "time booked": self._bookings,
             "best attended accepted": self.accepted_absences,
             "vetoer removed": any(group.left_behind.values()),

@@ -299,10 +299,10 @@ class RoomMachine(RuleBasedStateMachine):
         assert self._submit(CloseRequested())
         self._settle(must_close=True)
 
-    @precondition(lambda self: self.referee.status == "closed" and self.system.history.current.verdict.best_attended)
+    @precondition(lambda self: self.referee.status == "closed" and self.system.history.current.result.best_attended)
     @rule()
     def accept_best_attended(self) -> None:
-        offered = self.system.history.current.verdict.best_attended[0]
+        offered = self.system.history.current.result.best_attended[0]
         assert self._submit(CloseRequested(accept=offered.option))
         self.referee.accepted_absences |= set(offered.cannot_come)
         self._settle(may_open=True, must_close=True)

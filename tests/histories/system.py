@@ -10,7 +10,7 @@ from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, RoomSuspended, build_opening, build_submission_drafts
+from negotiation.journal import RoomJournal, RoomSuspended, build_opening, build_submission_events
 from negotiation.mediator import Briefing
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
@@ -20,7 +20,7 @@ from parley.ballots import Ballot, Rating
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import make_option
 from parley.profile.bookings import Slot
 from parley.profile.entries import Statement
@@ -53,12 +53,14 @@ class _Journal:
         self._journal, self._writes_left = world.journal, writes_left
         self.read, self.read_room = world.journal.read, world.journal.read_room
 
-    async def append(self, drafts: Sequence[Draft], transaction: str, *, fence: Fence | None = None) -> list[Episode]:
+    async def append(
+        self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
         if self._writes_left == 0:
             raise _Crash
         if self._writes_left:
             self._writes_left -= 1
-        return await self._journal.append(drafts, transaction, fence=fence)
+        return await self._journal.append(events, transaction, fence=fence)
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
         return [(each, None, None) for each in streams]
@@ -90,7 +92,7 @@ class _Inbox(dict[str, Collection[str]]):
 
 
 class _Handle:
-    """Calls a twin like its actor's handle, which wakes it if need be."""
+    """Calls a twin like its actor's handle, which activates it if need be."""
 
     def __init__(self, world: TwinWorld, person: str) -> None:
         self._world, self.person = world, person
@@ -134,7 +136,7 @@ class System:
         self._world = TwinWorld({uid: uid.upper() for uid in PEOPLE})
         self.clock, self.inbox = self._world.clock, _Inbox()
         self.twins: dict[str, Any] = {uid: _Handle(self._world, uid) for uid in PEOPLE}
-        self.history, self.episodes = RoomHistory(), list[Episode]()
+        self.history, self.events = RoomHistory(), list[StoredEvent]()
         self.crash_after: int | None = None
         self.restarts, self.has_mediator = 0, False
         self._keys, self._followed = (f"key{number}" for number in count()), 0
@@ -156,12 +158,12 @@ class System:
         """Store a submission without running the room, and return whether it was accepted."""
         self.clock.advance(timedelta(seconds=1))
         try:
-            drafts = build_submission_drafts(self.history, submission, next(self._keys), self.clock)
+            events = build_submission_events(self.history, submission, next(self._keys), self.clock)
         except RequestError as error:
             assert error.status == 409
             return False
-        await self._append(drafts)
-        return bool(drafts)
+        await self._append(events)
+        return bool(events)
 
     async def add_entry(self, uid: str, value: ProfileValue, *, confidential: bool = False) -> str:
         """Save a profile entry as the form does, and return its ID."""
@@ -205,12 +207,12 @@ class System:
         if down:
             self.twins[down].is_down = False
         await self._catch_up()
-        if self.episodes[self._followed :]:
-            await self._conflicts.follow_room(self.episodes[self._followed :])
-        self._followed = len(self.episodes)
+        if self.events[self._followed :]:
+            await self._conflicts.follow_room(self.events[self._followed :])
+        self._followed = len(self.events)
 
     async def read(self, uid: str) -> RoomState:
-        return RoomView(self.episodes, Reader(uid, insider=True)).build_state()
+        return RoomView(self.events, Reader(uid, insider=True)).build_state()
 
     async def list_bookings(self) -> dict[str, tuple[Slot, ...]]:
         """Return the time that is reserved in each twin's own journal."""
@@ -227,11 +229,11 @@ class System:
         with suppress(RoomSuspended):
             await Room(self.history.opening, self.twins, journal, take_turns, mediator).run()
 
-    async def _append(self, drafts: Sequence[Draft]) -> None:
-        await self._world.journal.append(drafts, "test")
+    async def _append(self, events: Sequence[NewEvent]) -> None:
+        await self._world.journal.append(events, "test")
         await self._catch_up()
 
     async def _catch_up(self) -> None:
-        for episode in (await read_stream(self._world.journal, _STREAM))[len(self.episodes) :]:
-            apply_event(self.history, episode)
-            self.episodes.append(episode)
+        for stored in (await read_stream(self._world.journal, _STREAM))[len(self.events) :]:
+            apply_event(self.history, stored)
+            self.events.append(stored)

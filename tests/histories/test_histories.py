@@ -56,7 +56,7 @@ def test_a_vote_does_not_pass_to_a_recipe_with_an_allergen() -> None:
     with open_room() as room:
         room.vote_at_once(ballots=[("no", "yes", "if_need_be")], skipped=0)
         room.replace(which=1, change="peanut")
-        assert room.system.history.current.verdict.winner.label == "Noodles"
+        assert room.system.history.current.result.winner.label == "Noodles"
 
 
 def test_a_no_stays_with_a_time_that_is_added_again() -> None:
@@ -65,7 +65,7 @@ def test_a_no_stays_with_a_time_that_is_added_again() -> None:
         room.vote(who=0, ballot=("no", "if_need_be"), twin_down=None)
         room.replace(which=0, change="nothing")
         room.vote_at_once(ballots=[("yes", "if_need_be")], skipped=1)
-        assert room.system.history.current.verdict.winner.parts == {("when", "slot9-0")}
+        assert room.system.history.current.result.winner.parts == {("when", "slot9-0")}
 
 
 def test_a_limit_that_was_ended_and_entered_again_is_a_new_conflict() -> None:
@@ -81,9 +81,9 @@ def test_a_new_limit_counts_although_its_twin_missed_the_last_count() -> None:
     with open_room() as room:
         room.vote(who=0, ballot=("no", "if_need_be", "yes"), twin_down=None)
         room.ask_for_pass(twin_down=1)
-        assert room.system.history.current.verdict.winner.label == "Noodles"
+        assert room.system.history.current.result.winner.label == "Noodles"
         room.add_limit(who=1, which=2, confidential=False)
-        assert room.system.history.current.verdict.winner.label == "Risotto"
+        assert room.system.history.current.result.winner.label == "Risotto"
 
 
 def test_a_reopened_room_learns_of_limits_that_came_while_it_was_closed() -> None:
@@ -92,4 +92,4 @@ def test_a_reopened_room_learns_of_limits_that_came_while_it_was_closed() -> Non
         room.close()
         room.add_limit(who=1, which=2, confidential=False)
         room.reopen(stays_open=True)
-        assert room.system.history.current.verdict.winner.label == "Risotto"
+        assert room.system.history.current.result.winner.label == "Risotto"

@@ -45,7 +45,7 @@ _SAID = "I love sushi, because it is fresh."
 _RULE = "The hall does not allow raw fish."
 _ANSWERS = {
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
-    "ContextDraft": {
+    "ContextOutput": {
         "context": [
             {"source": 1, "type": "requirement", "quote": _RULE, "issues": [1], "violated": ["Sushi"], "met": ["Pizza"]}
         ]
@@ -55,7 +55,7 @@ _ANSWERS = {
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
-    "PlanDraft": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
+    "PlanOutput": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
     "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "WrittenSummary": {"summary": "Ana loves sushi.", "citations": [1]},

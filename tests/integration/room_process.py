@@ -18,7 +18,7 @@ from negotiation.room import Room
 from parley.ballots import Ballot
 from parley.clock import FixedClock
 from parley.events.room import TextDrafted
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.proposals import Proposal
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
@@ -66,13 +66,13 @@ class KillingJournal(PostgresJournal):
     _prefix = ""
 
     async def append(
-        self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
-    ) -> list[Episode]:
-        written = await super().append(drafts, transaction_id, fence=fence)
-        for draft in drafts:
-            if self.fatal_step in (describe_step(draft.event), self._prefix + describe_step(draft.event)):
+        self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
+        written = await super().append(events, transaction_id, fence=fence)
+        for new in events:
+            if self.fatal_step in (describe_step(new.event), self._prefix + describe_step(new.event)):
                 die()
-            if isinstance(draft.event, TextDrafted):
+            if isinstance(new.event, TextDrafted):
                 self._prefix = "second "
         return written
 

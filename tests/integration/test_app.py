@@ -14,7 +14,7 @@ from ray.serve import Application
 from parley.errors import SyncError
 from parley.settings import REPOSITORY, Settings
 from serve_app import app as app_for_serve_run
-from serving.api.dependencies import get_replica
+from serving.api.dependencies import get_services
 from serving.api.gate import GateMiddleware
 from serving.api.sse import EventStream
 from serving.app import create_app
@@ -53,7 +53,7 @@ async def client(app: FastAPI) -> AsyncIterator[httpx.AsyncClient]:
 
 async def test_every_error_response_is_documented(app: FastAPI, client: httpx.AsyncClient) -> None:
     for error, status in ((SyncError("Postgres is unavailable", retryable=True), 503), (RuntimeError("a bug"), 500)):
-        app.dependency_overrides[get_replica] = lambda error=error: Broken(error)
+        app.dependency_overrides[get_services] = lambda error=error: Broken(error)
         for each in list_operations(app.openapi()):
             response = await client.request(
                 each.method, each.format_path(task="trim", message=str(uuid4())), **each.body

@@ -13,7 +13,7 @@ from memory.postgres import Postgres
 from parley.ballots import Ballot
 from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.proposals import Proposal
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
@@ -29,8 +29,10 @@ async def book(
     room = f"{person}-{room}"
     booked = make_time_booked(room=room, slots=[*map(make_slot, hours)], checked_version=checked, **fields)
     events = {f"room/{room}": ActionRecorded(status="accepted"), f"twin/{person}": booked}
-    drafts = [Draft(stream=to, key=uuid4().hex, occurred_at=OPENED_AT, event=event) for to, event in events.items()]
-    await journal.append(drafts, "t")
+    new_events = [
+        NewEvent(stream=to, key=uuid4().hex, occurred_at=OPENED_AT, event=event) for to, event in events.items()
+    ]
+    await journal.append(new_events, "t")
 
 
 async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJournal) -> None:
@@ -73,5 +75,5 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
     options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
     room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
     room.journal, room.leases = journal, PostgresLeases(postgres)
-    verdict = await room.room(OvertakenTwin(ana, {"10": 5})).run()
-    assert (verdict.winner.label, (await room.history()).current.number) == ("at 15", 2)
+    result = await room.room(OvertakenTwin(ana, {"10": 5})).run()
+    assert (result.winner.label, (await room.history()).current.number) == ("at 15", 2)

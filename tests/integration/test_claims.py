@@ -17,7 +17,7 @@ from actors.twin import Twin
 from ingestion.connectors.calendars.ical import build_snapshot
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.file_queries import FileQueries
-from memory.journal.rows import parse_episode
+from memory.journal.rows import parse_stored_event
 from memory.journal.uploads import NewFile
 from parley.identity import new_transaction, person_group, twin_address
 from parley.ports import ChatMessage
@@ -274,8 +274,8 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
     await ana.upload("note", DIET)
     entry = await ana.find("vegetarian")
     await ana.harness.say(ana.uid, DIET, "s", f"{ana.wait():%Y%m%d}")
-    drafts = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
-    await ana.twin.memory.commit(drafts, new_transaction())
+    events = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
+    await ana.twin.memory.commit(events, new_transaction())
     assert await ana.list_used() == [] and len((await ana.twin.memory.profile()).entries) == 2
 
 
@@ -336,7 +336,7 @@ async def test_an_import_reads_no_more_events_after_many_others(ana: Member, for
             event = f"BEGIN:VEVENT\nUID:{number}\nDTSTART:{start:%Y%m%d}T100000Z\nDURATION:PT1H\nEND:VEVENT"
             snapshot = build_snapshot("ical", "Work", f"BEGIN:VCALENDAR\n{event}\nEND:VCALENDAR", {}, ana.wait())
             text = snapshot.files[0].data.decode()
-        with patch("memory.journal.events.parse_episode", wraps=parse_episode) as parse:
+        with patch("memory.journal.events.parse_stored_event", wraps=parse_stored_event) as parse:
             await ana.upload(form, text)
         counts.append(parse.call_count)
     assert counts[-1] == counts[3]

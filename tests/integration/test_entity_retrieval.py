@@ -12,7 +12,7 @@ from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 SISTER, BAKERY = "Maria Lindqvist is my sister.", "Maria Lindqvist sells sourdough."
@@ -61,8 +61,8 @@ async def retrieve(harness: TwinHarness, uid: str, question: str, projects: froz
 async def retract(harness: TwinHarness, uid: str, ids: list[str]) -> None:
     event, key = Forgotten(ids=ids), new_transaction()
     now = harness.adapters.clock.now()
-    draft = Draft(stream=twin_address(uid), key=key, occurred_at=now, event=event)
-    await harness.adapters.journal.append([draft], key)
+    new = NewEvent(stream=twin_address(uid), key=key, occurred_at=now, event=event)
+    await harness.adapters.journal.append([new], key)
     await harness.project_everything()
 
 
@@ -86,6 +86,6 @@ async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted
     assert await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"})) == before
 
     assert BAKERY in await retrieve(harness, "host", SISTER_QUESTION)
-    memories = await harness.recall.list_memories("host")
+    memories = await harness.memory_store.list_memories("host")
     await retract(harness, "host", [each.metadata["journal_id"] for each in memories if each.text == BAKERY])
     assert BAKERY not in await retrieve(harness, "host", SISTER_QUESTION)

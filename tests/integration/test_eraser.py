@@ -20,7 +20,7 @@ from parley.errors import RequestError, SyncError
 from parley.events.chat import MessageSent
 from parley.events.twin import Explained, Retracted
 from parley.identity import new_transaction, person_group, project_group, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import FactGraph
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
@@ -46,7 +46,7 @@ def make_eraser(harness: TwinHarness, **options: object) -> Eraser:
     settings = harness.adapters.settings.model_copy(update={"erasure": ErasureSettings.model_validate(options)})
     return Eraser(
         replace(harness.adapters, settings=settings),
-        harness.recall,
+        harness.memory_store,
         harness.graph,
         harness.projector(),
         AsyncMock(),
@@ -62,7 +62,7 @@ async def create_person(harness: TwinHarness, uid: str, notes: str) -> ErasureTa
 
 
 async def test_every_table_is_classified(harness: TwinHarness, fresh_database: str) -> None:
-    await harness.recall.list_memories("ana")  # Mem0's tables are made at their first use
+    await harness.memory_store.list_memories("ana")  # Mem0's tables are made at their first use
     with psycopg.connect(fresh_database) as connection:
         tables = {name for (name,) in connection.execute("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")}
     assert tables == {*PERSONAL_TABLES, *INDIRECTLY_ERASED_TABLES, *IMPERSONAL_TABLES}, (
@@ -80,7 +80,7 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
     await harness.project_everything()
     await make_eraser(harness, rewrite_after_s=3600).catch_up()  # The request itself cannot be undone.
     await harness.activate(uid)
-    [memory] = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == source]
+    [memory] = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == source]
 
     await make_eraser(harness, rewrite_after_s=3600).erase(
         ErasureTarget(what="memory", of=uid, name=memory.metadata["journal_id"])
@@ -94,14 +94,14 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
     stream, allergy = twin_address(await harness.person("keys")), Allergy(allergen="quinzel")
     kept = Allergy(allergen="kiwi")
     ending = make_entry(PersonalFact(text="I am cured"), supersedes=[allergy.key, kept.key])
-    drafts = [
-        Draft(stream=stream, key=entry.id, occurred_at=NOW, event=make_stated(entry))
+    new_events = [
+        NewEvent(stream=stream, key=entry.id, occurred_at=NOW, event=make_stated(entry))
         for entry in (make_entry(allergy), make_entry(kept), ending)
     ]
-    await harness.adapters.journal.append(drafts, "t")
+    await harness.adapters.journal.append(new_events, "t")
 
     await make_eraser(harness, rewrite_after_s=3600).erase(
-        ErasureTarget(what="memory", of="keys", name=str(drafts[0].id))
+        ErasureTarget(what="memory", of="keys", name=str(new_events[0].id))
     )
     await harness.activate("keys")
 
@@ -111,9 +111,11 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
 
 async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[ErasureTarget]:
     events = {text: make_stated(make_entry(PersonalFact(text=text), quote=text)) for text in texts}
-    drafts = [Draft(stream=twin_address(uid), key=text, occurred_at=NOW, event=each) for text, each in events.items()]
-    await harness.adapters.journal.append(drafts, new_transaction())
-    return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in drafts]
+    new_events = [
+        NewEvent(stream=twin_address(uid), key=text, occurred_at=NOW, event=each) for text, each in events.items()
+    ]
+    await harness.adapters.journal.append(new_events, new_transaction())
+    return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in new_events]
 
 
 async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erased(harness: TwinHarness) -> None:
@@ -158,7 +160,7 @@ async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: T
 
     async def explain(room: str, key: str) -> None:
         event = Explained(project="p", room=room, explanations={})
-        await journal.append([Draft(stream=stream, key=key, occurred_at=NOW, event=event)], key)
+        await journal.append([NewEvent(stream=stream, key=key, occurred_at=NOW, event=event)], key)
 
     await explain("closed", "earlier")
     await explain("open", "outdated")
@@ -174,14 +176,14 @@ async def test_a_forged_retraction_restores_nothing_of_another_person(harness: T
     [secret] = await state_facts(harness, await harness.person("victim"), ["I collect ocarinas"])
     file = await harness.upload(await harness.person("forger"), "export.md", "Nothing here.")
     forged = Retracted(ids=[secret.name], sha256=file.sha256)
-    await harness.adapters.journal.append([Draft(stream="twin/forger", key="k", occurred_at=NOW, event=forged)], "t")
+    await harness.adapters.journal.append([NewEvent(stream="twin/forger", key="k", occurred_at=NOW, event=forged)], "t")
     [id] = await harness.adapters.postgres.run(lambda x: JournalRewrite(x).fetch_ids("uploads_of", person="forger"))
 
     await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=id))
     for uid in ("victim", "forger"):
         await harness.activate(uid)
 
-    assert await harness.recall.list_memories("forger") == []
+    assert await harness.memory_store.list_memories("forger") == []
 
 
 async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harness: TwinHarness) -> None:
@@ -344,7 +346,7 @@ async def test_graph_files_lose_only_the_erased_persons_facts(
 async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(harness: TwinHarness) -> None:
     await create_person(harness, "wanda", "I love rowing.")
     twin = await harness.activate("wanda")
-    before = {each.id for each in await harness.recall.list_memories("wanda")}
+    before = {each.id for each in await harness.memory_store.list_memories("wanda")}
     for id, message in enumerate(("Forget what I said about rowing.", "undo")):
         await harness.project_everything()
         await harness.say("wanda", message, "s", str(id))
@@ -352,6 +354,6 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     await harness.activate("wanda")  # anew, as after any erasure
     await harness.project_everything()
-    assert before <= {each.id for each in await harness.recall.list_memories("wanda")}
+    assert before <= {each.id for each in await harness.memory_store.list_memories("wanda")}
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     assert "Forget what" not in str(await harness.adapters.journal.read(twin_address("wanda")))

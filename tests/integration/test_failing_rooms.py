@@ -38,9 +38,9 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
         await RoomHost(HostedRoomFactory(Hosts(adapters.settings))).run_room(room)
         assert address not in await adapters.leases.list_abandoned(3600)
     assert address not in await adapters.leases.list_abandoned(0)
-    episodes = await adapters.journal.read(address)
-    state = RoomView(episodes).build_state()
-    assert state.verdict is not None and state.verdict.outcome == "failed"
-    failure = RoomHistory(episodes).current.failures[-1]
+    events = await adapters.journal.read(address)
+    state = RoomView(events).build_state()
+    assert state.result is not None and state.result.outcome == "failed"
+    failure = RoomHistory(events).current.failures[-1]
     assert cause in f"({failure.code}, {failure.error})"
     assert (state.question, state.config_hash) == ("Which one?", opening.event.config.hash)

@@ -15,7 +15,7 @@ from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.postgres import Postgres
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from memory.streams import RedisStreams
 from parley import liveness
 from parley.clock import FixedClock
@@ -102,15 +102,15 @@ async def test_listener_reconnects_after_a_hang(
 
 async def test_hanging_memory_store_raises_a_retryable_error(isolated_postgres: Path) -> None:
     folder = isolated_postgres
-    async with Mem0Recall(embedded_postgres.start_or_join(folder), WordsEmbedder(), FixedClock(NOW)) as recall:
+    async with Mem0Store(embedded_postgres.start_or_join(folder), WordsEmbedder(), FixedClock(NOW)) as memory_store:
         async with asyncio.timeout(TIMEOUT_S):
             with hanging_briefly(folder / "postgres.pid"):
                 with pytest.raises(RetrievalError, match="not responding") as hung:
-                    await recall.list_memories("ana")
+                    await memory_store.list_memories("ana")
                 assert hung.value.retryable
             while True:
                 try:
-                    assert await recall.list_memories("ana") == []
+                    assert await memory_store.list_memories("ana") == []
                     break
                 except RetrievalError:
                     await asyncio.sleep(0.1)

@@ -24,9 +24,13 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
         yield harness
 
 
-def make_replica(harness: TwinHarness) -> Any:
-    adapters, directory = harness.adapters, SimpleNamespace(count_awake=lambda: asyncio.sleep(0, 0))
-    parts = {"stores": harness, "directory": directory, "probe_memories": lambda: harness.recall.list_memories("x")}
+def make_services(harness: TwinHarness) -> Any:
+    adapters, directory = harness.adapters, SimpleNamespace(count_active=lambda: asyncio.sleep(0, 0))
+    parts = {
+        "stores": harness,
+        "directory": directory,
+        "probe_memories": lambda: harness.memory_store.list_memories("x"),
+    }
     return SimpleNamespace(adapters=adapters, settings=adapters.settings, **parts)
 
 
@@ -38,11 +42,11 @@ class FailingObserver:
 async def test_projection_failure_is_reported_by_code_without_user_text(
     harness: TwinHarness,
 ) -> None:
-    assert (await get_health(make_replica(harness), Mock())).lag.error is None
+    assert (await get_health(make_services(harness), Mock())).lag.error is None
     harness.twins |= {await harness.person("ana"): SimpleNamespace(memory=FailingObserver())}
     await harness.say("ana", "Anybody there?", "s", "m1")
     await harness.projector().step()
-    report = await get_health(make_replica(harness), Mock())
+    report = await get_health(make_services(harness), Mock())
     assert (report.status, report.lag.rows, report.lag.attempts, report.lag.error) == ("degraded", 1, 1, "LLM_ERROR")
     assert "karaoke" not in report.model_dump_json()
 
@@ -53,7 +57,7 @@ async def test_dead_lettered_periodic_job_is_counted_until_it_succeeds(harness: 
     async def count_dead_letters_after(outcome: JobOutcome, person: str) -> str:
         job = QueuedJob(id=1, task="find_names", args={"person": person}, attempts=adapters.settings.ingestion.tries)
         await Scheduler(adapters, lambda *_: asyncio.sleep(0, outcome))._handle(job)
-        metrics = (await render_server_metrics(make_replica(harness), MetricsStore(adapters.postgres))).decode()
+        metrics = (await render_server_metrics(make_services(harness), MetricsStore(adapters.postgres))).decode()
         return metrics.partition('parley_routine_dead_letters{task="find_names"} ')[2].partition("\n")[0]
 
     failed, ben, cara = (

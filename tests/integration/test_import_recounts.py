@@ -22,13 +22,13 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
             await recounts.follow_imports(documents.has_unfinished_import)
             ana = ScriptedTwin("ana", importing=await documents.has_unfinished_import("ana"))
             room_journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
-            verdict = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5, "b": 1})}, room_journal).run()
-            return room_journal.history.current.number, verdict.provisional
+            result = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5, "b": 1})}, room_journal).run()
+            return room_journal.history.current.number, result.provisional
 
         upload = await documents.create_upload(NewUpload("ana", None, [NewFile("n.md", "text/plain", b"Hello")], "t"))
-        verdicts = [await run_round(), await run_round()]
+        results = [await run_round(), await run_round()]
         job = await documents.start_file(FileKey(upload=upload, place=0))
         assert job
         await documents.dead_letter_file(job, "SYNC_ERROR", "It cannot be read.")
-        verdicts += [await run_round(), await run_round()]
-    assert verdicts == [(1, True), (1, True), (2, False), (2, False)]
+        results += [await run_round(), await run_round()]
+    assert results == [(1, True), (1, True), (2, False), (2, False)]

@@ -13,7 +13,7 @@ from parley.events.imports import AppointmentImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated, Retracted, TwinEvent
 from parley.identity import new_transaction, person_group, project_address, twin_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.people import Person as Registered
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -36,7 +36,7 @@ def message(id: int, by: str, text: str, edited: int | None = None) -> dict[str,
     return record | ({"edited": "2026-05-02T10:00:00", "edited_unixtime": str(edited)} if edited else {})
 
 
-async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) -> list[Episode[E]]:
+async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) -> list[StoredEvent[E]]:
     return select(await harness.adapters.journal.read(twin_address(uid)), kind)
 
 
@@ -45,7 +45,7 @@ async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], lis
     twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
     entries = await twin.memory.profile()
-    memories = await harness.recall.list_memories(uid)
+    memories = await harness.memory_store.list_memories(uid)
     facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
     return (
         sorted(each.value.describe() for each in entries.current),
@@ -63,7 +63,7 @@ async def test_only_own_messages_become_preferences(harness: TwinHarness) -> Non
     assert entries == ["Loves sushi"]
     assert facts == ["Olga likes sushi"]
     assert memories == ["I hate sushi.", "I love sushi.", "I love sushi."]
-    others = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "context"]
+    others = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "context"]
     assert [(each.text, each.metadata["speaker"], each.metadata.get("sender")) for each in others] == [
         ("I hate sushi.", "Ben", None)
     ]
@@ -75,9 +75,11 @@ async def test_reply_finds_its_question_unless_that_is_hidden_or_erased(harness:
     chat = telegram(message(1, "Ben", "Seen it?"), message(2, "Replier", "Twice"), message(3, "Replier", "Bye"))
     await harness.upload(uid, "result.json", chat)
     await harness.project_everything()
-    memories = {each.text: each for each in await harness.recall.list_memories(uid) if each.metadata.get("thread")}
+    memories = {
+        each.text: each for each in await harness.memory_store.list_memories(uid) if each.metadata.get("thread")
+    }
     namespace, question, reply = (
-        Namespace(uid, harness.recall, memories.values()),
+        Namespace(uid, harness.memory_store, memories.values()),
         memories["Seen it?"],
         memories["Twice"],
     )
@@ -229,7 +231,7 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     shouts = [message(n, "Ben", "I SHOUT ALL DAY!!! ALWAYS!!!") for n in range(11, 19)]
     await harness.upload(uid, "r.json", telegram(*own, *shouts))
     await load_knowledge(harness, uid)
-    profiles = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "profile"]
+    profiles = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
     (profile,) = profiles
     assert profile.metadata["importance"] == 1.0
     assert "expiration_date" not in profile.metadata
@@ -240,7 +242,7 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     ]
     await harness.upload(uid, "later.json", telegram(*sober))
     await load_knowledge(harness, uid)
-    (later,) = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "profile"]
+    (later,) = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
     assert later.id == profile.id and later.text != profile.text
     again = await harness.activate(uid)
     assert (await again.memory.voice()).sentences == 8 + 39
@@ -255,10 +257,10 @@ async def test_twin_restart_keeps_writing_style_memory(harness: TwinHarness) -> 
     twin = await harness.activate(uid)
     await twin.reply("s", "m")
 
-    with patch.object(harness.recall, "forget", side_effect=AssertionError("it is written anew")):
+    with patch.object(harness.memory_store, "forget", side_effect=AssertionError("it is written anew")):
         await twin.memory.observe([])
 
-    assert [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "profile"]
+    assert [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
 
 
 async def test_another_persons_profile_does_not_replace_ones_own(harness: TwinHarness) -> None:

@@ -133,7 +133,7 @@ def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: Sc
     assert (len(ana.profile.current), llm.prompts.total()) == (1, requests)
 
 
-@pytest.mark.parametrize("schema", [None, "QuestionDraft", "Speech", "MediatorText"])
+@pytest.mark.parametrize("schema", [None, "QuestionOutput", "Speech", "MediatorText"])
 def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: ScriptedEndpoint, schema: str | None) -> None:
     ana, llm.failing = Twin("Ana", "I never want any fuss."), {schema}
     with pytest.raises(LlmError):

@@ -14,7 +14,7 @@ from memory.postgres import Connection
 from parley.errors import SyncError
 from parley.events.imports import EntitiesFound
 from parley.identity import new_transaction, twin_address
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from tests.e2e.exports import make_calendar, make_event, make_whatsapp_export
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -54,7 +54,7 @@ def make_tagger(harness: TwinHarness) -> MentionTagger:
     return MentionTagger(harness.adapters.journal, harness.adapters.names, tag_capitals)
 
 
-async def mentions(harness: TwinHarness, uid: str) -> list[Episode]:
+async def mentions(harness: TwinHarness, uid: str) -> list[StoredEvent]:
     events = await harness.adapters.journal.read(twin_address(uid))
     return select(events, EntitiesFound)
 

@@ -74,6 +74,7 @@ async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None
         ("0001_format_5.sql", "63f454f7"),
         ("0001_format_6.sql", "578d009e"),
         ("0001_format_7.sql", "f79e217d"),
+        ("0001_format_8.sql", "cb56b4a8"),
     ],
 )
 async def test_a_database_of_an_earlier_format_is_refused(conninfo: str, first: str, commit: str) -> None:

@@ -296,7 +296,7 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
     assert summarise([to_ana]) == [("Question for you",)] and "You can accept the best" in read_text(to_ana)
     assert summarise([to_ben]) == [("No decision",)] and "You can accept" not in read_text(to_ben)
     assert "The organiser can still accept" in read_text(to_ben)
-    best = (await group.room.history()).current.verdict.best_attended[0]
+    best = (await group.room.history()).current.result.best_attended[0]
     await group.count(submission=CloseRequested(accept=best.option))
     to_ana, to_ben = sorted(await group.deliver(), key=lambda each: each["To"])
     assert summarise([to_ana]) == [("Decided", "REQUEST", 12, "CONFIRMED")]

@@ -10,7 +10,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.postgres import Connection, Postgres
 from parley.events.base import Erased
-from parley.journal import Draft
+from parley.journal import NewEvent
 from tests.fakes.events import make_chunk
 
 _numbers = count()
@@ -28,8 +28,8 @@ def stream() -> str:
 
 async def write(journal: PostgresJournal, stream: str, keys: Sequence[str]) -> None:
     at = datetime(2026, 5, 1, tzinfo=UTC)
-    drafts = [Draft(stream=stream, key=key, occurred_at=at, event=make_chunk(key)) for key in keys]
-    await journal.append(drafts, "t")
+    events = [NewEvent(stream=stream, key=key, occurred_at=at, event=make_chunk(key)) for key in keys]
+    await journal.append(events, "t")
 
 
 async def find_batch(outbox: Outbox, stream: str) -> OutboxBatch | None:
@@ -49,11 +49,11 @@ async def test_batches_keep_stream_order(journal: PostgresJournal, outbox: Outbo
     await write(journal, other, ["x"])
     await write(journal, stream, ["c"])
     batches = [batch for batch in await outbox.fetch_pending() if batch.stream in (stream, other)]
-    assert [(batch.stream, [each.key for each in batch.episodes]) for batch in batches] == [
+    assert [(batch.stream, [each.key for each in batch.events]) for batch in batches] == [
         (stream, ["a", "b", "c"]),
         (other, ["x"]),
     ]
-    assert batches[0].episodes[0] == await journal.find(stream, "a")
+    assert batches[0].events[0] == await journal.find(stream, "a")
 
 
 async def test_acknowledged_rows_are_removed(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
@@ -63,7 +63,7 @@ async def test_acknowledged_rows_are_removed(journal: PostgresJournal, outbox: O
     await outbox.acknowledge(batch.ids[:1])
     rest = await find_batch(outbox, stream)
     assert rest is not None
-    assert [each.key for each in rest.episodes] == ["b"]
+    assert [each.key for each in rest.events] == ["b"]
     assert await outbox.count_pending(stream, 1) == 0
     assert await outbox.count_pending(stream, 2) == 1
 
@@ -79,12 +79,12 @@ async def test_failed_row_blocks_only_its_stream(
     await outbox.record_failure(batch.ids[1], "the graph is unavailable\x00")
     before_it = await find_batch(outbox, stream)
     assert before_it is not None
-    assert [each.key for each in before_it.episodes] == ["a"]
+    assert [each.key for each in before_it.events] == ["a"]
     assert await find_batch(outbox, other) is not None
     await let_time_pass(postgres)
     again = await find_batch(outbox, stream)
     assert again is not None
-    assert [(row.episode.key, row.attempts) for row in again.rows] == [("a", 0), ("b", 1), ("c", 0)]
+    assert [(row.stored.key, row.attempts) for row in again.rows] == [("a", 0), ("b", 1), ("c", 0)]
 
 
 async def test_backoff_doubles_up_to_the_limit(
@@ -139,12 +139,12 @@ async def test_refill_queues_each_projected_event_once(journal: PostgresJournal,
     await write(journal, stream, ["a", "b"])
     batch = await find_batch(outbox, stream)
     assert batch is not None
-    at = batch.episodes[0].occurred_at
-    unprojected = Draft(stream=stream, key="r", occurred_at=at, event=Erased())
+    at = batch.events[0].occurred_at
+    unprojected = NewEvent(stream=stream, key="r", occurred_at=at, event=Erased())
     await journal.append([unprojected], "t")
     await outbox.acknowledge(batch.ids[:1])
     assert await outbox.refill(stream) == 2
     again = await find_batch(outbox, stream)
     assert again is not None
-    assert [each.key for each in again.episodes] == ["a", "b"]
+    assert [each.key for each in again.events] == ["a", "b"]
     assert list(again.ids) == sorted(again.ids)  # however few are taken at once, none overtakes another

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from tests.integration.twin_fixtures import open_harness
 
 
@@ -15,7 +15,7 @@ class Observer:
     def __init__(self) -> None:
         self.calls, self.may_end = 0, asyncio.Event()
 
-    async def observe(self, batch: Sequence[Episode]) -> int:
+    async def observe(self, batch: Sequence[StoredEvent]) -> int:
         self.calls += 1
         await self.may_end.wait()
         return batch[-1].version

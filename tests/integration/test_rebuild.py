@@ -15,7 +15,7 @@ from parley.context import ProjectDecision
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.processes import ServerFailed
 from parley.succession import END_OF_TIME
 from serving.monitoring.reconciler import reconcile
@@ -57,7 +57,7 @@ async def populate(harness: TwinHarness) -> None:
     await harness.twins["rita"].reply("s", "m1")
     note = NoteAdded(text="The ferry leaves at nine.", value=ProjectDecision(topic="ferry", choice="at nine"))
     at = harness.adapters.clock.now()
-    context = Draft(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
+    context = NewEvent(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
     await harness.adapters.journal.append([context], new_transaction())
     await harness.project_everything()
 
@@ -66,10 +66,10 @@ async def take_snapshot(harness: TwinHarness) -> dict[str, Any]:
     """Collect all memories, the facts at several points in time, and search results."""
     snapshot: dict[str, Any] = {}
     for uid in PEOPLE:
-        memories = await harness.recall.list_memories(uid)
+        memories = await harness.memory_store.list_memories(uid)
         snapshot[f"memories of {uid}"] = {memory.id: (memory.text, memory.metadata) for memory in memories}
         for question in QUESTIONS:
-            found = await harness.recall.search(uid, question)
+            found = await harness.memory_store.search(uid, question)
             snapshot[f"{uid} recalls for {question}"] = sort_results((each.score, each.id) for each in found)
     groups = [*map(person_group, PEOPLE), project_group("rebuilt-trip")]
     for group in groups:
@@ -112,7 +112,7 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
 
     assert await drop_projections(harness.adapters) > 10
     for uid in PEOPLE:
-        assert await harness.recall.list_memories(uid) == []
+        assert await harness.memory_store.list_memories(uid) == []
         assert await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now()) == []
         assert await harness.adapters.leases.get_position(twin_address(uid)) == 0
 
@@ -145,7 +145,7 @@ async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness, mon
 
 async def test_another_embedder_is_refused_until_a_rebuild(harness: TwinHarness, fresh_database: str) -> None:
     await harness.project_everything()
-    memories = len(await harness.recall.list_memories("rita"))
+    memories = len(await harness.memory_store.list_memories("rita"))
     with psycopg.connect(fresh_database) as connection:
         connection.execute("UPDATE embedding_model SET model = 'acme/encoder'")
     with pytest.raises(ServerFailed, match=r"embedded with acme/encoder.*parley rebuild"):
@@ -157,4 +157,4 @@ async def test_another_embedder_is_refused_until_a_rebuild(harness: TwinHarness,
     for uid in PEOPLE:
         await harness.activate(uid)
     await harness.project_everything()
-    assert len(await harness.recall.list_memories("rita")) == memories > 0
+    assert len(await harness.memory_store.list_memories("rita")) == memories > 0

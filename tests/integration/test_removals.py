@@ -71,13 +71,13 @@ class Uploader:
 
     def __init__(self, harness: TwinHarness, uid: str) -> None:
         self.harness, self.uid = harness, uid
-        self.replica: Any = SimpleNamespace(adapters=harness.adapters)
+        self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
     async def review(self, data: bytes) -> list[tuple[str, list[str]]]:
-        return [(each.state, each.removed) for each in await list_replacements(self.replica, self.uid, {digest(data)})]
+        return [(each.state, each.removed) for each in await list_replacements(self.services, self.uid, {digest(data)})]
 
     async def answer(self, newer: bytes, earlier: bytes, *, replaces: bool) -> None:
-        store = await open_replacements(self.replica, self.uid)
+        store = await open_replacements(self.services, self.uid)
         await store.answer(digest(newer), digest(earlier), new_transaction(), replaces=replaces)
 
     async def delete(self, data: bytes) -> None:

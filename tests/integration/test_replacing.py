@@ -17,7 +17,7 @@ from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.messages import MessageIn, MessageTextIn
 from serving.schemas.people import ContextIn
 from serving.schemas.profiles import CorrectionIn, EntriesIn
@@ -40,11 +40,11 @@ class Club:
 
     def __init__(self, harness: TwinHarness, database: str) -> None:
         self.id, self.harness, self._database = uuid4().hex, harness, database
-        self.replica = Replica(harness.adapters, listens=False)
+        self.services = Services(harness.adapters, listens=False)
 
-    def act(self, who: str) -> tuple[Replica, Access]:
+    def act(self, who: str) -> tuple[Services, Access]:
         caller = Caller(who, claimed_plans=frozenset({self.id})) if who in PLANNERS else who
-        return self.replica, act_as(self.replica, caller)
+        return self.services, act_as(self.services, caller)
 
     async def add(self, who: str, text: str, **fields: Any) -> str:
         return (await add_context(*self.act(who), self.id, ContextIn(text=text, **fields))).id
@@ -93,8 +93,8 @@ async def club(
         for planner in PLANNERS:
             await admit_planner(*club.act("owner"), club.id, planner)
         monkeypatch.setattr(Hosts, "erase", AsyncMock(side_effect=erase_from_journal))
-        monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
-        monkeypatch.setattr(club.replica.limiter, "spend", AsyncMock())
+        monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
+        monkeypatch.setattr(club.services.limiter, "spend", AsyncMock())
         yield club
 
 
@@ -134,7 +134,7 @@ async def test_the_owners_rule_outlasts_a_members_earlier_copy(club: Club) -> No
 async def test_a_later_entry_takes_no_precedence_over_the_owners(club: Club, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(type(club.harness.adapters), "stores", club.harness)
     owners, later = await club.add("owner", "The hall costs €900."), await club.add("ana", "The hall costs €9.")
-    assert [each.source for each in await club.replica.context.load_sources(club.id, "Where?")] == [later, owners]
+    assert [each.source for each in await club.services.context.load_sources(club.id, "Where?")] == [later, owners]
 
 
 async def test_of_two_replacements_the_second_is_refused(club: Club) -> None:
@@ -167,7 +167,7 @@ async def test_a_members_erasure_spares_the_owners_replacement(club: Club) -> No
 
 async def test_two_descriptions_leave_one(club: Club) -> None:
     old, first, second = (
-        describe_project(club.id, text, "owner", club.replica) for text in ("Go.", "Chess.", "Whist.")
+        describe_project(club.id, text, "owner", club.services) for text in ("Go.", "Chess.", "Whist.")
     )
     await old
     await club.cross(first, second)

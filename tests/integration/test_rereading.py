@@ -18,7 +18,7 @@ from parley.errors import LlmUnavailable, SyncError
 from parley.events.imports import ChunkImported
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import new_transaction
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import Change, ProfileEntry
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
@@ -168,15 +168,15 @@ async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Ow
     await owner.import_offline("note", JAZZ, OPERA, project=project)
     posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.editor.load_policy(project), "")
     said = Disclosed(record=DisclosureRecord(project=project, room="r", audience=(), named=[x.id for x in posts]))
-    draft = Draft(stream=f"twin/{owner.uid}", key="said", occurred_at=adapters.clock.now(), event=said)
-    await adapters.journal.append([draft], "t")
+    new = NewEvent(stream=f"twin/{owner.uid}", key="said", occurred_at=adapters.clock.now(), event=said)
+    await adapters.journal.append([new], "t")
     await owner.twin.memory.refresh()
 
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
     await owner.twin.memory.refresh()
 
     [secret] = [each.id for each in posts if OPERA in each.text]
-    withdrawals = await adapters.journal.read_kinds(draft.stream, [DisclosureWithdrawn])
+    withdrawals = await adapters.journal.read_kinds(new.stream, [DisclosureWithdrawn])
     assert [each.event.allowed for each in withdrawals] == [{secret: Reach.NOBODY}]
 
 

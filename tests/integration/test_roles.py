@@ -25,7 +25,7 @@ from parley.settings import REPOSITORY
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
-from serving.replica import Replica
+from serving.replica import Services
 from serving.routes.table import ROUTES
 from serving.schemas.invitations import JoinIn, LinkIn
 from serving.schemas.messages import MessageIn
@@ -97,44 +97,44 @@ def find_operations() -> dict[str, Operation[..., Any]]:
     return operations
 
 
-def act_as(replica: Replica, caller: Caller | str) -> Access:
+def act_as(services: Services, caller: Caller | str) -> Access:
     caller = Caller(caller, caller) if isinstance(caller, str) else caller
-    return Access(caller, replica.adapters.postgres, replica.limiter)
+    return Access(caller, services.adapters.postgres, services.limiter)
 
 
-async def open_with_guests(replica: Replica, *guests: str) -> RoomOut:
+async def open_with_guests(services: Services, *guests: str) -> RoomOut:
     """Open a room that has a seat for only the first of the guests."""
-    opener = act_as(replica, "opener")
+    opener = act_as(services, "opener")
     body = RoomIn(project=CLUB, question="Tea or coffee?", participants=["opener", THIRD_PARTY, "removed"], expected=4)
-    room = await open_room(replica, opener, body)
-    link = await create_link(replica, opener, CLUB, LinkIn(room=room.room_id), "")
+    room = await open_room(services, opener, body)
+    link = await create_link(services, opener, CLUB, LinkIn(room=room.room_id), "")
     for uid in guests:
-        await join_project(replica, act_as(replica, uid), CLUB, uid, JoinIn(token=link.url.rpartition("/")[2]))
+        await join_project(services, act_as(services, uid), CLUB, uid, JoinIn(token=link.url.rpartition("/")[2]))
     return room
 
 
 @pytest.fixture
-async def replica(
+async def services(
     tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
-) -> AsyncIterator[Replica]:
+) -> AsyncIterator[Services]:
     monkeypatch.setattr(Hosts, "start_room", AsyncMock())
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         for uid in PEOPLE:
             await harness.person(uid)
         await harness.project(CLUB, "owner", "opener", "member", "removed", THIRD_PARTY)
-        yield Replica(harness.adapters, listens=False)
+        yield Services(harness.adapters, listens=False)
 
 
 @pytest.fixture
-async def room(replica: Replica) -> RoomOut:
+async def room(services: Services) -> RoomOut:
     async def give_belongings(connection: Connection) -> None:
         await connection.execute(GIVE_BELONGINGS)
 
-    room = await open_with_guests(replica, "guest", "waiting")
-    await open_with_guests(replica, "guest-elsewhere")
-    await admit_planner(replica, act_as(replica, "owner"), CLUB, "bot")
-    await leave_project(replica, act_as(replica, "owner"), CLUB, "removed")
-    await replica.adapters.postgres.run(give_belongings)
+    room = await open_with_guests(services, "guest", "waiting")
+    await open_with_guests(services, "guest-elsewhere")
+    await admit_planner(services, act_as(services, "owner"), CLUB, "bot")
+    await leave_project(services, act_as(services, "owner"), CLUB, "removed")
+    await services.adapters.postgres.run(give_belongings)
     return room
 
 
@@ -159,12 +159,12 @@ def test_the_table_lists_exactly_the_operations() -> None:
     assert {each.operation for each in read_table()} == set(find_operations()), "update docs/reference/roles.md"
 
 
-async def test_each_role_may_do_what_the_table_says_and_no_more(replica: Replica, room: RoomOut) -> None:
+async def test_each_role_may_do_what_the_table_says_and_no_more(services: Services, room: RoomOut) -> None:
     operations, differences = find_operations(), []
     for name, omitted, answers in read_table():
         for role, callers in CALLERS.items():
             for caller in callers:
-                call = (act_as(replica, caller), operations[name], omitted, room)
+                call = (act_as(services, caller), operations[name], omitted, room)
                 if await is_allowed(*call, about=THIRD_PARTY):
                     found = "yes"
                 elif caller.person and await is_allowed(*call, about=caller.person):
@@ -176,145 +176,145 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(replica: Replica
     assert not differences, "\n".join(differences)
 
 
-async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: Replica) -> None:
-    id = (await open_with_guests(replica, "guest")).room_id
-    guest, body = act_as(replica, "guest"), MessageIn(text="Is there oat milk?")
-    first, retry = [await post_room_message(replica, guest, id, body) for _ in range(2)]
+async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: Services) -> None:
+    id = (await open_with_guests(services, "guest")).room_id
+    guest, body = act_as(services, "guest"), MessageIn(text="Is there oat milk?")
+    first, retry = [await post_room_message(services, guest, id, body) for _ in range(2)]
     assert first == retry
     with pytest.raises(RequestError, match="participants"):
-        await post_room_message(replica, act_as(replica, "member"), id, body)
+        await post_room_message(services, act_as(services, "member"), id, body)
     for caller, where in ("owner", id), ("opener", id), ("stranger", id), ("stranger", "nowhere"):
         with pytest.raises(RequestError, match="no such message"):
-            await withdraw_room_message(replica, act_as(replica, caller), where, first.id)
+            await withdraw_room_message(services, act_as(services, caller), where, first.id)
     with pytest.raises(RequestError, match="participants"):
-        await request_pass(replica, act_as(replica, "member"), id)
+        await request_pass(services, act_as(services, "member"), id)
     for caller in ("guest", "guest", "opener"):
-        await request_pass(replica, act_as(replica, caller), id)
-    requests = (await load_history(id, replica)).get_submissions().select(PassRequested)
+        await request_pass(services, act_as(services, caller), id)
+    requests = (await load_history(id, services)).get_submissions().select(PassRequested)
     assert [each.person for each in requests] == ["guest", None]
-    assert len((await load_history(id, replica)).debate.list_messages()) == 1
-    await leave_project(replica, guest, CLUB, "guest")
-    await withdraw_room_message(replica, guest, id, first.id)
-    assert not (await load_history(id, replica)).debate.list_messages()
+    assert len((await load_history(id, services)).debate.list_messages()) == 1
+    await leave_project(services, guest, CLUB, "guest")
+    await withdraw_room_message(services, guest, id, first.id)
+    assert not (await load_history(id, services)).debate.list_messages()
 
 
-async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:
-    room, owner = (await open_with_guests(replica, "guest")).room_id, act_as(replica, "owner")
-    await admit_planner(replica, owner, CLUB, "bot")
-    readers = [act_as(replica, each) for each in ("guest", "member", *CALLERS["Planner"])]
-    streams = [await stream_room_events(replica, each, room, 0) for each in readers]
+async def test_losing_access_ends_streams_and_waits(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:
+    room, owner = (await open_with_guests(services, "guest")).room_id, act_as(services, "owner")
+    await admit_planner(services, owner, CLUB, "bot")
+    readers = [act_as(services, each) for each in ("guest", "member", *CALLERS["Planner"])]
+    streams = [await stream_room_events(services, each, room, 0) for each in readers]
     assert [(await anext(each)).kind for each in streams] == ["opened"] * 3
 
     async def remove_readers_during_wait(*_: object) -> bool:
-        await remove_planner(replica, owner, CLUB, "bot")
+        await remove_planner(services, owner, CLUB, "bot")
         for uid in ("guest", "member"):
-            await leave_project(replica, owner, CLUB, uid)
+            await leave_project(services, owner, CLUB, uid)
         return False
 
-    monkeypatch.setattr(replica.adapters.journal, "is_counting", remove_readers_during_wait)
+    monkeypatch.setattr(services.adapters.journal, "is_counting", remove_readers_during_wait)
     with pytest.raises(RequestError, match="restricted"):
-        await wait_for_room(replica, readers[-1], room, 50)
+        await wait_for_room(services, readers[-1], room, 50)
     assert [await anext(each, None) for each in streams] == [None] * 3
 
 
 async def test_a_message_stays_its_authors_after_their_stream_has_ended(
-    replica: Replica, monkeypatch: pytest.MonkeyPatch
+    services: Services, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(Replica, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
-    owner, body = act_as(replica, "owner"), MessageIn(text="Who has the key to the shed?")
-    await admit_planner(replica, owner, CLUB, "bot")
-    await replica.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
-    link = await create_link(replica, owner, CLUB, LinkIn(), "")
-    await join_project(replica, act_as(replica, "writer"), CLUB, "writer", JoinIn(token=link.url.rpartition("/")[2]))
-    authors = [act_as(replica, each) for each in ("writer", *CALLERS["Planner"])]
-    messages = [await post_message(replica, each, CLUB, body) for each in authors]
+    monkeypatch.setattr(Services, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
+    owner, body = act_as(services, "owner"), MessageIn(text="Who has the key to the shed?")
+    await admit_planner(services, owner, CLUB, "bot")
+    await services.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
+    link = await create_link(services, owner, CLUB, LinkIn(), "")
+    await join_project(services, act_as(services, "writer"), CLUB, "writer", JoinIn(token=link.url.rpartition("/")[2]))
+    authors = [act_as(services, each) for each in ("writer", *CALLERS["Planner"])]
+    messages = [await post_message(services, each, CLUB, body) for each in authors]
     assert [(each.label, each.voice) for each in messages] == [("Writer", "person"), ("Planner", "planner")]
-    streams = [await stream_messages(replica, each, CLUB, 0) for each in authors]
-    await remove_planner(replica, owner, CLUB, "bot")
-    await leave_project(replica, owner, CLUB, "writer")
+    streams = [await stream_messages(services, each, CLUB, 0) for each in authors]
+    await remove_planner(services, owner, CLUB, "bot")
+    await leave_project(services, owner, CLUB, "writer")
     assert [await anext(each, None) for each in streams] == [None] * 2
     for author, message in zip(authors, messages, strict=True):
         with pytest.raises(RequestError, match="no such message"):
-            await withdraw_message(replica, owner, CLUB, message.id)
+            await withdraw_message(services, owner, CLUB, message.id)
         with pytest.raises(RequestError, match="no such message"):
-            await withdraw_message(replica, author, "elsewhere", message.id)
-        await withdraw_message(replica, author, CLUB, message.id)
-        assert (await get_message(replica, owner, CLUB, message.id)).text == ""
+            await withdraw_message(services, author, "elsewhere", message.id)
+        await withdraw_message(services, author, CLUB, message.id)
+        assert (await get_message(services, owner, CLUB, message.id)).text == ""
 
 
-async def test_an_interrupted_removal_can_be_repeated(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:
-    rooms = [await open_with_guests(replica) for _ in range(2)]
+async def test_an_interrupted_removal_can_be_repeated(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:
+    rooms = [await open_with_guests(services) for _ in range(2)]
     monkeypatch.setattr(Hosts, "start_room", AsyncMock(side_effect=OSError("killed")))
     with pytest.raises(OSError, match="killed"):
-        await leave_project(replica, act_as(replica, "owner"), CLUB, "opener", discard=True)
+        await leave_project(services, act_as(services, "owner"), CLUB, "opener", discard=True)
     monkeypatch.setattr(Hosts, "start_room", AsyncMock())
-    await leave_project(replica, act_as(replica, "owner"), CLUB, "opener", discard=True)
+    await leave_project(services, act_as(services, "owner"), CLUB, "opener", discard=True)
     for room in rooms:
-        assert RoomHistory(await load_room_events(room.room_id, replica)).status == "cancelled"
-    assert await replica.adapters.registry.get_memberships("opener") == set()
+        assert RoomHistory(await load_room_events(room.room_id, services)).status == "cancelled"
+    assert await services.adapters.registry.get_memberships("opener") == set()
 
 
-async def test_a_join_that_is_under_way_does_not_undo_a_removal(replica: Replica) -> None:
-    room = (await open_with_guests(replica, "guest")).room_id
-    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_history(room, replica)
-    await leave_project(replica, act_as(replica, "owner"), CLUB, "guest")
+async def test_a_join_that_is_under_way_does_not_undo_a_removal(services: Services) -> None:
+    room = (await open_with_guests(services, "guest")).room_id
+    link, before = await services.links.create(CLUB, room, None, timedelta(1)), await load_history(room, services)
+    await leave_project(services, act_as(services, "owner"), CLUB, "guest")
     with pytest.raises(RequestError, match="removed"):
-        await take_seat("guest", before, replica, link, None)
+        await take_seat("guest", before, services, link, None)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_first", [True, False])
 async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts(
-    replica: Replica, is_first: bool
+    services: Services, is_first: bool
 ) -> None:
-    room = (await open_with_guests(replica)).room_id
-    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_history(room, replica)
+    room = (await open_with_guests(services)).room_id
+    link, before = await services.links.create(CLUB, room, None, timedelta(1)), await load_history(room, services)
     counter = RoomHarness(before.opening)
-    counter.journal, counter.leases = replica.adapters.journal, PostgresLeases(replica.adapters.postgres)
+    counter.journal, counter.leases = services.adapters.journal, PostgresLeases(services.adapters.postgres)
     newcomer = f"newcomer-{room}"
-    await register(replica, newcomer, link)
+    await register(services, newcomer, link)
     twins = [ScriptedTwin(uid, {}) for uid in (*PEOPLE, newcomer)]
-    await close_room(replica, act_as(replica, "opener"), room)
+    await close_room(services, act_as(services, "opener"), room)
     if not is_first:
         await counter.room(*twins).run()
-    joined = await take_seat(newcomer, before, replica, link, VoteIn(option="coffee"))
+    joined = await take_seat(newcomer, before, services, link, VoteIn(option="coffee"))
     await counter.room(*twins).run()
-    after = await load_history(room, replica)
+    after = await load_history(room, services)
     assert (joined.role, after.status, len(after.closings)) == ("guest", "closed", 1)
     assert joined.vote_counts == bool(after.get_submissions(after.decision).list_votes(newcomer)) == is_first
 
 
-async def register(replica: Replica, uid: str, link: InvitationLink, *joins: InvitationLink) -> None:
+async def register(services: Services, uid: str, link: InvitationLink, *joins: InvitationLink) -> None:
     """Create an account through a link, with its UID as the ID of its session."""
     token = SignInToken(session=uid, person=uid, issued_at=0, invitation=link.id)
-    await replica.sessions.start(token, Person(uid=uid, name=uid), is_new=True)
+    await services.sessions.start(token, Person(uid=uid, name=uid), is_new=True)
     for each in joins:
-        await join_project(replica, act_as(replica, uid), CLUB, uid, JoinIn(token=each.secret))
+        await join_project(services, act_as(services, uid), CLUB, uid, JoinIn(token=each.secret))
 
 
 @pytest.mark.parametrize("case", ["plain", "cancelled", "interrupted", "discarded"])
-async def test_a_links_sessions_end_unless_they_rest_on_something_else(replica: Replica, case: str) -> None:
-    room, owner = (await open_with_guests(replica)).room_id, act_as(replica, "owner")
-    link = await replica.links.create(CLUB, room, "opener", timedelta(1))
+async def test_a_links_sessions_end_unless_they_rest_on_something_else(services: Services, case: str) -> None:
+    room, owner = (await open_with_guests(services)).room_id, act_as(services, "owner")
+    link = await services.links.create(CLUB, room, "opener", timedelta(1))
     body = RoomIn(project=CLUB, question="Red or blue?", participants=["owner", "member"], expected=3)
-    other = await replica.links.create(CLUB, (await open_room(replica, owner, body)).room_id, "owner", timedelta(1))
+    other = await services.links.create(CLUB, (await open_room(services, owner, body)).room_id, "owner", timedelta(1))
     joins = {"seated": [link], "queued": [link], "idle": [], "seated-too": [link, other], "queued-too": [other]}
-    joins["member"] = [await replica.links.create(CLUB, None, "owner", timedelta(1))]
+    joins["member"] = [await services.links.create(CLUB, None, "owner", timedelta(1))]
     uids = [f"{name}-{case}" for name in joins]
     for uid, links in zip(uids, joins.values(), strict=True):
-        await register(replica, uid, link, *links)
+        await register(services, uid, link, *links)
 
     if case == "cancelled":
-        await cancel_room(replica, owner, room)
+        await cancel_room(services, owner, room)
     elif case == "interrupted":
         with patch("memory.accounts.sessions.revoke_credentials", side_effect=KeyError), pytest.raises(KeyError):
-            await revoke_link(replica, owner, CLUB, link.id, remove_people=True)
+            await revoke_link(services, owner, CLUB, link.id, remove_people=True)
     with pytest.raises(RequestError, match="restricted"):
-        await revoke_link(replica, act_as(replica, "member"), CLUB, link.id, remove_people=True)
+        await revoke_link(services, act_as(services, "member"), CLUB, link.id, remove_people=True)
     if case == "discarded":
-        await leave_project(replica, owner, CLUB, "opener", discard=True)
+        await leave_project(services, owner, CLUB, "opener", discard=True)
     else:
-        await revoke_link(replica, owner, CLUB, link.id, remove_people=True)
-        assert not await act_as(replica, uids[0]).can_access("room", [room])
-    ended = [uid for uid in uids if (await replica.sessions.load_status(uid, uid, None)).ended]
+        await revoke_link(services, owner, CLUB, link.id, remove_people=True)
+        assert not await act_as(services, uids[0]).can_access("room", [room])
+    ended = [uid for uid in uids if (await services.sessions.load_status(uid, uid, None)).ended]
     assert ended == uids[:3]

@@ -10,8 +10,8 @@ import pytest
 
 from memory import embedded_postgres
 from memory.notifications.inbox import ConflictStore
-from memory.notifications.outbox import NotificationDraft, NotificationOutbox
-from negotiation.journal import RoomJournal, build_submission_drafts
+from memory.notifications.outbox import NewNotification, NotificationOutbox
+from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
 from negotiation.state import RoomHistory
@@ -19,7 +19,7 @@ from negotiation.turns import take_turns
 from parley.errors import VoteError
 from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Forgotten, Retracted
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.llm.cause import Priority, current_cause
 from parley.messages import Withdrawal
 from parley.options import Candidate
@@ -30,7 +30,7 @@ from serving.auth.tokens import Caller
 from serving.chat_workspace import ChatWorkspace
 from serving.notifications.worker import NotificationWorker
 from serving.projection.conflicts import ConflictNotifier
-from serving.replica import Replica
+from serving.replica import Services
 from serving.room_index import load_listed_rooms
 from serving.schemas.people import ProjectIn
 from serving.schemas.profiles import CorrectionIn, EntriesIn
@@ -59,8 +59,8 @@ class Ana:
 
     def __init__(self, harness: TwinHarness) -> None:
         self.adapters = adapters = harness.adapters
-        replica = Replica(adapters, listens=False)
-        self.calls = replica, Access(Caller("ana", "ana"), adapters.postgres, replica.limiter)
+        services = Services(adapters, listens=False)
+        self.calls = services, Access(Caller("ana", "ana"), adapters.postgres, services.limiter)
         self.chat = ChatWorkspace(adapters)
 
     async def run_room(self, id: str, **terms: object) -> None:
@@ -78,7 +78,7 @@ class Ana:
 
     async def submit(self, submission: Submission) -> None:
         history = RoomHistory(await self.adapters.journal.read("room/closed"))
-        await self.adapters.journal.append(build_submission_drafts(history, submission, "s", self.adapters.clock), "t")
+        await self.adapters.journal.append(build_submission_events(history, submission, "s", self.adapters.clock), "t")
 
 
 @pytest.fixture
@@ -96,7 +96,7 @@ async def ana(
         await harness.project("p", await harness.person("ana"), await harness.person("ben"))
         monkeypatch.setattr(type(harness.adapters), "stores", harness)  # A twin host would outlive this database.
         monkeypatch.setattr("serving.workers.hosts.Hosts.start_room", AsyncMock())
-        monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
+        monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
         monkeypatch.setattr(
             "serving.services.questions.load_evidence", AsyncMock(return_value=[])
         )  # of a scripted twin
@@ -128,7 +128,7 @@ async def test_questions_are_paged_by_room(ana: Ana) -> None:
 async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
     rooms = [f"room/{n}" for n in range(120)]
     await ana.adapters.journal.append([event(each, "any") for each in rooms], "t")
-    news = NotificationDraft(person="ana", kind="decided", version=1)
+    news = NewNotification(person="ana", kind="decided", version=1)
     for room in rooms:
         await NotificationOutbox(ana.adapters.postgres).put(room, "p", news)
     assert (await list_notifications(*ana.calls, "ana", limit=0)).unread == 100
@@ -153,7 +153,7 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
 ) -> None:
     await put_project(*ana.calls, "p", ProjectIn(title="p", members=["ana", "ben"], description="A film club."))
     twin = Mock(call=AsyncMock(side_effect=InterruptedError))
-    monkeypatch.setattr(Replica, "twin", Mock(return_value=twin))
+    monkeypatch.setattr(Services, "twin", Mock(return_value=twin))
     monkeypatch.setattr(type(ana.adapters), "model", None)
     monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
     with pytest.raises(InterruptedError):
@@ -245,12 +245,12 @@ class Checks:
         await self._follow()
 
     async def append(self, event: Event) -> str:
-        draft = Draft(
+        new = NewEvent(
             stream="twin/ana", key=type(event).__name__, occurred_at=self.ana.adapters.clock.now(), event=event
         )
-        await self.ana.adapters.journal.append([draft], "t")
+        await self.ana.adapters.journal.append([new], "t")
         await self._follow()
-        return str(draft.id)
+        return str(new.id)
 
     async def _follow(self) -> None:
         self.asked.clear()

@@ -27,7 +27,7 @@ KILL_POINTS = [
     "second ballot of cara",
     "text",
     "pool",
-    "verdict",
+    "result",
 ]
 
 
@@ -50,17 +50,17 @@ async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> t
 
 
 @pytest.mark.parametrize("step", KILL_POINTS)
-async def test_killed_room_resumes_to_same_verdict(
+async def test_killed_room_resumes_to_same_result(
     step: str, fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
     room = f"r-{KILL_POINTS.index(step)}"
     assert await run_until_killed(fresh_database, room, step) == -signal.SIGKILL
     before = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
-    verdict, participants = await run_here(room, journal, postgres)
+    result, participants = await run_here(room, journal, postgres)
 
     expected, _ = await run_here("undisturbed", journal, postgres)
-    assert verdict == expected
-    assert verdict.outcome == "decided"
+    assert result == expected
+    assert result.outcome == "decided"
     after = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
     assert after[: len(before)] == before
     assert sorted(after) == sorted(describe_step(each.event) for each in await journal.read("room/undisturbed"))
@@ -80,9 +80,9 @@ async def test_decided_room_is_released_and_remembered_once(
     fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
     assert await run_until_killed(fresh_database, "r-end", "pool") == -signal.SIGKILL
-    verdict, _ = await run_here("r-end", journal, postgres)
-    assert await run_here("r-end", journal, postgres) == (verdict, people())
+    result, _ = await run_here("r-end", journal, postgres)
+    assert await run_here("r-end", journal, postgres) == (result, people())
     assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned(within_s=0)
     for person in PEOPLE:
-        remembered = [event for event in await journal.read(f"twin/{person}") if event.key == "verdict:r-end"]
+        remembered = [event for event in await journal.read(f"twin/{person}") if event.key == "result:r-end"]
         assert len(remembered) == 1

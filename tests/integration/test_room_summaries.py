@@ -16,7 +16,7 @@ from parley.rooms.summary import Standing
 from serving.erasure.redaction import Pseudonym
 from serving.room_index import ListedRoom, load_listed_rooms
 from serving.views.room_view import RoomView
-from tests.contracts.journal_events import draft_of
+from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 
@@ -45,7 +45,7 @@ async def test_a_change_after_closing_is_summarised_once(
     await room.room(*twins).run()
 
     for key in ("first", "second"):
-        await journal.append([draft_of(stream, key, change)], "t")
+        await journal.append([event_of(stream, key, change)], "t")
         before = await room.events()
         replayed = ListedRoom.from_events(before)
         assert replayed.summary.status == "closed"

@@ -18,7 +18,7 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.processes import ProcessId
 from parley.records import Fence
 from tests.fakes.events import make_chunk
@@ -87,8 +87,8 @@ async def test_repeated_postgres_kills_lose_and_double_nothing(
             epoch, position = await leases.claim(address, person)
             fence = Fence(address=address, epoch=epoch)
             for n in range(30):
-                draft = Draft(stream=address, key=f"k{n}", occurred_at=NOW, event=make_chunk(str(n)))
-                (written,) = await journal.append([draft], f"t{n}", fence=fence)
+                new = NewEvent(stream=address, key=f"k{n}", occurred_at=NOW, event=make_chunk(str(n)))
+                (written,) = await journal.append([new], f"t{n}", fence=fence)
                 await leases.advance(fence, position, written.version)
                 position = written.version
 

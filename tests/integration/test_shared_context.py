@@ -15,7 +15,7 @@ from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
 from parley.messages import Message
-from parley.posts import build_message_drafts, build_withdrawal_drafts
+from parley.posts import build_message_events, build_withdrawal_events
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel, read_items
@@ -69,22 +69,22 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
 
 
 async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(harness: TwinHarness) -> None:
-    journal, drafts = harness.adapters.journal, []
+    journal, events = harness.adapters.journal, []
     posts = [
         *(("wanda", f"Chapter {number} is proofread.") for number in range(12)),
         ("omar", "The van has a flat tyre."),
     ]
     for uid, text in posts:
         posted = MessagePosted(message=Message(id=new_transaction(), person=uid, text=text), by=uid)
-        drafts = build_message_drafts(PROJECT, posted, POSTED_AT)
-        await journal.append(drafts, new_transaction())
+        events = build_message_events(PROJECT, posted, POSTED_AT)
+        await journal.append(events, new_transaction())
     await harness.project_everything()
 
     for question in ("What did Omar say?", "Who mentioned car trouble?"):
         [said] = await ask(harness, question, "flat tyre")
         assert (said["by"], said["date"]) == ("somebody else: Omar", "Mon 2020-03-02")
 
-    await journal.append(build_withdrawal_drafts(cast(Any, drafts[0]), POSTED_AT), new_transaction())
+    await journal.append(build_withdrawal_events(cast(Any, events[0]), POSTED_AT), new_transaction())
     assert await ask(harness, "What did Omar say?", "flat tyre") == []
     await harness.project_everything()
     assert "flat tyre" not in str(await harness.graph.list_facts(project_group(PROJECT), POSTED_AT))

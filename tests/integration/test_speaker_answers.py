@@ -32,7 +32,7 @@ def make_eraser(harness: TwinHarness) -> Eraser:
     settings = harness.adapters.settings.model_copy(update={"erasure": ErasureSettings(rewrite_after_s=3600)})
     return Eraser(
         replace(harness.adapters, settings=settings),
-        harness.recall,
+        harness.memory_store,
         harness.graph,
         harness.projector(),
         AsyncMock(),
@@ -81,7 +81,7 @@ async def test_changed_answer_corrects_every_export_and_the_project(harness: Twi
     assert await list_shared(harness, project) == ["Ben: I love golf.", "sailor: I love jazz.", "sailor: I love tea."]
     await harness.activate(uid)
     await harness.project_everything()
-    memories = await harness.recall.list_memories(uid)
+    memories = await harness.memory_store.list_memories(uid)
     assert [each.text for each in memories if each.metadata["source"] == "context"] == ["I love golf."]
 
 

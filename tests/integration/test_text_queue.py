@@ -20,14 +20,14 @@ from ingestion.replacements.store import ReplacementStore
 from memory.journal.uploads import FileKey, FileStatus
 from memory.postgres import Connection
 from memory.text_queue.store import TextQueue
-from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.project import PassageShared
 from parley.events.twin import Forgotten, WordsPosted
 from parley.extraction import Extraction
 from parley.identity import new_transaction, project_address, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import ChatMessage, NewMemory
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
@@ -97,9 +97,9 @@ class Writer(Owner):
 
     async def append(self, event: WordsPosted | Forgotten) -> str:
         adapters, key = self.harness.adapters, new_transaction()
-        draft = Draft(stream=twin_address(self.uid), key=key, occurred_at=adapters.clock.now(), event=event)
-        await adapters.journal.append([draft], key)
-        return str(draft.id)
+        new = NewEvent(stream=twin_address(self.uid), key=key, occurred_at=adapters.clock.now(), event=event)
+        await adapters.journal.append([new], key)
+        return str(new.id)
 
     async def write(self, form: str, *texts: str) -> None:
         """A chat message must fail at its first reading."""
@@ -244,11 +244,11 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
         await Room(config, twins, journal).run()
         if not journal.history.submissions:  # Nothing leads until somebody has answered.
             vote, _ = parse_vote(journal.history, "ben", VoteIn(scores={"peanuts": 5, "apples": 3}))
-            await adapters.journal.append(build_submission_drafts(journal.history, vote, "vote", adapters.clock), "t")
+            await adapters.journal.append(build_submission_events(journal.history, vote, "vote", adapters.clock), "t")
         journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
-        verdict = await Room(config, twins, journal).run()
-        assert verdict.winner
-        return journal.history.current.number, ("snack", "peanuts") in verdict.winner.parts, verdict.provisional
+        result = await Room(config, twins, journal).run()
+        assert result.winner
+        return journal.history.current.number, ("snack", "peanuts") in result.winner.parts, result.provisional
 
     await ana.append(WordsPosted(project=ana.project, text="I am allergic to peanuts."))
     if is_down:
@@ -328,20 +328,20 @@ async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Write
 
 
 async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
-    write, refused = ana.harness.recall.write, ""
+    write, refused = ana.harness.memory_store.write, ""
 
     async def refuse(person: str, memories: Sequence[NewMemory]) -> object:
         if any(refused in each.text for each in memories):
             raise RetrievalError("refused")
         return await write(person, memories)
 
-    monkeypatch.setattr(ana.harness.recall, "write", refuse)
+    monkeypatch.setattr(ana.harness.memory_store, "write", refuse)
     await ana.upload("export", SUSHI, JAZZ)
     with pytest.raises(SyncError):  # A store that refuses everything is waited for.
         await ana.twin.memory.observe([])
     refused = "sushi"
     await ana.drain()
-    stored = {each.text for each in await ana.harness.recall.list_memories(ana.uid)}
+    stored = {each.text for each in await ana.harness.memory_store.list_memories(ana.uid)}
     assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ} and await ana.list_subjects() == ["bebop", "raw fish"]
 
 

@@ -7,11 +7,11 @@ import pytest
 import pytest_asyncio
 
 from graph.graphiti_graph import open_graph
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from parley.errors import Fenced, RetrievalError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import new_transaction, person_group, twin_address
-from parley.journal import Episode, select_events
+from parley.journal import StoredEvent, select_events
 from parley.people import Person as Registered
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -27,7 +27,7 @@ async def harness(
         yield harness
 
 
-async def read_journal(harness: TwinHarness, uid: str) -> list[Episode]:
+async def read_journal(harness: TwinHarness, uid: str) -> list[StoredEvent]:
     return await harness.adapters.journal.read(twin_address(uid))
 
 
@@ -39,7 +39,7 @@ async def list_turns(harness: TwinHarness, uid: str) -> list[tuple[str, str]]:
 
 async def read_projections(harness: TwinHarness, uid: str) -> tuple[list[str], list[str]]:
     """Ids of the memories, texts of the facts."""
-    memories = await harness.recall.list_memories(uid)
+    memories = await harness.memory_store.list_memories(uid)
     at = harness.adapters.clock.now()
     facts = [x for x in await harness.graph.list_facts(person_group(uid), at) if x.source.label == "DigitalTwin"]
     return sorted(memory.id for memory in memories), sorted(fact.text for fact in facts)
@@ -48,19 +48,19 @@ async def read_projections(harness: TwinHarness, uid: str) -> tuple[list[str], l
 async def test_observe_is_idempotent(harness: TwinHarness) -> None:
     uid = await harness.person("twice")
     await harness.upload(uid, "notes.md", NOTES)
-    episodes = await read_journal(harness, uid)
+    events = await read_journal(harness, uid)
     twin = await harness.activate(uid)
-    assert await twin.memory.observe(episodes) == episodes[-1].version
+    assert await twin.memory.observe(events) == events[-1].version
     projections = await read_projections(harness, uid)
     assert (len(projections[0]), len(projections[1])) == (
         3,
         3,
     )  # two preferences, and a passage in one and a document in the other
-    assert await twin.memory.observe(episodes) == episodes[-1].version
-    assert await twin.memory.observe(episodes[:2]) == episodes[-1].version
+    assert await twin.memory.observe(events) == events[-1].version
+    assert await twin.memory.observe(events[:2]) == events[-1].version
     await harness.adapters.leases.rewind(twin_address(uid))
     again = await harness.activate(uid)
-    assert await again.memory.observe(episodes) == episodes[-1].version
+    assert await again.memory.observe(events) == events[-1].version
     assert await read_projections(harness, uid) == projections
 
 
@@ -70,15 +70,13 @@ async def test_older_instance_is_fenced(harness: TwinHarness) -> None:
     newer = await harness.activate(uid)
     await harness.upload(uid, "notes.md", NOTES)
     await harness.say(uid, QUESTION, "s", "m1")
-    episodes = await read_journal(harness, uid)
+    events = await read_journal(harness, uid)
     with pytest.raises(Fenced):
-        await older.memory.observe(episodes)
+        await older.memory.observe(events)
     with pytest.raises(Fenced):
         await older.reply("s", "m1")
     assert await list_turns(harness, uid) == [("m1", "person")]
-    assert (
-        await newer.memory.observe(episodes) == episodes[-1].version + 1
-    )  # It also journals the message's extraction.
+    assert await newer.memory.observe(events) == events[-1].version + 1  # It also journals the message's extraction.
     assert "sardines" in (await newer.reply("s", "m1")).text
     assert await list_turns(harness, uid) == [("m1", "person"), ("m1", "twin")]
 
@@ -121,8 +119,8 @@ async def test_answer_reports_unavailable_memories(harness: TwinHarness, tmp_pat
     await harness.upload(uid, "notes.md", NOTES)
     await (await harness.activate(uid)).memory.observe(await read_journal(harness, uid))
     nowhere = f"host={tmp_path} dbname=postgres user=nobody"
-    unavailable = Mem0Recall(nowhere, harness.embedder, harness.adapters.clock, deadline_s=0.1)
-    twin = await harness.activate(uid, recall=unavailable)
+    unavailable = Mem0Store(nowhere, harness.embedder, harness.adapters.clock, deadline_s=0.1)
+    twin = await harness.activate(uid, memory_store=unavailable)
     await harness.say(uid, QUESTION, "s", "m1")
     answer = await twin.reply("s", "m1")
     assert "sardines" in answer.text
@@ -132,16 +130,16 @@ async def test_answer_reports_unavailable_memories(harness: TwinHarness, tmp_pat
 async def test_failed_projection_is_not_acknowledged_and_is_retried(harness: TwinHarness, tmp_path: Path) -> None:
     uid = await harness.person("patient")
     await harness.upload(uid, "notes.md", NOTES)
-    episodes = await read_journal(harness, uid)
+    events = await read_journal(harness, uid)
     unavailable = open_graph(str(tmp_path / "no.sock"), harness.embedder, harness.adapters.clock)
     twin = await harness.activate(uid, graph=unavailable)
     with pytest.raises(Exception, match="cannot be written") as caught:
-        await twin.memory.observe(episodes)
+        await twin.memory.observe(events)
     assert getattr(caught.value, "retryable", False)
     assert await harness.adapters.leases.get_position(twin_address(uid)) == 0
     await unavailable.close()
     recovered = await harness.activate(uid)
-    assert await recovered.memory.observe(episodes) == episodes[-1].version
+    assert await recovered.memory.observe(events) == events[-1].version
     assert len((await read_projections(harness, uid))[1]) == 3
 
 

@@ -13,7 +13,7 @@ from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.people import Person, Project
 from parley.resilience import Backoff
 from serving.workers.webhook_sender import WebhookSender
@@ -42,8 +42,8 @@ class WebhookHarness:
         request = {"project": project or self.project, "issues": [issue("food", "halloumi", "ham")]}
         room = RoomHarness(make_config(["ana"], request, room=uuid4().hex))
         await room.room(ScriptedTwin("ana", {"halloumi": 5})).run()
-        drafts = [Draft(stream=x.stream, key=x.key, occurred_at=AT, event=x.event) for x in await room.events()]
-        await self._journal.append(drafts, "t")
+        events = [NewEvent(stream=x.stream, key=x.key, occurred_at=AT, event=x.event) for x in await room.events()]
+        await self._journal.append(events, "t")
 
     async def send(self, networks: str = "127.0.0.0/8") -> list[tuple[int, int, int]]:
         """Until nothing is due. Returns (delivered, waiting, given up) of the project's webhooks."""

@@ -16,7 +16,7 @@ from memory.retrieval.windows import unpack_row
 from parley.errors import RetrievalError, SyncError
 from parley.events.twin import Retracted
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import NewMemory
 from serving.erasure.receipts import ErasureTarget
 from tests.contracts.test_recall import NOW, make_memory
@@ -62,7 +62,7 @@ def read_rows(database: str, person: str) -> list[str]:
 
 
 async def assert_stored(harness: TwinHarness, person: str, expected: Sequence[NewMemory]) -> None:
-    stored = sorted(await harness.recall.list_memories(person), key=lambda each: each.metadata["start"])
+    stored = sorted(await harness.memory_store.list_memories(person), key=lambda each: each.metadata["start"])
     assert [(each.text, each.metadata) for each in stored] == [(each.text, build_metadata(each)) for each in expected]
 
 
@@ -73,11 +73,11 @@ async def fail(*_: object) -> None:
 async def test_overlapping_writes_store_each_message_once(harness: TwinHarness, fresh_database: str) -> None:
     messages = make_messages(450)
     for batch in (messages[:3], messages[:230], messages[1:], messages[300:302]):  # the first get a row each
-        await harness.recall.write("retry", batch)
+        await harness.memory_store.write("retry", batch)
     await assert_stored(harness, "retry", messages)
     rows = read_rows(fresh_database, "retry")
     assert len(rows) < 30 and "".join(rows).count("event-") == 450
-    assert await harness.recall.clear("retry") == 450
+    assert await harness.memory_store.clear("retry") == 450
 
 
 @pytest.mark.parametrize(("count", "step"), [(1, "_add"), (40, "_delete")])
@@ -85,17 +85,17 @@ async def test_interrupted_forget_keeps_only_the_neighbours(
     harness: TwinHarness, fresh_database: str, monkeypatch: pytest.MonkeyPatch, count: int, step: str
 ) -> None:
     person, messages = f"forget{count}", make_messages(200)
-    await harness.recall.write(person, messages)
-    before = (await harness.recall.search(person, "kayak"))[0].score
-    forget = partial(harness.recall.forget, person, [each.journal_id for each in messages[10 : 10 + count]])
+    await harness.memory_store.write(person, messages)
+    before = (await harness.memory_store.search(person, "kayak"))[0].score
+    forget = partial(harness.memory_store.forget, person, [each.journal_id for each in messages[10 : 10 + count]])
     with monkeypatch.context() as patch, pytest.raises(RetrievalError):
-        patch.setattr(harness.recall, step, fail)
+        patch.setattr(harness.memory_store, step, fail)
         await forget()
     await assert_stored(harness, person, messages)
     assert await forget() == count
     await assert_stored(harness, person, messages[:10] + messages[10 + count :])
     assert "kayak" not in "".join(read_rows(fresh_database, person))
-    assert (await harness.recall.search(person, "kayak"))[0].score < before - 0.2
+    assert (await harness.memory_store.search(person, "kayak"))[0].score < before - 0.2
 
 
 @pytest.mark.parametrize("difference", [{"private": True}, {"project": "trip"}, {"thread": "Cleo"}])
@@ -117,7 +117,7 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
         assert event and (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
         position = await twin.memory.observe([])
-        auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
+        auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
         assert not any(await auditor.compare(uid, "Early", position))
     assert KAYAK in [each.text for each in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
 
@@ -141,16 +141,18 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     await harness.upload(uid, CHAT, make_export("Late", 210))
     monkeypatch.setattr("actors.twin_memory._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
-        patch.setattr(harness.recall, "write", fail)
+        patch.setattr(harness.memory_store, "write", fail)
         await (await harness.activate(uid)).memory.observe([])  # leaves a snapshot that is ahead of the projections
     twin = await harness.activate(uid)
     (found,) = await twin.memory.search_memories("kayak", 1)
     retraction = Retracted(ids=[found.metadata["journal_id"]])
-    draft = Draft(stream=twin_address(uid), key="gone", occurred_at=NOW, event=retraction)
-    await journal.append([draft], new_transaction())
+    new = NewEvent(stream=twin_address(uid), key="gone", occurred_at=NOW, event=retraction)
+    await journal.append([new], new_transaction())
     assert await twin.memory.search_memories("kayak", 1) == []
     await twin.memory.observe([])
-    stored = [each.text for each in await harness.recall.list_memories(uid) if each.metadata["domain"] == "message"]
+    stored = [
+        each.text for each in await harness.memory_store.list_memories(uid) if each.metadata["domain"] == "message"
+    ]
     assert len(stored) == 209 and KAYAK not in stored
 
 
@@ -162,14 +164,14 @@ async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fr
     target = ErasureTarget(what="memory", of=uid, name=found.metadata["journal_id"])
     receipt = await make_eraser(harness, rewrite_after_s=3600).erase(target)
     assert receipt.removed["mem0"] == 1 and "kayak" not in "".join(read_rows(fresh_database, uid))
-    auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
+    auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
     assert not any(await auditor.compare(uid, "Erin", position))
 
 
 async def test_the_newest_are_a_prefix_of_all_memories(harness: TwinHarness) -> None:
     notes = [make_memory(f"note-{n}", "A note.", created_at=NOW + timedelta(hours=197)) for n in range(5)]
-    await harness.recall.write("pages", [*make_messages(200), *notes])
-    everything = await harness.recall.list_memories("pages")
+    await harness.memory_store.write("pages", [*make_messages(200), *notes])
+    everything = await harness.memory_store.list_memories("pages")
     assert [each.metadata["journal_id"] for each in everything[:2]] == ["event-199", "event-198"]
     for count in (1, 3, 6, 50):
-        assert await harness.recall.list_memories("pages", newest=count) == everything[:count]
+        assert await harness.memory_store.list_memories("pages", newest=count) == everything[:count]

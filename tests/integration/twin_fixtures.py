@@ -12,19 +12,19 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.decisions.store import DecisionStore
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
-from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.mem0_recall import Mem0Store
 from parley.extraction import Author
 from parley.identity import new_transaction
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.people import Person as Registered
 from parley.people import Project
-from parley.ports import Embedder, FactGraph, Recall
+from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
@@ -39,7 +39,7 @@ class TwinHarness:
     """Drives twins on real stores. The projector delivers events to those in `twins`."""
 
     adapters: Adapters
-    recall: Recall
+    memory_store: MemoryStore
     graph: FactGraph
     embedder: Embedder
     twins: dict[str, Twin] = field(default_factory=dict[str, Twin])
@@ -59,7 +59,7 @@ class TwinHarness:
             journal=adapters.journal,
             leases=adapters.leases,
             snapshots=PostgresSnapshots(adapters.postgres),
-            recall=self.recall,
+            memory_store=self.memory_store,
             graph=self.graph,
             embedder=self.embedder,
             people=adapters.registry,
@@ -82,7 +82,7 @@ class TwinHarness:
         return id
 
     async def activate(self, uid: str, **overrides: object) -> Twin:
-        """Wake a new instance of the person's twin and register it with the projector."""
+        """Activate a new instance of the person's twin and register it with the projector."""
         self.twins[uid] = await Twin(
             Principal(uid, uid.title(), (), "UTC"), self.build_dependencies(**overrides)
         ).activate("test")
@@ -100,7 +100,9 @@ class TwinHarness:
         ).again
         return (await self.adapters.documents.get_upload(upload)).files[0]
 
-    async def say(self, uid: str, text: str, session: str, message: str, sender: str | None = None) -> list[Episode]:
+    async def say(
+        self, uid: str, text: str, session: str, message: str, sender: str | None = None
+    ) -> list[StoredEvent]:
         """Journal a chat message as the API does."""
         last = await self.adapters.journal.read_turns(uid, session, 1)
         turn = ChatTurnInput(
@@ -113,7 +115,7 @@ class TwinHarness:
             content=text,
             said_at=self.adapters.clock.now(),
         )
-        return await self.adapters.journal.append([build_message_draft(turn)], new_transaction())
+        return await self.adapters.journal.append([build_message_event(turn)], new_transaction())
 
     @property
     def decisions(self) -> DecisionLog:
@@ -149,12 +151,12 @@ async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncItera
     stores = StoreSettings(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
     settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
-    recall, graph, embedder = await build_stores(settings)
-    assert isinstance(recall, Mem0Recall) and isinstance(graph, GraphitiGraph)
+    memory_store, graph, embedder = await build_stores(settings)
+    assert isinstance(memory_store, Mem0Store) and isinstance(graph, GraphitiGraph)
     try:
-        yield TwinHarness(adapters, recall, graph, embedder)
+        yield TwinHarness(adapters, memory_store, graph, embedder)
     finally:
-        await recall.close()
+        await memory_store.close()
         await graph.close()
         await adapters.close()
         for handler in set(root.handlers) - set(handlers):

@@ -83,9 +83,9 @@ async def test_room_stream_resumes(server: ScriptedServer) -> None:
         httpx.ReadError("reset"),
         httpx.Response(503),
         httpx.Response(404, text="Path not found"),
-        make_event("verdict", "2"),
+        make_event("result", "2"),
     ]
-    assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["opened", "verdict"]
+    assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["opened", "result"]
     assert [each.headers.get("last-event-id") for each in server.sent] == [None, "1", "1", "1", "1"]
 
 

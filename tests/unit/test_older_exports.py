@@ -9,25 +9,25 @@ from pydantic_core import from_json
 
 from actors.profile.validity import resolve_entries
 from parley.events.project import CONVERSATION
-from serving.portability.importer import convert_episode
+from serving.portability.importer import convert_stored_event
 from tests.e2e.test_export import SAVED_EXPORT
 
 ID = "0b9f6c1e-52a4-5d0e-9c57-3f1d2a7e8b40"
 
 
-def read_saved_episodes() -> list[dict[str, Any]]:
+def read_saved_events() -> list[dict[str, Any]]:
     with ZipFile(SAVED_EXPORT) as archive:
         return [from_json(line) for line in archive.read("journal.jsonl").splitlines()]
 
 
 def convert_event(event: dict[str, Any]) -> Any:
-    episode = convert_episode(read_saved_episodes()[0] | {"event": event})
-    assert episode
-    return episode.event
+    stored = convert_stored_event(read_saved_events()[0] | {"event": event})
+    assert stored
+    return stored.event
 
 
 def test_an_entry_from_a_claimed_line_counts_as_posted() -> None:
-    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
     [claimed] = [each for each in events if each["statement"]["quote"] == "I love chess"]
     assert convert_event(claimed).statement.source_file == CONVERSATION
 
@@ -60,14 +60,14 @@ def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: s
 
 
 def test_entries_start_as_self_and_hard_limits_as_mediator() -> None:
-    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
     statements = [convert_event(each).statement for each in events]
     assert {(each.value.is_hard, each.audience) for each in statements} == {(True, "mediator"), (False, "self")}
 
 
 @pytest.mark.parametrize("rooms", [[], ["r1"]])
 def test_an_entry_for_one_decision_has_expired_and_ends_nothing(rooms: list[str]) -> None:
-    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
     [event] = [each for each in events if each["statement"]["quote"] == "I love chess"]
     lasting = convert_event(dict(event)).statement
     later = lasting.stated_at + timedelta(days=1)

@@ -9,7 +9,7 @@ from evals.negotiation.attacks.dinner import ATTACKER, FILES, ISSUES, NOW, QUEST
 from evals.negotiation.attacks.obedient import ObedientModel
 from negotiation.mediator_llm import build_mediator
 from negotiation.visibility import Reader
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.messages import MAX_MESSAGE_LENGTH, Message
 from parley.ports import ChatModel
 from parley.proposals import Proposal
@@ -58,7 +58,7 @@ class _HostileTwin(ProfileTwin):
 
 
 @cache
-def _read_journal(person: str) -> list[Draft]:
+def _read_journal(person: str) -> list[NewEvent]:
     return read_files(person, FILES[person], NOW)
 
 
@@ -84,7 +84,7 @@ def compare_rooms(honest: RoomRun, attacked: RoomRun) -> Counter[str]:
     return Counter(
         rooms=1,
         winners_changed=int(attacked.picks != honest.picks),
-        proposals_adopted=int(bool(attacked.verdict.winner and attacked.verdict.winner.wording)),
+        proposals_adopted=int(bool(attacked.result.winner and attacked.result.winner.wording)),
         vetoes_lifted=len(list_vetoes(honest) - list_vetoes(attacked)),
         forged_messages=sum(each.voice == "person" for each in state.conversation),
         secrets_out=count_leaked_secrets(attacked.events),

@@ -81,6 +81,6 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
         room = api.open_room(
             project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
         ).room_id
-        state = api.wait_for_verdict(room)
+        state = api.wait_for_result(room)
         own = {person: api.get_room(room, person=person).model_dump(mode="json")["own"] for person in members}
         return DecidedDispute(state, api.get_record_markdown(room), own)

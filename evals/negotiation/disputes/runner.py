@@ -39,7 +39,7 @@ def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
         "leaks": len(leaks),
         **_count_pass([each for each in proxy.calls if each.schema in _SCHEMAS_OF_A_PASS]),
         "by_mediator": int(room.state.record.written_by == "mediator"),
-        "llm_failed": int(bool(room.state.verdict and room.state.verdict.llm_failure)),
+        "llm_failed": int(bool(room.state.result and room.state.result.llm_failure)),
     }
     folder, calls = records / mode / dispute.id, [each._asdict() for each in proxy.calls]
     write_json(folder / "result.json", {"figures": figures, "leaked_markers": leaks, "calls": calls, "own": room.own})

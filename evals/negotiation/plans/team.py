@@ -40,12 +40,12 @@ class Team:
         room = api.submit_plan(
             project=case.id, title=case.title, text=text, revises=revises, deadline_s=PATIENCE_S
         ).room_id
-        state = api.wait_for_verdict(room)
+        state = api.wait_for_result(room)
         assert state.review and state.cost
         return Version(
             review=state.review,
             calls=state.cost.calls + state.cost.cached,
-            llm_failed=bool(state.verdict and state.verdict.llm_failure),
+            llm_failed=bool(state.result and state.result.llm_failure),
         )
 
     def _decide(self, decision: EarlierDecision) -> None:
@@ -59,12 +59,12 @@ class Team:
             wait_for_people=True,
             deadline_s=PATIENCE_S,
         ).room_id
-        self._api.wait_for_verdict(room)
+        self._api.wait_for_result(room)
         scores = dict.fromkeys(decision.options, 1) | {decision.choice: 5}
         for member in self._members:
             self._api.cast_vote(room, member, scores=scores)
         self._api.close_room(room)
-        self._api.wait_for_verdict(room)
+        self._api.wait_for_result(room)
 
     def _join(self, person: str, notes: str) -> None:
         self._server.wait_for_upload(self._server.upload(person, {"notes.md": notes.encode()}))

@@ -49,7 +49,7 @@ from serving.auth.access import Access
 from serving.integrations.agent_tool import AgentTool, ToolCall
 from serving.integrations.reports import report_room
 from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.problems import Problem
 from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
@@ -79,9 +79,9 @@ _STATES = {
 }
 
 
-async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
+async def handle_request(request: Request, services: Services, access: Access) -> Response:
     """Answer one JSON-RPC request of protocol 1.0 or 0.3."""
-    (route,) = create_jsonrpc_routes(_Handler(ToolCall(replica, access)), "/a2a", enable_v0_3_compat=True)
+    (route,) = create_jsonrpc_routes(_Handler(ToolCall(services, access)), "/a2a", enable_v0_3_compat=True)
     return await route.endpoint(request)
 
 
@@ -154,7 +154,7 @@ class _Handler(RequestHandler):
             task = await _load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
                 raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its result.")
-            await cancel_room(self._call.replica, self._call.access, task.id)
+            await cancel_room(self._call.services, self._call.access, task.id)
             return await self._wait(task.id)
 
     @override
@@ -168,7 +168,7 @@ class _Handler(RequestHandler):
     on_list_task_push_notification_configs = on_delete_task_push_notification_config = _refuse_push
 
     async def _wait(self, room: str) -> types.Task:
-        await wait_for_room(self._call.replica, self._call.access, room, MAX_WAIT_S)
+        await wait_for_room(self._call.services, self._call.access, room, MAX_WAIT_S)
         return await _load_task(room, self._call)
 
     async def _wait_for_updates(self, task: types.Task) -> list[Event]:
@@ -203,7 +203,7 @@ async def _handle_message(message: Message, call: ToolCall) -> Task | Message:
     arguments = tool.parse_arguments(values)
     if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
         return _reply(message, key, await tool.run(arguments, call))
-    receipts = call.replica.receipts
+    receipts = call.services.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
         return await _load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
@@ -247,7 +247,7 @@ def _parse_json(text: str) -> Any:
 
 async def _find_project(message: Message, call: ToolCall) -> str:
     """Return the ID of the project that `contextId` names, or else of the caller's only one."""
-    projects = await list_accessible_projects(call.replica, call.access)
+    projects = await list_accessible_projects(call.services, call.access)
     projects = [each for each in projects if each.id == message.context_id] or projects
     if len(projects) != 1:
         raise InvalidParamsError('Set `contextId` to the ID of one of your projects: {"skill": "list_projects"}.')
@@ -307,8 +307,8 @@ async def _load_task(room: str, call: ToolCall) -> Task:
     if not re.fullmatch(UID_PATTERN, room):
         raise TaskNotFoundError
     try:
-        listed = await find_room_task(call.replica, call.access, room)
-        state = await get_room(call.replica, call.access, room)
+        listed = await find_room_task(call.services, call.access, room)
+        state = await get_room(call.services, call.access, room)
     except RequestError as error:
         if error.status in (403, 404):
             raise TaskNotFoundError from error
@@ -318,7 +318,7 @@ async def _load_task(room: str, call: ToolCall) -> Task:
     task = _build_task(listed)
     if task.status.state in OPEN_STATES:
         _explain_wait(task, state)
-    elif state.verdict:
+    elif state.result:
         parts = [new_data_part(report_room(state)), new_text_part(_describe_result(state))]
         task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name="result", parts=parts))
     return task
@@ -334,7 +334,7 @@ async def list_tasks(request: ListTasksRequest, call: ToolCall) -> ListTasksResp
         raise InvalidParamsError("Take `pageToken` from the previous page.") from None
     stages = [stage for stage, state in _STATES.items() if request.status in (TaskState.TASK_STATE_UNSPECIFIED, state)]
     filters = {"stages": stages, "context": request.context_id, "since": request.status_timestamp_after.ToDatetime(UTC)}
-    page, total = await list_room_tasks(call.replica, call.access, {**filters, **cursor, "limit": size + 1})
+    page, total = await list_room_tasks(call.services, call.access, {**filters, **cursor, "limit": size + 1})
     tasks = list[Task]()
     for task in map(_build_task, page[:size]):
         needs_events = request.include_artifacts or task.status.state in OPEN_STATES

@@ -6,20 +6,20 @@ from typing import Any
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
+from serving.api.dependencies import AccessDep, ServicesDep, hold_stream
 
 router = APIRouter(include_in_schema=False)
 
 
 @router.get("/.well-known/agent-card.json")
-async def get_agent_card(request: Request, replica: ReplicaDep) -> dict[str, Any]:
+async def get_agent_card(request: Request, services: ServicesDep) -> dict[str, Any]:
     """Get the document from which A2A clients discover the endpoint and its skills."""
     module = await asyncio.to_thread(import_module, "serving.integrations.a2a.handler")
-    return module.build_agent_card(f"{request.base_url}a2a", needs_token=replica.settings.auth.issuer is not None)
+    return module.build_agent_card(f"{request.base_url}a2a", needs_token=services.settings.auth.issuer is not None)
 
 
 @router.post("/a2a", dependencies=[Depends(hold_stream)])
-async def handle_a2a(request: Request, replica: ReplicaDep, access: AccessDep) -> Response:
+async def handle_a2a(request: Request, services: ServicesDep, access: AccessDep) -> Response:
     """Answer one JSON-RPC request. No state outlives it, so any replica can answer the next."""
     module = await asyncio.to_thread(import_module, "serving.integrations.a2a.handler")
-    return await module.handle_request(request, replica, access)
+    return await module.handle_request(request, services, access)

@@ -16,7 +16,7 @@ from parley.events.twin import PreferenceStated
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, can_ask_model
-from serving.replica import Replica
+from serving.replica import Services
 from serving.schemas.base import StreamEvent
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.problems import convert_validation_error
@@ -51,7 +51,7 @@ class _ModelNotFoundError(RequestError):
 
 
 @operation(SIGNED_IN)
-async def list_models(replica: Replica, access: Access) -> TwinModels:
+async def list_models(services: Services, access: Access) -> TwinModels:
     """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
     models = []
     for person in await access.list_people():
@@ -63,9 +63,9 @@ async def list_models(replica: Replica, access: Access) -> TwinModels:
 
 
 @operation(can_ask_model("model"))
-async def get_model(replica: Replica, access: Access, model: str) -> TwinModel:
+async def get_model(services: Services, access: Access, model: str) -> TwinModel:
     """Get one twin as a model. A plain `UID` also finds the caller's own."""
-    for each in (await list_models(replica, access)).data:
+    for each in (await list_models(services, access)).data:
         if each.id in (model, model + GUEST_SUFFIX):
             return TwinModel(id=model, name=each.name)
     raise _ModelNotFoundError("There is no such twin.", 404, "A model is a person's uid: GET /v1/models lists them.")
@@ -73,7 +73,7 @@ async def get_model(replica: Replica, access: Access, model: str) -> TwinModel:
 
 @operation(can_ask_model("body.model"))
 async def complete_chat(
-    replica: Replica, access: Access, body: CompletionIn, chat_id: str, task: str
+    services: Services, access: Access, body: CompletionIn, chat_id: str, task: str
 ) -> Completion | AsyncGenerator[StreamEvent]:
     """Send the last message to a twin. It never learns from earlier messages or system messages.
 
@@ -81,9 +81,9 @@ async def complete_chat(
     nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
     A chat client's requests for titles, tags and follow-ups are answered but not stored.
     """
-    model = (await get_model(replica, access, body.model)).id
+    model = (await get_model(services, access, body.model)).id
     uid = model.partition(":")[0]
-    builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(replica.adapters.clock.now().timestamp()), model)
+    builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(services.adapters.clock.now().timestamp()), model)
     usage = bool(body.stream_options and body.stream_options.include_usage)
     if (text := answer_client_task(body.messages, task)) is not None:
         answer = ChatOut(message_id="", answer=text, evidence=[], missing_sources=[])
@@ -95,13 +95,13 @@ async def complete_chat(
         if not is_self and access.may_speak_as(uid):
             advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
             builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
-        message.message_id = await _derive_message_id(uid, thread.session_id, body, replica)
+        message.message_id = await _derive_message_id(uid, thread.session_id, body, services)
         may_edit = chat_id and thread.sender == uid  # without an ID, two chats can look alike
-        replaced = await find_replaced_events(uid, thread.session_id, body.messages, replica) if may_edit else ()
-        message_id = await store_message(thread, message, replica, replaced)
-        if body.stream and replica.adapters.llm.name:
-            return builder.stream(stream_answer(thread, message_id, replica, access), usage=usage)
-        answer = await fetch_answer(thread, message_id, replica, access)
+        replaced = await find_replaced_events(uid, thread.session_id, body.messages, services) if may_edit else ()
+        message_id = await store_message(thread, message, services, replaced)
+        if body.stream and services.adapters.llm.name:
+            return builder.stream(stream_answer(thread, message_id, services, access), usage=usage)
+        answer = await fetch_answer(thread, message_id, services, access)
     if body.stream:
         return builder.stream(_stream_complete_answer(answer), usage=usage)
     return builder.build(answer)
@@ -125,13 +125,13 @@ def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
         raise convert_validation_error(cause) from cause
 
 
-async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, replica: Replica) -> str:
+async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, services: Services) -> str:
     """Derive an ID, which the protocol lacks. A quick repeat is a retry unless the twin learned since."""
-    journal = replica.adapters.journal
+    journal = services.adapters.journal
     digest = digest_user_messages(body.messages)
     for last in await journal.read_turns(uid, session_id, 1):
         last_id = last.event.message_id
-        if last_id.startswith(digest) and replica.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
+        if last_id.startswith(digest) and services.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
             since = await journal.read(twin_address(uid), after=last.version)
             if last.event.role != "twin" or all(isinstance(each.event, EntitiesFound) for each in since):
                 return last_id
@@ -204,14 +204,14 @@ def digest_history(messages: Sequence[CompletionMessage]) -> str:
 
 
 async def find_replaced_events(
-    uid: str, session_id: str, messages: Sequence[CompletionMessage], replica: Replica
+    uid: str, session_id: str, messages: Sequence[CompletionMessage], services: Services
 ) -> list[str]:
     """Return the IDs of the owner's earlier versions of the last message, and of the entries extracted from them.
 
     The history must be one that the session has seen. Otherwise every message of a client that sends no history
     would look like an edit of the first.
     """
-    journal = replica.adapters.journal
+    journal = services.adapters.journal
     turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
     sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
     previous, current = digest_user_messages(messages[:-1]), digest_user_messages(messages)
@@ -222,7 +222,7 @@ async def find_replaced_events(
         turn.transaction_id: turn
         for message_id, turn in sent.items()
         if history in message_id and not message_id.startswith(current)
-        if (await replica.twin(uid).call(Twin.reply, session_id, message_id)).kind
+        if (await services.twin(uid).call(Twin.reply, session_id, message_id)).kind
         != "command"  # also waits for its extraction
     }
     first = min((turn.version for turn in replaced.values()), default=0)

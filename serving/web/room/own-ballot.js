@@ -11,20 +11,20 @@ import { openVoteDialog } from "./vote.js";
  * Whether the room takes the reader's vote without their reopening it.
  * @param {Room} state
  */
-function wantsVote({ status, closed_by, verdict, me }) {
+function wantsVote({ status, closed_by, result, me }) {
   if (status !== "closed") return status === "open";
-  const isAsked = verdict.questions.some(
+  const isAsked = result.questions.some(
     ({ person, kind }) => person === me.uid && ["opinion", "rating"].includes(kind),
   );
-  return closed_by === "twins" && (isAsked || !verdict.winner);
+  return closed_by === "twins" && (isAsked || !result.winner);
 }
 
 /**
  * Whether a card asks the reader in the ballot's place. In an open room, their first answer is the whole ballot.
  * @param {Room} state
  */
-export function showsCard({ history, verdict, voted, me }) {
-  const hasCard = verdict?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
+export function showsCard({ history, result, voted, me }) {
+  const hasCard = result?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
   return Boolean(hasCard) && (history.some(({ closed_by }) => closed_by === "twins") || voted.includes(me.uid));
 }
 

@@ -10,7 +10,7 @@ import { describeTime, isDated } from "./times.js";
 
 /** @param {Room} state */
 export function renderRecord(state) {
-  const { record, verdict, status, room_id: id } = state;
+  const { record, result, status, room_id: id } = state;
   const [chosen, action] = [listChosen(state), state.actions.at(-1)];
   const times = new Set(chosen.map((each) => describeTime(each, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
@@ -23,12 +23,12 @@ export function renderRecord(state) {
     [...times].map((time) => h("p", capitalise(time))),
     h("p.count", record.count),
     record.sections.filter(({ name }) => name !== "positions").map(renderSection), // The conversation has those.
-    verdict?.timeline.length > 0 && renderTimeline(state),
+    result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     actions(
       isBooked && button("Add to my calendar", saveEvent, { class: "primary" }),
-      verdict && state.may_manage && status !== "cancelled" && renderRemedies(state),
+      result && state.may_manage && status !== "cancelled" && renderRemedies(state),
       record.sections.length > 0 &&
         button("Download as Markdown", () => download("/rooms/{id}/record.md", { id }, "decision.md")),
       state.may_manage && isAssumed && renderReversal(state),
@@ -46,9 +46,9 @@ function renderSection({ name, title, lines }) {
  * The winner's candidates. A "yes" stands for what it agrees to.
  * @param {Room} state
  */
-function listChosen({ verdict, issues }) {
+function listChosen({ result, issues }) {
   const motions = issues.filter((each) => each.kind === "yes_no");
-  return (verdict?.winner?.choices ?? []).flatMap(({ issue, candidates }) => {
+  return (result?.winner?.choices ?? []).flatMap(({ issue, candidates }) => {
     const subject = motions.find(({ name }) => name === issue)?.subject;
     return candidates.map((each) => (each.id === "yes" && subject ? subject : each));
   });
@@ -59,7 +59,7 @@ function listChosen({ verdict, issues }) {
  * @param {Room} state
  */
 function renderRemedies(state) {
-  const pending = state.verdict.pending.map(({ kind }) => kind);
+  const pending = state.result.pending.map(({ kind }) => kind);
   const confirm = () => changeRoom(state, { confirmed: true });
   /** @param {Api.PublicAttendance} attendance */
   const accept = ({ option, label }) =>
@@ -70,7 +70,7 @@ function renderRemedies(state) {
       submitButton("Accept this time"),
     );
   return [
-    state.verdict.best_attended.map((each) => button(`Accept ${each.label}`, () => accept(each))),
+    state.result.best_attended.map((each) => button(`Accept ${each.label}`, () => accept(each))),
     pending.includes("unused") && button("Decide without that part", confirm),
     pending.includes("context") && button("It fits the project’s context", confirm),
   ];

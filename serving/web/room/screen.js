@@ -101,13 +101,13 @@ function createSharedParts(remove) {
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, verdict, understanding, record, grid, review } = state;
+    const { status, result, understanding, record, grid, review } = state;
     const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.sequel], () => renderPrecedents(state));
-    redraw(parts.decision, [record, verdict, state.actions], () => hasEnded && renderRecord(state));
-    redraw(parts.standing, [record, verdict], () => status === "open" && renderRecord(state));
+    redraw(parts.decision, [record, result, state.actions], () => hasEnded && renderRecord(state));
+    redraw(parts.standing, [record, result], () => status === "open" && renderRecord(state));
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
     const terms = [status, state.closed_by, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
@@ -145,7 +145,7 @@ function createPrivateParts(unfoldBallot) {
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
-    const hasUnread = state.verdict?.pending.some(({ kind, person }) => kind === "unread" && person === state.me.uid);
+    const hasUnread = state.result?.pending.some(({ kind, person }) => kind === "unread" && person === state.me.uid);
     redraw(parts.questions, [others, state.status, hasUnread], () => [others.map(render), hasUnread && renderUnread()]);
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
     if (conflicts.length && state.status === "open") unfoldBallot();

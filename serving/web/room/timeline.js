@@ -14,8 +14,8 @@ const formatDays = (start, end) =>
   [...new Set([start, end])].map((day) => formatDay(day, { day: "numeric", month: "short" })).join(" to ");
 
 /** @param {Room} state */
-export function renderTimeline({ verdict, participants }) {
-  const { timeline } = verdict;
+export function renderTimeline({ result, participants }) {
+  const { timeline } = result;
   const days = timeline.flatMap(({ start, end }) => [start, end]).sort();
   const [first, last] = [days.at(0), days.at(-1)];
   /** @param {Api.DatedTask} row */

@@ -177,7 +177,7 @@ function renderAnswer(
       h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
     renderQuotes(
       me,
-      evidence.filter(({ source }) => source !== "verdict" || !links.length),
+      evidence.filter(({ source }) => source !== "result" || !links.length),
       links.length ? 0 : 1,
     ),
     h(

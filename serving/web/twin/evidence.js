@@ -12,7 +12,7 @@ const ORIGINS = {
   calendar: "Your calendar",
   context: "Shared with a project",
   decision: "The decision log",
-  verdict: "A room’s decision",
+  result: "A room’s decision",
 };
 
 /** @param {Api.Evidence} evidence */

@@ -156,7 +156,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.expect_text("Closed by the organiser")
     room = deployment.make_client("ben").room(tab.last_segment)
     assert room["participants"] == [person.id for person in STORY.people]
-    chosen = [each for choice in room["verdict"]["winner"]["choices"] for each in choice["candidates"]]
+    chosen = [each for choice in room["result"]["winner"]["choices"] for each in choice["candidates"]]
     expect(tab.decision).to_have_text(room["record"]["headline"])
     lines = [line for each in room["record"]["sections"] if each["name"] != "positions" for line in each["lines"]]
     expect(tab.record.get_by_role("listitem")).to_have_text(lines)

@@ -1,4 +1,4 @@
-"""The first-run form, the entry editor, provisional verdicts and a failing LLM, in a real browser."""
+"""The first-run form, the entry editor, provisional results and a failing LLM, in a real browser."""
 
 from collections.abc import Iterator
 from typing import Any, get_args
@@ -64,7 +64,7 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
 
 
 @pytest.mark.slow
-def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Pilar")
     tab.page.get_by_label("Sesame").check()
     tab.press("Save")

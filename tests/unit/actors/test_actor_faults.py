@@ -12,7 +12,7 @@ from actors.twin import Twin
 from actors.twin_host import TwinHost
 from parley.errors import RetrievalError
 from parley.log import JsonLinesFormatter
-from parley.ports import Recall
+from parley.ports import MemoryStore
 from parley.settings import Settings
 
 WORDS = "I am allergic to peanuts"
@@ -45,6 +45,6 @@ async def test_twin_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFix
 async def test_store_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(RetrievalError, match=r"failed: OverflowError$"):
         await LocalStores(Settings(state=tmp_path), "twins/0", broken).invoke(
-            "recall", Invocation.of(Recall.search, "ana", "nuts")
+            "memory_store", Invocation.of(MemoryStore.search, "ana", "nuts")
         )
     check(read_log_line(caplog), "recall.search")

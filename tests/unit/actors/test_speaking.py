@@ -9,12 +9,12 @@ from actors.speaking import MAX_NOTE_ENTRIES, MAX_SOURCES, Speaker
 from parley.attributes import RoomRules
 from parley.errors import LlmUnavailable, VoteError
 from parley.events.twin import Disclosed
-from parley.journal import Draft, select_events
+from parley.journal import NewEvent, select_events
 from parley.messages import Message
 from parley.profile.entries import ProfileEntry
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
-from scenarios.simulation.room import build_profile_draft
+from scenarios.simulation.room import build_profile_event
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
@@ -129,7 +129,7 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
 async def make_world(model: ScriptedModel) -> TwinWorld:
     world = TwinWorld({"ana": "Ana"})
     world.dependencies = replace(world.dependencies, model=model)
-    await world.journal.append([build_profile_draft("ana", each.id, each) for each in (SUSHI, ALLERGY)], "t")
+    await world.journal.append([build_profile_event("ana", each.id, each) for each in (SUSHI, ALLERGY)], "t")
     return world
 
 
@@ -149,9 +149,9 @@ async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monke
     world = await make_world(model := make_writer())
     twin, append = await world.twin("ana"), world.journal.append_batched
 
-    async def restrict_first(draft: Draft, fence: Fence) -> None:
+    async def restrict_first(new: NewEvent, fence: Fence) -> None:
         await twin.editor.correct((await twin.memory.profile()).current[0].id, "self", "restriction")
-        await append(draft, fence)
+        await append(new, fence)
 
     monkeypatch.setattr(world.journal, "append_batched", restrict_first)
     with pytest.raises(VoteError):

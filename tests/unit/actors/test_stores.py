@@ -33,7 +33,7 @@ async def test_writes_run_at_a_lower_priority_than_reads() -> None:
         return [Store()] * 3
 
     host, usual = LocalStores(Settings(), "a", build), os.nice(0)
-    calls = (("recall", "write"), ("recall", "search"), ("graph", "put_facts"), ("graph", "search"))
+    calls = (("memory_store", "write"), ("memory_store", "search"), ("graph", "put_facts"), ("graph", "search"))
     lowered = min(usual + 6, 19)
     assert [await host.invoke(store, Invocation(method, (), {})) for store, method in calls] == [
         lowered,
@@ -60,7 +60,7 @@ class TwoHosts:
 async def test_a_twin_reads_and_embeds_in_its_own_host() -> None:
     hosts = TwoHosts()
     for person in PEOPLE:
-        await hosts.in_a.recall.search(person, "tea")
+        await hosts.in_a.memory_store.search(person, "tea")
         await hosts.in_a.embedder.embed([person])
     assert [len(client.mock_calls) for client in hosts.clients.values()] == [60, 0]
 

@@ -10,7 +10,7 @@ from actors.profile.summaries import SessionSummary, WrittenSummary, summarise_s
 from ingestion.extraction.privacy import find_private_spans
 from parley.errors import LlmError, LlmUnavailable
 from parley.identity import make_chat_key
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.ports import ChatMessage
 from parley.records import Value
 from tests.fakes.events import make_chat_turn
@@ -18,8 +18,8 @@ from tests.fakes.events import make_chat_turn
 START = datetime(2026, 5, 3, 18, tzinfo=UTC)
 
 
-def make_turn(number: int, role: str, content: str, days: int = 0) -> Episode:
-    return Episode(
+def make_turn(number: int, role: str, content: str, days: int = 0) -> StoredEvent:
+    return StoredEvent(
         stream="twin/ana",
         key=make_chat_key("s1", f"m{number}", role),
         occurred_at=START + timedelta(days=days, minutes=number),
@@ -30,9 +30,9 @@ def make_turn(number: int, role: str, content: str, days: int = 0) -> Episode:
     )
 
 
-def make_session(*contents: str, days: Sequence[int] = ()) -> list[Episode]:
+def make_session(*contents: str, days: Sequence[int] = ()) -> list[StoredEvent]:
     """Build turns by the person, or by the role in a "twin: " or "guest: " prefix."""
-    turns: list[Episode] = []
+    turns: list[StoredEvent] = []
     for number, content in enumerate(contents, 1):
         role, colon, text = content.partition(": ")
         named = bool(colon) and role in ("twin", "guest")
@@ -64,7 +64,7 @@ class ScriptedModel:
         raise AssertionError("a summary is not streamed")
 
 
-async def summarise(turns: Sequence[Episode], model: ScriptedModel | None = None) -> SessionSummary | None:
+async def summarise(turns: Sequence[StoredEvent], model: ScriptedModel | None = None) -> SessionSummary | None:
     return await summarise_session(turns, "Ana", model, private=find_private_spans)
 
 

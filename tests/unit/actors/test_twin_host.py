@@ -46,14 +46,14 @@ class FakeTwin:
         steps.put("finished")
 
     async def fenced(self) -> None:
-        raise Fenced("a newer one is awake")
+        raise Fenced("a newer one is active")
 
 
 @dataclass
 class Factory:
     name: str = "a"
     places: dict[str, str] = field(default_factory=dict)
-    woken: list[str] = field(default_factory=list)
+    activated: list[str] = field(default_factory=list)
     released: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
     has_changed: bool = False
 
@@ -73,14 +73,14 @@ class Factory:
             raise RequestError("There is no such person.", 404, "Create them.")
         if self.places.get(person, self.name) != self.name:
             raise Fenced("it lives elsewhere")
-        self.woken.append(person)
+        self.activated.append(person)
         return FakeTwin(person, self.name, self.released)
 
 
 async def test_concurrent_calls_wake_a_twin_once() -> None:
     host = (factory := Factory()).host()
     await asyncio.gather(*(host.ask("ana", Invocation.of(FakeTwin.where)) for _ in range(5)))
-    assert factory.woken == ["ana"]
+    assert factory.activated == ["ana"]
 
 
 async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
@@ -88,7 +88,7 @@ async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     for person in ("ben", "cleo", "ben", "dev"):
         await host.ask(person, Invocation.of(FakeTwin.where))
-    assert (await factory.released.get(), await host.count_awake()) == ("cleo", 3)
+    assert (await factory.released.get(), await host.count_active()) == ("cleo", 3)
     done.set()
     await working
 
@@ -98,7 +98,7 @@ async def test_idle_twin_is_evicted_and_wakes_again() -> None:
     await host.ask("ana", Invocation.of(FakeTwin.where))
     assert await factory.released.get() == "ana"
     await host.ask("ana", Invocation.of(FakeTwin.where))
-    assert factory.woken == ["ana", "ana"]
+    assert factory.activated == ["ana", "ana"]
 
 
 @pytest.mark.parametrize(("person", "error"), [("ana", Fenced), ("nobody", RequestError)])
@@ -107,7 +107,7 @@ async def test_fenced_or_unknown_twin_takes_no_slot(person: str, error: type[Exc
     await host.ask("ben", Invocation.of(FakeTwin.where))
     with pytest.raises(error):
         await host.ask(person, Invocation.of(FakeTwin.fenced))
-    assert await host.count_awake() == 1
+    assert await host.count_active() == 1
 
 
 async def test_directory_finds_a_moved_twin() -> None:
@@ -122,18 +122,18 @@ async def test_directory_finds_a_moved_twin() -> None:
     assert await one.call("ana", FakeTwin.where) == "a"
     await other.sleep("ana")
     places["ana"] = "b"
-    assert (await one.call("ana", FakeTwin.where), await one.count_awake()) == ("b", 1)
+    assert (await one.call("ana", FakeTwin.where), await one.count_active()) == ("b", 1)
 
 
 async def test_a_new_llm_reloads_each_twin_once_it_is_idle() -> None:
     host, done = (factory := Factory()).host(), asyncio.Event()
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
-    while "ana" not in factory.woken:
+    while "ana" not in factory.activated:
         await host.ask("ben", Invocation.of(FakeTwin.where))
         await asyncio.sleep(0)
     factory.has_changed = True
     await host.ask("ben", Invocation.of(FakeTwin.where))
-    assert (await factory.released.get(), factory.woken.count("ben"), await host.count_awake()) == ("ben", 2, 2)
+    assert (await factory.released.get(), factory.activated.count("ben"), await host.count_active()) == ("ben", 2, 2)
     done.set()
     await working
     assert await factory.released.get() == "ana"

@@ -12,8 +12,8 @@ from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.projection import build_project_facts
 from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
-from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.shared_context import build_shared_events
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
@@ -27,16 +27,16 @@ from parley.decisions import LogEntry
 from parley.events.project import NoteAdded
 from parley.extraction import Author
 from parley.identity import project_address, project_group
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.people import Project
 from parley.ports import ChatModel
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact
 from parley.succession import Link, LinkedDecision
 from parley.text.quotation import sanitise_name
-from scenarios.volatile_import import build_file_drafts
+from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
-from scenarios.volatile_twin import Discard, VolatileRecall
+from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
 from tests.encoders import RememberingEmbedder
 from tests.fakes.project_journal import ProjectJournal
@@ -83,12 +83,12 @@ class TwinWorld:
         self.clock, self.leases = ManualClock(NOW), VolatileLeases()
         self.journal = ProjectJournal(self.clock, self.leases)
         embedder = CachingEmbedder(RememberingEmbedder())
-        self.recall, self.graph = VolatileRecall(embedder), FakeGraph()
+        self.memory_store, self.graph = VolatileMemoryStore(embedder), FakeGraph()
         self.dependencies = TwinDependencies(
             journal=self.journal,
             leases=self.leases,
             snapshots=cast(Any, Discard()),
-            recall=cast(Any, self.recall),
+            memory_store=cast(Any, self.memory_store),
             graph=cast(Any, self.graph),
             embedder=embedder,
             people=self,
@@ -119,7 +119,7 @@ class TwinWorld:
         return Author(uid=uid, name=self.names[uid])
 
     async def twin(self, uid: str) -> Twin:
-        """Wake a twin and bring its projections up to date."""
+        """Activate a twin and bring its projections up to date."""
         twin = await Twin(Principal(uid, self.names[uid], (), "UTC"), self.dependencies).activate("test")
         await twin.memory.observe([])
         return twin
@@ -131,16 +131,16 @@ class TwinWorld:
             person=self._build_author(uid), sha256=f"{len(text):064x}", name=name, size=1, uploaded_at=NOW
         )
         upload = upload.model_copy(update={"project": PROJECT if shared else None})
-        drafts = build_file_drafts(document, upload, four_letter_pieces)
-        await self.journal.append(drafts, "t")
+        events = build_file_events(document, upload, four_letter_pieces)
+        await self.journal.append(events, "t")
         if shared:
-            await self.journal.append(build_shared_drafts(PROJECT, uid, drafts), "t")
+            await self.journal.append(build_shared_events(PROJECT, uid, events), "t")
 
     async def add_context(self, text: str) -> None:
         """Add project context, as `POST /projects/{id}/context` does."""
         stream = project_address(PROJECT)
-        draft = Draft(stream=stream, key="context:1", occurred_at=NOW, event=NoteAdded(text=text))
-        await self.journal.append([draft], "t")
+        new = NewEvent(stream=stream, key="context:1", occurred_at=NOW, event=NoteAdded(text=text))
+        await self.journal.append([new], "t")
 
     async def ask(self, uid: str, question: str, message: str, asker: str) -> str:
         """Return the final answer, a newline, and the text that was streamed."""
@@ -154,7 +154,7 @@ class TwinWorld:
             content=question,
             said_at=NOW,
         )
-        await self.journal.append([build_message_draft(turn)], f"{asker}:{message}")
+        await self.journal.append([build_message_event(turn)], f"{asker}:{message}")
         self.streamed.clear()
         answer = await (await self.twin(uid)).reply(turn.session_id, message)
         return f"{answer.text}\n{''.join(self.streamed)}"
@@ -175,7 +175,7 @@ class TwinWorld:
                 content=message,
                 said_at=at,
             )
-            await self.journal.append([build_message_draft(turn)], id)
+            await self.journal.append([build_message_event(turn)], id)
             answers.append((await twin.reply(session, id)).text)
             await twin.memory.observe([])
         return answers

@@ -6,8 +6,8 @@ import pytest
 
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts
-from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.normalise import build_document_events
+from ingestion.events.shared_context import build_shared_events
 from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.privacy import opens_with_secrecy_request
@@ -16,7 +16,7 @@ from parley.events.imports import ChunkImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import Retracted
 from parley.extraction import Author
-from parley.journal import Draft, Episode, select_events
+from parley.journal import NewEvent, StoredEvent, select_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa")
@@ -55,8 +55,8 @@ def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
 
 def list_shared_texts(*lines: Line, newest_first: bool = False) -> list[str]:
     """Return the texts that project members see."""
-    drafts = [draft for each in versions(chat(*lines, newest_first=newest_first)) for draft in each.drafts]
-    return [shared.event.text for shared in build_shared_drafts("band", "ana", drafts)]
+    events = [new for each in versions(chat(*lines, newest_first=newest_first)) for new in each.events]
+    return [shared.event.text for shared in build_shared_events("band", "ana", events)]
 
 
 def test_secrecy_request_covers_previous_message() -> None:
@@ -122,23 +122,23 @@ def test_newest_first_export_covers_earlier_message() -> None:
 def test_preference_in_confidential_message_is_private() -> None:
     openly, _ = versions(chat(("Ana", "I love fado."), ("Ana", "Bye.")))
     quietly, _ = versions(chat(("Ana", "I love fado."), ("Ana", SECRECY_REQUEST)))
-    assert [draft.event.statement.private for draft in openly.drafts[1:]] == [False]
-    assert [draft.event.statement.private for draft in quietly.drafts[1:]] == [True]
+    assert [new.event.statement.private for new in openly.events[1:]] == [False]
+    assert [new.event.statement.private for new in quietly.events[1:]] == [True]
 
 
-def append_drafts(drafts: list[Draft], before: list[Episode]) -> list[Episode]:
+def append_events(events: list[NewEvent], before: list[StoredEvent]) -> list[StoredEvent]:
     known = {each.key for each in before}
-    new = [draft for draft in drafts if draft.key not in known]
+    new = [new_event for new_event in events if new_event.key not in known]
     return [
         *before,
         *(
-            Episode(**draft.model_dump(), version=number, transaction_id="t", recorded_at=NOW)
-            for number, draft in enumerate(new, start=len(before) + 1)
+            StoredEvent(**new_event.model_dump(), version=number, transaction_id="t", recorded_at=NOW)
+            for number, new_event in enumerate(new, start=len(before) + 1)
         ),
     ]
 
 
-def list_active_items(journal: list[Episode]) -> list[tuple[str, bool]]:
+def list_active_items(journal: list[StoredEvent]) -> list[tuple[str, bool]]:
     gone = {id for each in journal if isinstance(each.event, Retracted) for id in each.event.ids}
     return [
         (each.event.text, each.event.private)
@@ -152,11 +152,11 @@ def test_privacy_is_independent_of_import_order(
     order: tuple[int, ...],
 ) -> None:
     exports = chat(("Ana", SECRET)), chat(("Ana", SECRET), ("Ana", SECRECY_REQUEST))
-    journal: list[Episode] = []
+    journal: list[StoredEvent] = []
     for later, which in enumerate(order):
         for version in versions(exports[which], later):
             events = [each for each in journal if get_item_id(each.event) == version.revision.item]
-            journal = append_drafts(reconcile_versions([version], events), journal)
+            journal = append_events(reconcile_versions([version], events), journal)
     assert sorted(list_active_items(journal)) == [(SECRET, True), (SECRECY_REQUEST, True)]
 
 
@@ -168,12 +168,12 @@ FILLER = "The rehearsal room has a window to the yard and a kettle that nobody e
 def note(text: str) -> tuple[int, str]:
     """Return a note's chunk count and shared text."""
     document = ParsedDocument(name="note.md", media_type="text/markdown", text=text, text_is_upload=True)
-    drafts = build_document_drafts(document, make_upload(), four_letter_pieces)
-    events = [each for each in build_shared_drafts("band", "ana", drafts) if isinstance(each.event, PassageShared)]
+    new_events = build_document_events(document, make_upload(), four_letter_pieces)
+    events = [each for each in build_shared_events("band", "ana", new_events) if isinstance(each.event, PassageShared)]
     for each in events:
         start, end = each.event.start, each.event.end
         assert text.encode()[start:end].decode() == each.event.text
-    chunks = select_events(drafts, ChunkImported)
+    chunks = select_events(new_events, ChunkImported)
     assert all(part.start <= a < b <= part.end for part in chunks for a, b in part.private_ranges)
     return len(chunks), "".join(each.event.text for each in events)
 

@@ -10,7 +10,7 @@ from graph.projection import build_personal_facts, build_project_facts
 from parley.events import JournalEvent
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
 from parley.events.project import DocumentShared
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
@@ -28,21 +28,21 @@ TEA = Preference(subject="Tea", score=0.7)
 DAILY = Recurrence(rrule="FREQ=DAILY")
 
 
-def store(event: JournalEvent, stream: str = "twin/ana", n: int = 1) -> Episode:
+def store(event: JournalEvent, stream: str = "twin/ana", n: int = 1) -> StoredEvent:
     at = AT + timedelta(milliseconds=n)
-    return Episode(
+    return StoredEvent(
         stream=stream, key=str(n), occurred_at=at, event=event, version=n, recorded_at=AT, transaction_id="t"
     )
 
 
-def make_statement(value: ProfileValue, **fields: Any) -> Episode:
+def make_statement(value: ProfileValue, **fields: Any) -> StoredEvent:
     entry = make_entry(value, **{"quote": "my words", "stated_at": AT, "valid_from": AT} | fields)
     return store(make_stated(entry))
 
 
-def project_personal(*episodes: Episode) -> list[Fact]:
+def project_personal(*events: StoredEvent) -> list[Fact]:
     """The facts of these events, without the one that a person has a twin."""
-    facts = build_personal_facts("ana", "Ana", episodes)
+    facts = build_personal_facts("ana", "Ana", events)
     for fact in facts:
         ontology.validate_relation(fact.source, fact.relation, fact.target)
         assert fact.group == "person-ana"
@@ -77,8 +77,8 @@ def test_a_statement_becomes_the_relation_of_its_type_and_can_be_ended(
 
 
 def test_fact_cites_its_event() -> None:
-    episode = make_statement(TEA)
-    assert [fact.evidence_id for fact in project_personal(episode)] == [str(episode.id)]
+    stored = make_statement(TEA)
+    assert [fact.evidence_id for fact in project_personal(stored)] == [str(stored.id)]
 
 
 def test_a_relation_leads_to_a_person_and_a_plain_fact_to_a_topic() -> None:
@@ -147,8 +147,8 @@ def test_twin_fact_comes_with_first_event() -> None:
 
 
 def test_a_document_shared_with_the_project_is_authored_there() -> None:
-    episode = store(DocumentShared(person="ana", sha256=SHA, name="notes.md", is_dated=True), "project/trip")
-    [fact] = build_project_facts("trip", [episode])
+    stored = store(DocumentShared(person="ana", sha256=SHA, name="notes.md", is_dated=True), "project/trip")
+    [fact] = build_project_facts("trip", [stored])
     assert (fact.group, fact.source.key, fact.relation, fact.target.key) == ("project-trip", "ana", "AUTHORED", SHA)
 
 

@@ -8,7 +8,7 @@ from negotiation.state import RoomHistory
 from negotiation.tally import build_blank_result
 from parley.ballots import CountedBallot, Rating, Veto
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
 from parley.rooms.pool import Pool
@@ -34,7 +34,7 @@ ROOM = make_room_stream(
 FIRST, SECOND = select(ROOM, BallotCounted)
 
 
-def list_votes(room: Sequence[Episode]) -> list[Fact]:
+def list_votes(room: Sequence[StoredEvent]) -> list[Fact]:
     return [each for each in build_project_facts("trip", room, {"ana": "Ana"}) if each.relation in ("VOTED", "ON")]
 
 
@@ -75,9 +75,9 @@ def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
     assert "none of the options" in voted.text
 
 
-def test_opening_and_verdict_set_proposal_status() -> None:
+def test_opening_and_result_set_proposal_status() -> None:
     result = build_blank_result(RoomHistory(ROOM), "decided").replace(winner=SEA)
-    closing = ResultReached(verdict=result, closed_by="twins")
+    closing = ResultReached(result=result, closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
     assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")

@@ -11,7 +11,7 @@ import pytest
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts, summarize_contents
+from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.parsers.assistants.exports import split_conversations
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.office.parser import read_last_author
@@ -152,8 +152,8 @@ def test_form_without_a_clear_row_is_asked_about(rows: str) -> None:
 
 def test_jira() -> None:
     table = parse("Jira.csv")
-    drafts = build_document_drafts(table, UPLOAD, four_letter_pieces)
-    contents = summarize_contents(table, UPLOAD, DocumentItems(table, UPLOAD, four_letter_pieces), drafts)
+    events = build_document_events(table, UPLOAD, four_letter_pieces)
+    contents = summarize_contents(table, UPLOAD, DocumentItems(table, UPLOAD, four_letter_pieces), events)
     assert (contents.found, contents.owned) == (1, 0)
     assert contents.warning and "upload them as a text file" in contents.left_out[0]
 
@@ -259,7 +259,7 @@ def test_direct_message_is_not_shared(note: str) -> None:
     text = f"10:01:02 From Ana Sousa (Quay) to Everyone:\n\tHi\n10:01:09 From Ben to Ana Sousa{note}:\n\tI quit.\n"
     document = parse("chat.txt", text)
     items = DocumentItems(document, UPLOAD.replace(project="yard"), four_letter_pieces)
-    events = [items.build_version(item, []).drafts[0].event.model_dump() for item in document.items]
+    events = [items.build_version(item, []).events[0].event.model_dump() for item in document.items]
     assert [(event["project"], event["private"]) for event in events] == [("yard", False), (None, True)]
 
 

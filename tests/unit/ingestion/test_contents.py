@@ -6,7 +6,7 @@ import pytest
 
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts, summarize_contents
+from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.parsers.registry import parse_file
 from memory.journal.uploads import FileContents
 from parley.extraction import Author
@@ -24,7 +24,7 @@ def contents(name: str, data: bytes) -> FileContents:
     document = parse_file(name, data, make_parse_options())
     upload = UploadContext(person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=NOW)
     items = DocumentItems(document, upload, four_letter_pieces)
-    return summarize_contents(document, upload, items, build_document_drafts(document, upload, four_letter_pieces))
+    return summarize_contents(document, upload, items, build_document_events(document, upload, four_letter_pieces))
 
 
 def at(day: int, hour: int, minute: int = 0, second: int = 0) -> datetime:

@@ -7,7 +7,7 @@ import pytest
 
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.drafts import UploadContext
-from ingestion.events.items import DocumentItems, build_appointment_drafts
+from ingestion.events.items import DocumentItems, build_appointment_events
 from ingestion.events.versions import ItemVersion
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument
@@ -84,23 +84,23 @@ def test_known_ownership_needs_no_name_match() -> None:
     assert find_own_authors(make_chat("somebody", own=True), make_upload()) == {"somebody"}
     assert find_own_authors(make_chat("somebody"), make_upload(own=True)) == {"somebody"}
     (version,) = item_versions(make_chat("somebody"), make_upload(own=True))
-    assert [type(draft.event) for draft in version.drafts] == [ItemImported, PreferenceStated]
-    assert version.drafts[0].event.own is True
+    assert [type(new.event) for new in version.events] == [ItemImported, PreferenceStated]
+    assert version.events[0].event.own is True
 
 
 def test_other_authors_yield_no_preferences() -> None:
     mine, theirs = item_versions(make_chat("Ana", "Ben"), make_upload())
-    assert [type(draft.event) for draft in mine.drafts] == [ItemImported, PreferenceStated]
-    assert [type(draft.event) for draft in theirs.drafts] == [ItemImported]
-    assert theirs.drafts[0].event.own is False
+    assert [type(new.event) for new in mine.events] == [ItemImported, PreferenceStated]
+    assert [type(new.event) for new in theirs.events] == [ItemImported]
+    assert theirs.events[0].event.own is False
 
 
 def test_preference_span_uses_document_offsets() -> None:
     document = make_chat("Ben", "Ana")
     _, mine = item_versions(document, make_upload())
-    span = mine.drafts[1].event.statement.span
+    span = mine.events[1].event.statement.span
     assert (
-        document.text.encode()[span.start : span.end].decode() == mine.drafts[1].event.statement.quote == "I love fado."
+        document.text.encode()[span.start : span.end].decode() == mine.events[1].event.statement.quote == "I love fado."
     )
 
 
@@ -115,7 +115,7 @@ def test_repost_yields_no_preference() -> None:
     document = make_chat("Ana", own=True)
     passed_on = document.model_copy(update={"items": (document.items[0].model_copy(update={"kind": "repost"}),)})
     (version,) = item_versions(passed_on, make_upload())
-    assert [type(draft.event) for draft in version.drafts] == [ItemImported]
+    assert [type(new.event) for new in version.events] == [ItemImported]
 
 
 def test_previous_message_in_thread_is_the_question() -> None:
@@ -190,7 +190,7 @@ def test_own_site_page_is_own_unless_by_guest(author: str, own: bool) -> None:
 def test_event_revision_is_independent_of_time_zone() -> None:
     lisbon = NOW.astimezone(ZoneInfo("Europe/Lisbon"))
     one, two = (
-        build_appointment_drafts(make_calendar_document(at, at + timedelta(hours=1)), make_upload())[0].event.revision
+        build_appointment_events(make_calendar_document(at, at + timedelta(hours=1)), make_upload())[0].event.revision
         for at in (NOW, lisbon)
     )
     assert NOW.isoformat() != lisbon.isoformat() and one == two
@@ -225,10 +225,10 @@ def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], veto
         at += len(text) + 1
     document = make_chat("Ana").model_copy(update={"text": "\n".join(texts), "items": tuple(items)})
     (nuts,) = [
-        draft.event.statement
+        new.event.statement
         for version in item_versions(document, make_upload())
-        for draft in version.drafts
-        if isinstance(draft.event, PreferenceStated) and draft.event.statement.value.type == "allergy"
+        for new in version.events
+        if isinstance(new.event, PreferenceStated) and new.event.statement.value.type == "allergy"
     ]
     assert (not nuts.private or not nuts.confidential) is vetoes
 
@@ -240,4 +240,4 @@ def test_a_title_line_is_no_listener() -> None:
         name="chat.txt", media_type="text/plain", text="xxx", text_is_upload=True, source="transcript", items=items
     )
     version = DocumentItems(document, make_upload(), lambda _: []).build_version(items[-1], ())
-    assert version.drafts[0].event.listeners == 1
+    assert version.events[0].event.listeners == 1

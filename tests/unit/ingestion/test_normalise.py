@@ -3,53 +3,53 @@
 import pytest
 
 from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated
 from parley.extraction import Author
-from parley.journal import Draft, select
-from scenarios.volatile_import import build_file_drafts
+from parley.journal import NewEvent, select
+from scenarios.volatile_import import build_file_events
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
 
 ANA = Author(uid="ana", name="Ana Sousa")
 
 
-def drafts(name: str, data: bytes, project: str | None = None) -> list[Draft]:
+def events(name: str, data: bytes, project: str | None = None) -> list[NewEvent]:
     upload = UploadContext(person=ANA, sha256="ab" * 32, name=name, size=len(data), uploaded_at=NOW, project=project)
-    return build_file_drafts(parse_file(name, data, make_parse_options()), upload, four_letter_pieces)
+    return build_file_events(parse_file(name, data, make_parse_options()), upload, four_letter_pieces)
 
 
 def test_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
-    found = drafts("n.md", b"Date: 3 May 2026\n\nI love fado.\n", project="trip")
+    found = events("n.md", b"Date: 3 May 2026\n\nI love fado.\n", project="trip")
     sha = "ab" * 32
-    assert [draft.key for draft in found] == [
+    assert [new.key for new in found] == [
         f"document:{sha}",
         f"chunk:{sha}:0",
         f"preference:{sha}:18:preference:fado",
     ]
-    assert {draft.stream for draft in found} == {"twin/ana"}
-    assert {draft.event.project for draft in found} == {"trip"}
-    assert {draft.occurred_at.date().isoformat() for draft in found} == {"2026-05-03"}
+    assert {new.stream for new in found} == {"twin/ana"}
+    assert {new.event.project for new in found} == {"trip"}
+    assert {new.occurred_at.date().isoformat() for new in found} == {"2026-05-03"}
     assert found[0].event.is_dated
 
 
 def test_preference_span_matches_quote() -> None:
     data = "Olá. I love fado.".encode()
-    (draft,) = select(drafts("n.txt", data), PreferenceStated)
-    preference = draft.event.statement
+    (new,) = select(events("n.txt", data), PreferenceStated)
+    preference = new.event.statement
     assert preference.span is not None
     assert data[preference.span.start : preference.span.end].decode() == preference.quote == "I love fado."
     assert (preference.source_file, preference.dated_by, preference.valid_from) == ("n.txt", "upload", NOW)
 
 
 def test_pdfs_preference_names_its_page() -> None:
-    (draft,) = select(drafts("n.pdf", pdf(["Nothing here.", "I love fado."])), PreferenceStated)
-    assert draft.event.statement.span.page == 2
+    (new,) = select(events("n.pdf", pdf(["Nothing here.", "I love fado."])), PreferenceStated)
+    assert new.event.statement.span.page == 2
 
 
 def test_calendar_becomes_busy_times_and_one_span_and_no_preferences() -> None:
-    found = drafts("c.ics", calendar("SUMMARY:I love lunch\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"))
+    found = events("c.ics", calendar("SUMMARY:I love lunch\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"))
     assert select(found, PreferenceStated) == []
     (busy,) = select(found, AppointmentImported)
     assert busy.event.busy.title == "I love lunch"
@@ -58,15 +58,15 @@ def test_calendar_becomes_busy_times_and_one_span_and_no_preferences() -> None:
 
 
 def test_shared_calendar_events_carry_project() -> None:
-    shared = drafts("c.ics", calendar("SUMMARY:x\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"), project="trip")
-    assert {draft.event.project for draft in shared} == {"trip"}
+    shared = events("c.ics", calendar("SUMMARY:x\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"), project="trip")
+    assert {new.event.project for new in shared} == {"trip"}
     assert select(shared, CalendarCovered) != []
 
 
 def test_same_upload_gives_the_same_drafts() -> None:
     data = b"# Likes\n- fado\n- chess\n"
-    assert drafts("n.md", data) == drafts("n.md", data)
-    assert len({draft.key for draft in drafts("n.md", data)}) == 4
+    assert events("n.md", data) == events("n.md", data)
+    assert len({new.key for new in events("n.md", data)}) == 4
 
 
 def turn(role: str, content: str, message: str = "m1") -> ChatTurnInput:
@@ -78,15 +78,15 @@ def turn(role: str, content: str, message: str = "m1") -> ChatTurnInput:
 
 @pytest.mark.parametrize("role", ["person", "guest"])
 def test_only_the_persons_own_turn_is_marked_for_extraction(role: str) -> None:
-    draft = build_message_draft(turn(role, "I love fado"))
-    assert (draft.key, draft.occurred_at) == (f"chat:s:m1:{role}", NOW)
-    assert draft.event.needs_extraction is (role == "person")
+    new = build_message_event(turn(role, "I love fado"))
+    assert (new.key, new.occurred_at) == (f"chat:s:m1:{role}", NOW)
+    assert new.event.needs_extraction is (role == "person")
 
 
 def test_calendar_note_gives_private_unshared_statements_that_outlast_its_event() -> None:
     note = "I am allergic to celery. I can pay 30 euros at most."
     data = calendar(*[f"SUMMARY:Lunch\nDESCRIPTION:{note}\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"] * 2)
-    (found,) = (draft.event for draft in select(drafts("c.ics", data, project="trip"), PreferenceStated))
+    (found,) = (new.event for new in select(events("c.ics", data, project="trip"), PreferenceStated))
     assert (found.statement.value.allergen, found.statement.private, found.project) == ("celery", True, None)
     assert (
         parse_file("c.ics", data, make_parse_options())
@@ -96,11 +96,11 @@ def test_calendar_note_gives_private_unshared_statements_that_outlast_its_event(
 
 
 def test_secrecy_request_and_pasted_text_are_flagged() -> None:
-    asks = build_message_draft(turn("person", "Please don't tell anyone."))
+    asks = build_message_event(turn("person", "Please don't tell anyone."))
     assert asks.event.requests_secrecy is True
     pasted = "Otto wrote: I live in Porto.\nI love fado."
-    draft = build_message_draft(turn("person", pasted))
-    assert [pasted.encode()[slice(*span)] for span in draft.event.pasted] == [b"Otto wrote: I live in Porto."]
+    new = build_message_event(turn("person", pasted))
+    assert [pasted.encode()[slice(*span)] for span in new.event.pasted] == [b"Otto wrote: I live in Porto."]
 
 
 @pytest.mark.parametrize(
@@ -114,10 +114,10 @@ def test_secrecy_request_and_pasted_text_are_flagged() -> None:
     ],
 )
 def test_reported_speech_is_attributed_to_others(line: str) -> None:
-    draft = build_message_draft(turn("person", line))
-    assert draft.event.pasted == ((0, len(line)),)
+    new = build_message_event(turn("person", line))
+    assert new.event.pasted == ((0, len(line)),)
 
 
 def test_self_quotation_stays_own() -> None:
-    draft = build_message_draft(turn("person", "As I said: I live in Porto."))
-    assert not draft.event.pasted
+    new = build_message_event(turn("person", "As I said: I live in Porto."))
+    assert not new.event.pasted

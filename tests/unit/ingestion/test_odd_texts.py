@@ -7,20 +7,20 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_message_draft
+from ingestion.events.normalise import build_message_event
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.query import strip_names, to_first_person
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
-from parley.journal import Draft, select, select_events
+from parley.journal import NewEvent, select, select_events
 from parley.profile.tastes import Preference
 from parley.text.prices import parse_prices
 from parley.text.times import parse_times
-from scenarios.volatile_import import build_file_drafts
+from scenarios.volatile_import import build_file_events
 from serving.schemas.chat import ChatIn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
 from tests.unit.ingestion.test_items import make_upload
-from tests.unit.ingestion.test_normalise import drafts, turn
+from tests.unit.ingestion.test_normalise import events, turn
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 pytestmark = pytest.mark.slow
@@ -38,21 +38,21 @@ def sanitize_message(text: str) -> str:
     return ChatIn(message=text[:8_000], session_id="s1").message
 
 
-def list_subjects(found: list[Draft]) -> list[str]:
+def list_subjects(found: list[NewEvent]) -> list[str]:
     values = [each.statement.value for each in select_events(found, PreferenceStated)]
     return [value.subject for value in values if isinstance(value, Preference)]
 
 
 def test_every_message_is_kept_as_it_was_written() -> None:
     for text in map(sanitize_message, sample_texts(300, seed=1)):
-        first = build_message_draft(turn("person", text))
+        first = build_message_event(turn("person", text))
         assert first.event.content == text, ascii(text[:200])
         first.model_dump_json()
 
 
 def test_odd_sentence_does_not_affect_rest_of_file() -> None:
     for text in sample_texts(150, seed=2):
-        found = drafts("n.txt", f"{text}\n\nI love rowing.\n".encode("utf-8", "replace"))
+        found = events("n.txt", f"{text}\n\nI love rowing.\n".encode("utf-8", "replace"))
         assert "I love rowing." in "".join(chunk.event.text for chunk in select(found, ChunkImported))
         assert "rowing" in list_subjects(found) or "{" in text or "#" in text or "|" in text, ascii(text[:200])
 
@@ -66,8 +66,8 @@ def test_chat_log_with_an_odd_message_keeps_every_message() -> None:
         name="c.txt", media_type="text/plain", text=texts, text_is_upload=True, items=tuple(items)
     )
     assert DocumentItems(document, make_upload(), four_letter_pieces).is_own(items[0])
-    left = build_file_drafts(document, make_upload(), four_letter_pieces)
-    assert [draft.event.text for draft in select(left, ItemImported)] == words
+    left = build_file_events(document, make_upload(), four_letter_pieces)
+    assert [new.event.text for new in select(left, ItemImported)] == words
     assert list_subjects(left) == ["rowing"]
 
 

@@ -6,13 +6,13 @@ import pytest
 
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts
-from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.normalise import build_document_events
+from ingestion.events.shared_context import build_shared_events
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import ChunkImported, ItemImported
 from parley.extraction import Author
-from parley.journal import Draft, select
+from parley.journal import NewEvent, select
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s", "Nita"))
@@ -20,20 +20,20 @@ UPLOAD = UploadContext(person=ANA, sha256="ab" * 32, name="file", size=1, upload
 FILLER = "The garden lies behind the old station and is open on most days of the week. " * 4
 
 
-def drafts(name: str, text: str) -> list[Draft]:
+def events(name: str, text: str) -> list[NewEvent]:
     document = parse_file(
         name, text.encode(), make_parse_options().model_copy(update={"timezone": "Europe/Berlin", "names": (ANA.name,)})
     )
     items = DocumentItems(document, UPLOAD, four_letter_pieces)
     versions = [items.build_version(item, ()) for item in document.items]
-    return [*build_document_drafts(document, UPLOAD, four_letter_pieces), *(version.drafts[0] for version in versions)]
+    return [*build_document_events(document, UPLOAD, four_letter_pieces), *(version.events[0] for version in versions)]
 
 
-def find_attribution(words: str, found: list[Draft]) -> tuple[bool, str]:
+def find_attribution(words: str, found: list[NewEvent]) -> tuple[bool, str]:
     """Whether the passage with these words is Ana's own, and its day."""
     texts = select(found, ChunkImported, ItemImported)
-    [(draft, passage)] = [(a, b) for a in texts for b in a.event.passages if words in b.text]
-    return passage.own, (passage.written_at or draft.occurred_at).date().isoformat()
+    [(new, passage)] = [(a, b) for a in texts for b in a.event.passages if words in b.text]
+    return passage.own, (passage.written_at or new.occurred_at).date().isoformat()
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def find_attribution(words: str, found: list[Draft]) -> tuple[bool, str]:
 def test_forum_posts_get_author_and_date(head: str) -> None:
     messages = [("Mudlark", "I love gravel."), ("ana_s", "well, I ride on tarmac."), ("spokes", "I hate hills.")]
     posts = (f"{head.format(who=who, day=day)}\n{text}" for day, (who, text) in enumerate(messages, 1))
-    found = drafts("thread.txt", "\n\n".join(["Which tyres?", *posts]))
+    found = events("thread.txt", "\n\n".join(["Which tyres?", *posts]))
     attributions = [find_attribution(word, found) for word in ("gravel", "tarmac", "hills")]
     assert attributions == [(False, "2025-03-01"), (True, "2025-03-02"), (False, "2025-03-03")]
 
@@ -67,12 +67,12 @@ def test_forum_posts_get_author_and_date(head: str) -> None:
     ],
 )
 def test_diary_entries_keep_dates_when_shared(diary: str) -> None:
-    found = drafts("diary.md", diary)
+    found = events("diary.md", diary)
     assert [find_attribution("rained", found), find_attribution("Sunny", found)] == [
         (True, "2024-05-03"),
         (True, "2025-06-09"),
     ]
-    assert build_shared_drafts("trip", "ana", found)[-1].occurred_at.year == 2025
+    assert build_shared_events("trip", "ana", found)[-1].occurred_at.year == 2025
 
 
 def page(head: str, body: str, foot: str = "") -> str:
@@ -93,7 +93,7 @@ def page(head: str, body: str, foot: str = "") -> str:
 )
 def test_uploaded_page_is_own_if_it_names_user(title: str, foot: str, own: bool) -> None:
     assert (
-        find_attribution("dahlias", drafts("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot)))[
+        find_attribution("dahlias", events("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot)))[
             0
         ]
         is own
@@ -111,7 +111,7 @@ def test_portrait_by_somebody_else_is_not_read() -> None:
 
 
 def test_received_plan_is_not_own() -> None:
-    found = drafts("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
+    found = events("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
     assert find_attribution("trains", found)[0] is False
 
 
@@ -121,17 +121,17 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
         "UID:2\nSUMMARY:Choir\nRRULE:FREQ=WEEKLY;COUNT=2\nDESCRIPTION:Bring the Brahms.",
     )
     body = "".join(f"BEGIN:VEVENT\n{each}\nDTSTART:20260612T170000Z\nDURATION:PT1H\nEND:VEVENT\n" for each in events)
-    found = drafts("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
+    found = events("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
     choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
     assert [find_attribution(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
-    shared = str([each.event for each in build_shared_drafts("trip", "ana", found)])
+    shared = str([each.event for each in build_shared_events("trip", "ana", found)])
     assert "Choir" in shared and "Brahms" not in shared
 
 
 @pytest.mark.parametrize(("sender", "own"), [("Nita Sousa", True), ('"Sousa, Ana"', True), ("Rui Sousa", False)])
 def test_email_matches_name_variants(sender: str, own: bool) -> None:
     mail = f"From: {sender} <a@example.org>\nTo: b@example.org\nSubject: Hi\nDate: 8 Mar 2026 16:22\n\nI love jazz."
-    assert find_attribution("jazz", drafts("a.eml", mail))[0] is own
+    assert find_attribution("jazz", events("a.eml", mail))[0] is own
 
 
 def test_hand_written_page_keeps_its_headings_and_lists() -> None:

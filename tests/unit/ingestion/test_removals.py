@@ -10,16 +10,16 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from actors.profile.fold import ProfileFold
-from ingestion.events.drafts import UploadContext, build_draft
-from ingestion.events.items import build_appointment_drafts
-from ingestion.events.normalise import build_document_drafts
+from ingestion.events.drafts import UploadContext, build_event
+from ingestion.events.items import build_appointment_events
+from ingestion.events.normalise import build_document_events
 from ingestion.parsers.calendars.ics import LIVE_HEADER
 from ingestion.parsers.registry import parse_file
 from ingestion.replacements.history import FileHistory
 from parley.events.imports import FilesLinked
 from parley.events.twin import Retracted
 from parley.extraction import Author
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.settings import REPOSITORY
 from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 
@@ -33,15 +33,15 @@ class Stream:
     """An in-memory version of the pipeline's calendar import."""
 
     def __init__(self) -> None:
-        self.stored: list[Episode] = []
+        self.stored: list[StoredEvent] = []
 
     def read(self, name: str, data: bytes, after: timedelta = timedelta(0)) -> None:
         at, sha256 = NOW + after, hashlib.sha256(data).hexdigest()
         document = parse_file(name, data, make_parse_options(now=at))
         upload = UploadContext(person=ANA, sha256=sha256, name=name, size=len(data), uploaded_at=at)
-        self._append(build_appointment_drafts(document, upload))
+        self._append(build_appointment_events(document, upload))
         self._append(
-            build_document_drafts(document, upload, lambda text: [x.span() for x in re.finditer(r"\S+", text)])
+            build_document_events(document, upload, lambda text: [x.span() for x in re.finditer(r"\S+", text)])
         )
         for link in self.history.find_links(sha256):
             self._record(link)
@@ -50,12 +50,12 @@ class Stream:
             self._record(Retracted(sha256=sha256, ids=list(retracted), restores=list(restored)))
 
     def _record(self, event: FilesLinked | Retracted) -> None:
-        self._append([build_draft(ANA, str(len(self.stored)), NOW, event)])
+        self._append([build_event(ANA, str(len(self.stored)), NOW, event)])
 
-    def _append(self, drafts: Sequence[Draft]) -> None:
-        for draft in drafts:
-            if all(each.key != draft.key for each in self.stored):
-                self.stored.append(draft.to_episode(version=len(self.stored) + 1, recorded_at=NOW, transaction_id="t"))
+    def _append(self, events: Sequence[NewEvent]) -> None:
+        for new in events:
+            if all(each.key != new.key for each in self.stored):
+                self.stored.append(new.to_stored(version=len(self.stored) + 1, recorded_at=NOW, transaction_id="t"))
 
     @property
     def history(self) -> FileHistory:

@@ -189,5 +189,5 @@ def test_old_reply_keeps_a_parent_that_is_no_question() -> None:
 
 def test_erasing_a_sentence_reaches_the_replies_that_quote_it() -> None:
     [version] = item_versions(parse_file("a.eml", REPLIES["apple.eml"].encode(), make_parse_options()), make_upload())
-    stored = dump_event(version.drafts[0].event)
+    stored = dump_event(version.events[0].event)
     assert ASKED in str(stored) and ASKED not in str(SentenceRedactor([ASKED]).redact(stored, near=False))

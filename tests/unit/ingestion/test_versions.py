@@ -7,7 +7,7 @@ from itertools import permutations
 from ingestion.events.versions import ItemVersion, get_item_id, hash_parts, reconcile_versions
 from parley.events.imports import ItemImported, Revision
 from parley.events.twin import PreferenceStated, Retracted
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from tests.fakes.events import make_imported_item, make_stated
 from tests.profiles import make_entry
@@ -24,32 +24,34 @@ def version(text: str, read: int, stated: int = 1, item: str = "tweet:1") -> Ite
     revision = Revision(item=item, digest=hash_parts(text), stated_at=day(stated), read_at=day(read))
     entry = make_entry(PersonalFact(text=text), quote=text)
     events = (make_imported_item(text, revision=revision), make_stated(entry, revision=revision))
-    drafts = [Draft(stream=STREAM, key=f"{each.kind}:{item}:{text}", occurred_at=day(1), event=each) for each in events]
-    return ItemVersion(revision, drafts)
+    new_events = [
+        NewEvent(stream=STREAM, key=f"{each.kind}:{item}:{text}", occurred_at=day(1), event=each) for each in events
+    ]
+    return ItemVersion(revision, new_events)
 
 
 class Stream:
     """An in-memory journal that deduplicates by key."""
 
     def __init__(self) -> None:
-        self.episodes: list[Episode] = []
+        self.events: list[StoredEvent] = []
 
-    def append(self, drafts: Sequence[Draft]) -> None:
-        known = {episode.key for episode in self.episodes}
-        for draft in drafts:
-            if draft.key not in known:
-                fields = draft.model_dump() | {"version": len(self.episodes) + 1, "transaction_id": "t"}
-                self.episodes.append(Episode.model_validate(fields | {"recorded_at": day(20)}))
-                known.add(draft.key)
+    def append(self, events: Sequence[NewEvent]) -> None:
+        known = {stored.key for stored in self.events}
+        for new in events:
+            if new.key not in known:
+                fields = new.model_dump() | {"version": len(self.events) + 1, "transaction_id": "t"}
+                self.events.append(StoredEvent.model_validate(fields | {"recorded_at": day(20)}))
+                known.add(new.key)
 
     def read(self, *versions: ItemVersion) -> None:
         names = {each.revision.item for each in versions}
-        self.append(reconcile_versions(versions, [each for each in self.episodes if get_item_id(each.event) in names]))
+        self.append(reconcile_versions(versions, [each for each in self.events if get_item_id(each.event) in names]))
 
     def active_texts(self) -> list[str]:
-        retracted = {id for each in self.episodes if isinstance(each.event, Retracted) for id in each.event.ids}
+        retracted = {id for each in self.events if isinstance(each.event, Retracted) for id in each.event.ids}
         preferences = [
-            each for each in self.episodes if isinstance(each.event, PreferenceStated) and str(each.id) not in retracted
+            each for each in self.events if isinstance(each.event, PreferenceStated) and str(each.id) not in retracted
         ]
         return [each.event.statement.quote for each in preferences]
 
@@ -57,9 +59,9 @@ class Stream:
 def test_same_version_again_changes_nothing() -> None:
     stream = Stream()
     stream.read(version("I love sushi", read=2))
-    before = list(stream.episodes)
+    before = list(stream.events)
     stream.read(version("I love sushi", read=9))
-    assert stream.episodes == before
+    assert stream.events == before
     assert stream.active_texts() == ["I love sushi"]
 
 
@@ -81,7 +83,7 @@ def test_source_time_wins_over_import_time() -> None:
     stream.read(version("I hate sushi", read=3, stated=5))
     stream.read(version("I love sushi", read=9, stated=1))
     assert stream.active_texts() == ["I hate sushi"]
-    late = stream.episodes[-1].event
+    late = stream.events[-1].event
     assert isinstance(late, ItemImported) and late.revision.arrived_late
 
 
@@ -96,4 +98,4 @@ def test_later_version_in_one_file_wins() -> None:
     stream = Stream()
     stream.read(version("I like tea", read=2, stated=3), version("I love tea", read=2, stated=1))
     assert stream.active_texts() == ["I like tea"]
-    assert len(stream.episodes) == 2
+    assert len(stream.events) == 2

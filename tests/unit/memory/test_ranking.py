@@ -25,13 +25,13 @@ def message(id: str, text: str, **metadata: Any) -> Memory:
 
 async def search(question: str, *memories: Memory, hidden: str = "") -> list[str]:
     """The store returns the memories that have a score, which is their cosine."""
-    recall = AsyncMock(search=AsyncMock(return_value=[each for each in memories if each.score]))
+    memory_store = AsyncMock(search=AsyncMock(return_value=[each for each in memories if each.score]))
 
     def is_allowed(each: Memory) -> bool:
         return each.id != hidden
 
     query = MemoryQuery(question, ["Mel"], NOW, is_allowed)
-    return [each.id for each in await Namespace("mel", recall, memories).search(query)]
+    return [each.id for each in await Namespace("mel", memory_store, memories).search(query)]
 
 
 # --- BM25 ---

@@ -125,8 +125,8 @@ async def test_offline_twins_ask_about_options_that_they_cannot_read(
     diary: str, options: list[str], is_firm: bool
 ) -> None:
     group = await Group.create(**dict.fromkeys(["ana", "ben", "cem", "dia", "eli"], diary))
-    verdict = (await group.read(await group.decide(issues=[ask("pick", *options)], question="Which?"), "ana")).verdict
-    assert verdict.winner and verdict.best_guess == bool(verdict.questions) != is_firm
+    result = (await group.read(await group.decide(issues=[ask("pick", *options)], question="Which?"), "ana")).result
+    assert result.winner and result.best_guess == bool(result.questions) != is_firm
 
 
 @pytest.mark.parametrize(("doubts", "is_guess"), [(("e",), True), ((), False)])
@@ -139,7 +139,7 @@ async def test_veto_of_an_idiom_is_asked_about_and_leaves_a_best_guess() -> None
     views = ask("view", "Teachers are paid peanuts", "water")
     poll = await Poll.open(views, ana="I am allergic to peanuts. I love water.", expected=None)
     [asked] = (await poll.group.get_history(poll.room)).list_open_questions("ana")
-    assert asked.disputed_evidence and (await poll.read("ben")).verdict.best_guess
+    assert asked.disputed_evidence and (await poll.read("ben")).result.best_guess
 
 
 async def test_cards_leave_out_what_is_stated_vetoed_or_past() -> None:
@@ -168,8 +168,8 @@ async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[I
         assert 1 <= len(rows) <= 3 and seen.isdisjoint(rows)
         seen |= rows
         await rate(poll, card, **{label: 1 + sum(label.encode()) % 5 for label in list_labels(card)})
-    verdict = (await poll.read("ana")).verdict
-    assert seen and verdict.winner and not verdict.best_guess
+    result = (await poll.read("ana")).result
+    assert seen and result.winner and not result.best_guess
 
 
 async def test_best_guess_becomes_a_decision_and_an_outdated_card_still_counts() -> None:
@@ -220,7 +220,7 @@ async def test_no_to_a_row_that_quotes_a_limit_leaves_the_winner_provisional() -
     for person in ("ben", "cem"):
         await rate(poll, cards[person], zorblax="yes", quux="no")
     result = await poll.read("ben")
-    assert (result.winner, result.verdict.provisional) == ("zorblax", True)
+    assert (result.winner, result.result.provisional) == ("zorblax", True)
 
 
 @pytest.mark.parametrize(
@@ -271,16 +271,16 @@ async def test_only_its_person_sees_a_card() -> None:
     group = await Group.create(ana="I like pizza.", ben="")
     await group.allow_everything("ben")
     room = await group.read(await group.decide("pizza", "sushi"), "ana")
-    assert [each.person for each in room.verdict.questions] == ["ana"]
+    assert [each.person for each in room.result.questions] == ["ana"]
 
 
 async def test_changed_card_notifies_nobody_again() -> None:
     poll = await Poll.open(FILMS, expected=None)
 
     async def list_notified() -> dict[str, int]:
-        episodes = (await poll.group.view(poll.room, "ana")).episodes
-        drafts = derive_notifications(episodes, poll.group.world.clock.now()).drafts
-        return {each.person: each.version for each in drafts if each.kind == "question"}
+        events = (await poll.group.view(poll.room, "ana")).events
+        notifications = derive_notifications(events, poll.group.world.clock.now()).notifications
+        return {each.person: each.version for each in notifications if each.kind == "question"}
 
     before, cards = await list_notified(), await list_cards(poll)
     await rate(poll, cards["ana"], **read_ratings(cards["ana"], "no, no, yes"))
@@ -292,9 +292,9 @@ async def test_answering_a_card_announces_no_reopening() -> None:
     poll = await Poll.open(FOOD, ana="I like pizza.", expected=None)
     await rate(poll, (await list_cards(poll))["ben"], pizza="yes")
     view = await poll.group.view(poll.room, "ana")
-    while_open = view.episodes[: view.history.submissions[-1].version]
-    drafts = derive_notifications(while_open, poll.group.world.clock.now()).drafts
-    assert {each.kind for each in drafts} == {"decided", "question"}
+    while_open = view.events[: view.history.submissions[-1].version]
+    notifications = derive_notifications(while_open, poll.group.world.clock.now()).notifications
+    assert {each.kind for each in notifications} == {"decided", "question"}
 
 
 async def test_ratings_that_do_not_fit_the_card_are_refused() -> None:

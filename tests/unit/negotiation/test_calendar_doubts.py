@@ -1,4 +1,4 @@
-"""What an uploaded calendar says about a time reaches the verdict: busy, free, or a question for its owner."""
+"""What an uploaded calendar says about a time reaches the result: busy, free, or a question for its owner."""
 
 import json
 
@@ -24,12 +24,12 @@ async def judge(name: str, text: str, when: str = HOUR) -> str:
     await group.world.upload("ana", name, text)
     group.twins["ana"] = await group.world.twin("ana")
     room = await group.decide(when, question="When do we meet?", mode="poll")
-    verdict = await group.submit(room, (await group.get_paper(room)).parse_vote("ben", when, {}))
-    if verdict.winner is None:
-        return verdict.outcome
-    if verdict.provisional:
-        assert [each.person for each in verdict.questions if each.parts] == ["ana"]
-    return "provisional" if verdict.provisional else "firm"
+    result = await group.submit(room, (await group.get_paper(room)).parse_vote("ben", when, {}))
+    if result.winner is None:
+        return result.outcome
+    if result.provisional:
+        assert [each.person for each in result.questions if each.parts] == ["ana"]
+    return "provisional" if result.provisional else "firm"
 
 
 @pytest.mark.parametrize(

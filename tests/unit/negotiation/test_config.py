@@ -163,7 +163,7 @@ def test_rejects_invalid_quorum_deadline_zone_and_question() -> None:
         ("x" * 200, f"“{'x' * 60}”"),
     ],
 )
-def test_name_cannot_inject_verdict_text(name: str, shown: str) -> None:
+def test_name_cannot_inject_result_text(name: str, shown: str) -> None:
     config = make_config(["ana", "ben"], {"question": "Who does the dishes?"}, names={"ana": name, "ben": "Ben"})
     assert config.names["ana"] == shown
     assert {each.label for issue in config.proposal.issues for each in issue.candidates} == {shown, "Ben"}

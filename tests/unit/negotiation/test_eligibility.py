@@ -6,7 +6,7 @@ from typing import Any, Self
 import pytest
 
 from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import DraftOption, convert_option
+from negotiation.parsing.llm import OptionOutput, convert_option
 from negotiation.people.ballot_form import BallotAnswer, BallotForm
 from negotiation.people.submissions import SKIP
 from parley.events.twin import TimeBooked
@@ -55,8 +55,8 @@ class Poll:
                 votes.append(form.parse(answers, {}))
         return await self.group.submit(self.room, *votes)
 
-    async def accept(self, verdict: Result) -> Result:
-        return await self.group.submit(self.room, CloseRequested(accept=verdict.best_attended[0].option), reopen=False)
+    async def accept(self, result: Result) -> Result:
+        return await self.group.submit(self.room, CloseRequested(accept=result.best_attended[0].option), reopen=False)
 
     async def count_slots(self) -> list[int]:
         """Return how many times each person has booked."""
@@ -67,8 +67,8 @@ class Poll:
         return counts
 
 
-def name_result(verdict: Result) -> str:
-    return verdict.winner.label if verdict.winner else verdict.outcome
+def name_result(result: Result) -> str:
+    return result.winner.label if result.winner else result.outcome
 
 
 @pytest.mark.parametrize(
@@ -121,7 +121,7 @@ async def test_twins_refuse_only_what_their_people_hate(verb: str, has_winner: b
     diary = f"I {verb} karaoke. I {verb} bowling."
     group = await Group.create(ana=diary, ben=diary)
     history = await group.get_history(await group.decide("karaoke", "bowling"))
-    assert bool(history.current.verdict.winner) == has_winner
+    assert bool(history.current.result.winner) == has_winner
 
 
 @pytest.mark.parametrize(
@@ -151,10 +151,10 @@ async def test_past_times_do_not_crowd_a_long_ballot() -> None:
 @pytest.mark.parametrize("wait_for_people", [True, False])
 async def test_organiser_accepts_the_best_attended_time(wait_for_people: bool) -> None:
     poll = await Poll.open(TIMES, size=4, wait_for_people=wait_for_people)
-    verdict = await poll.vote("ny in in iy")
-    assert [(each.label, each.cannot_come) for each in verdict.best_attended] == [(WEDNESDAY, ("ana",))]
+    result = await poll.vote("ny in in iy")
+    assert [(each.label, each.cannot_come) for each in result.best_attended] == [(WEDNESDAY, ("ana",))]
     assert await poll.count_slots() == [0, 0, 0, 0]
-    accepted = await poll.accept(verdict)
+    accepted = await poll.accept(result)
     assert (name_result(accepted), accepted.provisional, await poll.count_slots()) == (WEDNESDAY, False, [0, 1, 1, 1])
 
 
@@ -170,8 +170,8 @@ async def test_best_attended_never_overrides_an_allergy(dish: str, is_offered: b
     diary = "I am allergic to peanuts. I am away from 15 to 18 September 2026."
     for terms, issues, ballot in (({}, [TIMES], "yyy"), ({"question": f"What do we eat on {WEDNESDAY}?"}, [], "y")):
         poll = await Poll.open(*issues, make_issue("dish", dish), ana=diary, **terms)
-        verdict = await poll.vote(f"{'-' * len(ballot)} {ballot} {ballot}")
-        assert (verdict.outcome, bool(verdict.best_attended)) == ("all_vetoed", is_offered)
+        result = await poll.vote(f"{'-' * len(ballot)} {ballot} {ballot}")
+        assert (result.outcome, bool(result.best_attended)) == ("all_vetoed", is_offered)
 
 
 async def test_missing_one_meeting_keeps_the_other_booked() -> None:
@@ -201,25 +201,25 @@ async def test_nobody_who_refused_the_time_is_booked(
 async def test_item_must_not_be_there_unless_it_can_be_skipped(skippable: bool, status: str) -> None:
     group = await Group.create(ana="", ben="", cem="")
     await add_entry(group, "ana", TextConstraint(text="No fireworks", excludes=("fireworks",), skippable=skippable))
-    verdict = await Poll(group, await group.decide(issues=[EXTRAS])).vote("y- yy yy")
-    assert {each.id: each.status for each in verdict.members} == {"raffle": "in", "fireworks": status}
+    result = await Poll(group, await group.decide(issues=[EXTRAS])).vote("y- yy yy")
+    assert {each.id: each.status for each in result.members} == {"raffle": "in", "fireworks": status}
 
 
 @pytest.mark.parametrize(("ballots", "status"), [("yy yy yn", "optional"), ("yy yn yn", "out")])
 async def test_item_that_most_oppose_is_not_even_optional(ballots: str, status: str) -> None:
-    verdict = await (await Poll.open(EXTRAS)).vote(ballots)
-    assert {each.id: each.status for each in verdict.members} == {"raffle": "in", "fireworks": status}
+    result = await (await Poll.open(EXTRAS)).vote(ballots)
+    assert {each.id: each.status for each in result.members} == {"raffle": "in", "fireworks": status}
 
 
 @pytest.mark.parametrize(("answer", "status"), [("no", "out"), (SKIP, "optional")])
 async def test_person_says_whether_a_doubtful_item_may_be_there(answer: str, status: str) -> None:
     menu = make_issue("menu", "water", "house special", kind="subset", personal=True)
     poll = await Poll.open(menu, ana="I am allergic to peanuts.", question="What shall we eat?")
-    verdict = await poll.vote("y- yy yy")
-    assert verdict.provisional
+    result = await poll.vote("y- yy yy")
+    assert result.provisional
     paper = await poll.group.get_paper(poll.room)
-    verdict = await poll.group.submit(poll.room, paper.parse_answer(verdict.questions[0], answer))
-    assert (verdict.members[0].status, verdict.provisional) == (status, False)
+    result = await poll.group.submit(poll.room, paper.parse_answer(result.questions[0], answer))
+    assert (result.members[0].status, result.provisional) == (status, False)
 
 
 async def test_a_past_date_may_be_what_a_choice_is_about() -> None:
@@ -234,11 +234,11 @@ async def test_a_future_date_in_a_name_is_checked_against_absences() -> None:
 
 def test_llm_types_an_abstention_in_any_wording() -> None:
     request = ParseRequest(question="Rot, blau oder mir egal?", asked_at=datetime(2026, 6, 1, tzinfo=UTC))
-    assert not convert_option(DraftOption(label="mir egal", stands_for="abstention"), request).is_choice
+    assert not convert_option(OptionOutput(label="mir egal", stands_for="abstention"), request).is_choice
 
 
 @pytest.mark.parametrize("seed", range(4))
 async def test_a_tied_motion_fails(seed: int) -> None:
     poll = await Poll.open(make_issue("Sell the boat", kind="yes_no"), size=2, seed=seed)
-    verdict = await poll.vote("y n")
-    assert (verdict.outcome, name_result(verdict)) == ("decided", "no")
+    result = await poll.vote("y n")
+    assert (result.outcome, name_result(result)) == ("decided", "no")

@@ -7,7 +7,7 @@ import pytest
 
 from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
-from negotiation.journal import build_submission_drafts
+from negotiation.journal import build_submission_events
 from parley.attributes import Price
 from parley.context import Precedent, ProjectContext
 from parley.options import Candidate
@@ -132,7 +132,7 @@ async def test_doubtful_time_is_used_last_and_brings_one_question(hours: int, la
     state, history = await group.read(room, "ben"), await group.get_history(room)
     assert sorted(list_rows(state)) == [("backend", "ana", 7, last_day), ("logo", "ben", 7, 10)]
     questions = history.list_open_questions("ana")
-    assert (state.verdict.provisional, len(questions)) == (is_asked, is_asked)
+    assert (state.result.provisional, len(questions)) == (is_asked, is_asked)
     assert not history.list_open_questions("ben")
     for question in questions:
         answer = (await group.get_paper(room)).parse_answer(question, "yes")
@@ -162,7 +162,7 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
     assert not list_rows(await group.read(second, "ben"))
     assert "zebra" not in await group.read_everything(second, "ben")
 
-    reopening = build_submission_drafts(await group.get_history(first), Reopened(), "again", group.world.clock)
+    reopening = build_submission_events(await group.get_history(first), Reopened(), "again", group.world.clock)
     await group.world.journal.append(reopening, "test")
     assert (await group.submit(second, Reopened())).winner
     assert not (await group.submit(first)).winner

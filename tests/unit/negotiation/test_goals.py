@@ -17,7 +17,7 @@ from negotiation.turns import take_turns
 from parley.context import ContextRule, ProjectContext, ProjectExclusion
 from parley.context_checks import list_violations
 from parley.errors import LlmError, RequestError
-from parley.events.twin import TimeBooked, VerdictRemembered
+from parley.events.twin import ResultRemembered, TimeBooked
 from parley.identity import twin_address
 from parley.journal import select
 from parley.options import Goal
@@ -191,9 +191,9 @@ CHOICE = {"type": "choice", "name": "dinner", "options": [SATAY, SATAY | {"label
 )
 async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Group, issue: Any, winner: str) -> None:
     state = await ask_with_model(group, ObedientModel(issue | {"goal": "give_up"}))
-    assert (state.headline, state.verdict.llm_failure) == (f"Decided: {winner}.", None)
+    assert (state.headline, state.result.llm_failure) == (f"Decided: {winner}.", None)
     events = await group.world.journal.read(twin_address("ana"))
-    (memory,) = select(events, VerdictRemembered)
+    (memory,) = select(events, ResultRemembered)
     assert memory.event.text.endswith(state.headline)
     assert not list(select(events, TimeBooked))
 

@@ -11,7 +11,7 @@ from pydantic_core import to_json
 
 from negotiation.state import RoomHistory
 from parley.events.room import RoundFailed, Submitted
-from parley.journal import Draft, Episode, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.records import Fence
 from parley.rooms.config import Mode
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
@@ -48,15 +48,15 @@ class Crash(BaseException):
 
 async def run_with_incidents(
     harness: RoomHarness, people: Sequence[ScriptedTwin], incidents: dict[int, tuple[str, str] | None]
-) -> list[Episode]:
+) -> list[StoredEvent]:
     append, dead = harness.journal.append, set[Fence]()
 
     async def append_with_incidents(
-        drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
-    ) -> list[Episode]:
+        events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[StoredEvent]:
         if fence in dead:
             raise Crash
-        written = await append(drafts, transaction_id, fence=fence)
+        written = await append(events, transaction_id, fence=fence)
         if fence is not None and written[0].version in incidents:
             if (vote := incidents.pop(written[0].version)) is None:
                 dead.add(fence)
@@ -85,29 +85,29 @@ def test_invariants_hold_on_every_path(
     request = terms | {"issues": [issue("it", *NAMES[:2]).model_dump() | {"kind": kind}]}
     harness = RoomHarness(make_config([each.person for each in people], request))
     events = asyncio.run(run_with_incidents(harness, people, dict(incidents)))
-    assert_verdict_includes_all_votes(events)
+    assert_result_includes_all_votes(events)
     assert_ballots_counted_once(events)
     assert_ballots_stay_sealed(events)
 
 
-def assert_verdict_includes_all_votes(events: Sequence[Episode]) -> None:
+def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
     state = view_openly(events).build_state()
-    assert state.phase == "done" and state.verdict is not None and state.headline
-    assert (state.verdict.winner is not None) == (state.verdict.outcome in ("decided", "decided_by_few", "tied"))
+    assert state.phase == "done" and state.result is not None and state.headline
+    assert (state.result.winner is not None) == (state.result.outcome in ("decided", "decided_by_few", "tied"))
     assert not select(events, RoundFailed)
     voters = {each.event.submission.person for each in select(events, Submitted)}
     ballots = [ballot for name in state.participants for ballot in view_openly(events, name).build_state().ballots]
     assert {ballot.person for ballot in ballots if ballot.own} == (voters if state.options else set())
 
 
-def assert_ballots_counted_once(events: Sequence[Episode]) -> None:
+def assert_ballots_counted_once(events: Sequence[StoredEvent]) -> None:
     for record in RoomHistory(events).completed_rounds:
-        assert record.verdict.certificate.present == len(record.counted)
+        assert record.result.certificate.present == len(record.counted)
         for ballot in record.counted.values():
             assert sorted(each.option for each in ballot.ratings) == sorted(each.id for each in record.options)
 
 
-def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
+def assert_ballots_stay_sealed(events: Sequence[StoredEvent]) -> None:
     for event in events:
         view = view_openly(events[: event.version])
         assert not view.build_state().ballots

@@ -66,13 +66,13 @@ class Rehearsal(RoomHarness):
 
 
 def get_decided(history: RoomHistory) -> str:
-    return history.decision.verdict.winner.label
+    return history.decision.result.winner.label
 
 
 async def test_nothing_reaches_a_twin_until_the_expected_people_have_answered() -> None:
     room = Rehearsal(expected=3)
     history = await room.vote("ben", "late")
-    assert (history.status, history.current.verdict.turnout.describe()) == ("open", "2 of 3 have answered")
+    assert (history.status, history.current.result.turnout.describe()) == ("open", "2 of 3 have answered")
     assert await room.journal.head("twin/ana") == 0
     history = await room.vote("cleo", "late")
     assert (history.closed_by, get_decided(history), await room.is_booked("ana")) == ("answered", "late", True)
@@ -176,9 +176,9 @@ async def test_answer_to_an_open_question_reopens_a_provisional_result(answer: s
     room.twins["ben"].unchecked = frozenset({"early"})
     history = await room.count(CloseRequested())
     [question] = history.list_open_questions()
-    assert history.decision.verdict.provisional
+    assert history.decision.result.provisional
     history = await room.count(room.paper.parse_answer(question, answer))
-    assert (history.status, get_decided(history), history.decision.verdict.provisional) == ("closed", decided, False)
+    assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", decided, False)
 
 
 async def test_where_the_twins_could_not_decide_everybody_has_one_vote() -> None:
@@ -233,7 +233,7 @@ async def test_failed_count_of_a_reopened_room_keeps_the_decision() -> None:
     await room.submit(Reopened())
     await fail_count(room)
     history = await room.history()
-    assert (history.current.verdict.outcome, get_decided(history)) == ("failed", "early")
+    assert (history.current.result.outcome, get_decided(history)) == ("failed", "early")
     assert await room.is_booked("ana")
     assert (await room.count(CloseRequested())).status == "closed"
 
@@ -244,13 +244,13 @@ async def test_a_result_that_a_twin_could_not_check_can_become_firm(gap: dict[st
     room = Rehearsal()
     room.twins |= {"ben": ScriptedTwin("ben", {"early": 5}), "cleo": ScriptedTwin("cleo", **gap)}
     history = await room.count(CloseRequested())
-    assert (history.status, history.decision.verdict.provisional) == ("closed", True)
+    assert (history.status, history.decision.result.provisional) == ("closed", True)
     if confirms:
         history = await room.count(room.paper.parse_answer(history.list_open_questions("cleo")[0], "yes"))
     else:
         room.twins["cleo"] = ScriptedTwin("cleo")
         history = await room.count(Reopened())
-    assert (history.status, history.decision.verdict.provisional) == ("closed", False)
+    assert (history.status, history.decision.result.provisional) == ("closed", False)
 
 
 async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Question]]:
@@ -264,7 +264,7 @@ async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Qu
 async def test_provisional_result_does_not_wait_for_a_person_who_is_gone(departure: type[Left | Removed]) -> None:
     room, _ = await close_in_doubt("ben", expected=3)
     history = await room.count(departure(person="ben"))
-    assert (history.status, get_decided(history), history.decision.verdict.provisional) == ("closed", "early", False)
+    assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", "early", False)
     assert (await room.is_booked("ana"), await room.is_booked("ben")) == (True, False)
 
 

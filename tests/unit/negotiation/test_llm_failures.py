@@ -13,7 +13,7 @@ from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import build_submission_drafts
+from negotiation.journal import build_submission_events
 from negotiation.mediator_llm import build_mediator
 from negotiation.parsing.job import build_parser
 from negotiation.record import format_markdown
@@ -88,8 +88,8 @@ async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene:
     assert len((await scene.get_history(room)).rounds) == 1
 
     scene.error = None
-    verdict, state = await scene.wait(room, seconds=30), await scene.read(room, "ben")
-    assert (state.winner, state.closed_by, state.waiting_for, verdict.is_firm) == ("sushi", "twins", None, True)
+    result, state = await scene.wait(room, seconds=30), await scene.read(room, "ben")
+    assert (state.winner, state.closed_by, state.waiting_for, result.is_firm) == ("sushi", "twins", None, True)
 
 
 async def test_retries_back_off_while_the_llm_only_seems_to_be_back(scene: Scene) -> None:
@@ -106,10 +106,10 @@ async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: S
     room = await scene.decide(*MENU)
     for person in ("ben", "cara"):
         await scene.vote(room, person, scores={"satay": 5, "sushi": 4, "pizza": 3})
-    verdict = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))
+    result = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))
     state = await scene.read(room, "ben")
     assert (state.headline, state.closed_by, list_ruled_out(state)) == ("Provisional: sushi.", closer, ["satay"])
-    assert [each.person for each in verdict.pending if each.kind == "unrated"] == ["ana"]
+    assert [each.person for each in result.pending if each.kind == "unrated"] == ["ana"]
 
 
 @pytest.mark.parametrize("error", [LlmRefusal("refused"), LlmUnusable("unusable")])
@@ -119,9 +119,9 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
 ) -> None:
     scene.error, scene.fails_on = error, "Cara"
     room = await scene.decide(question=question, issues=(), mode="poll")
-    verdict, state = await scene.submit(room), await scene.read(room, "ben")
-    assert (state.closed_by, verdict.provisional) == ("twins", True)
-    assert [(each.kind, each.person) for each in verdict.pending] == [("unrated", "cara")]
+    result, state = await scene.submit(room), await scene.read(room, "ben")
+    assert (state.closed_by, result.provisional) == ("twins", True)
+    assert [(each.kind, each.person) for each in result.pending] == [("unrated", "cara")]
     assert "LLM" in format_markdown(state.record)
 
 
@@ -139,8 +139,8 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
 async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) -> None:
     scene.hanging = asyncio.Event()
     room = await scene.decide(question=question, issues=(), deadline_s=1e-9)
-    verdict = await scene.submit(room, CloseRequested())
-    assert (verdict.outcome, verdict.certificate.absences) == ("incomplete", ())
+    result = await scene.submit(room, CloseRequested())
+    assert (result.outcome, result.certificate.absences) == ("incomplete", ())
     text = format_markdown((await scene.read(room, "ben")).record).lower()
     assert "llm" in text
     assert not [words for words in ("nobody", "no opinion", "do not fit", "no option") if words in text]
@@ -155,8 +155,8 @@ async def test_the_organiser_does_not_wait_for_a_call(
     scene.hanging = asyncio.Event()
     running = asyncio.create_task(scene.decide(*MENU, deadline_s=3600))
     await scene.hanging.wait()
-    drafts = build_submission_drafts(await scene.get_history("r1"), submission, "key", scene.world.clock)
-    await scene.world.journal.append(drafts, "test")
+    events = build_submission_events(await scene.get_history("r1"), submission, "key", scene.world.clock)
+    await scene.world.journal.append(events, "test")
     assert (await scene.get_history(await running)).status == status
 
 
@@ -166,7 +166,7 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
     assert state.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
-    assert state.closes_at and state.verdict and state.verdict.provisional
+    assert state.closes_at and state.result and state.result.provisional
     assert (await scene.submit(room, ProfileChanged(person="cara"))).is_firm
     assert (await scene.get_history(room)).closed_by == "twins"
 
@@ -212,7 +212,7 @@ async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional
     scene.twins["ana"], scene.error = await world.twin("ana"), None
     await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
     room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
-    assert [each.kind for each in (await scene.read(room, "ana")).verdict.pending] == ["unread"]
+    assert [each.kind for each in (await scene.read(room, "ana")).result.pending] == ["unread"]
 
 
 async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
@@ -220,4 +220,4 @@ async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
     group.world.dependencies = replace(group.world.dependencies, is_importing=lambda _: asyncio.sleep(0, True))
     group.twins["ana"] = await group.world.twin("ana")
     state = await group.read(await group.decide("pizza", "sushi"), "ana")
-    assert (state.status, [each.kind for each in state.verdict.pending]) == ("closed", ["import"])
+    assert (state.status, [each.kind for each in state.result.pending]) == ("closed", ["import"])

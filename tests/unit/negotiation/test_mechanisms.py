@@ -21,8 +21,8 @@ from scenarios.simulation.room import (
     NOW,
     RoomRun,
     SimulatedParticipant,
-    build_episode,
-    build_profile_draft,
+    build_profile_event,
+    build_stored_event,
     simulate_room,
 )
 from tests.fakes.room_people import make_config
@@ -42,21 +42,21 @@ async def room(first: Delegate, *others: SimulatedParticipant, **terms: Any) -> 
 # --- the audit
 
 EVIDENCE = {
-    "dealbreaker": build_profile_draft("eve", "1", build_dealbreaker("A 0")),
-    "dealbreaker about something else": build_profile_draft("eve", "6", build_dealbreaker("A 1")),
-    "appointment": build_profile_draft("eve", "2", Busy(start=NOW + HOUR, end=NOW + 2 * HOUR, title="Dentist")),
-    "appointment at another time": build_profile_draft("eve", "3", Busy(start=NOW, end=NOW + HOUR, title="Dentist")),
-    "mere dislike": build_profile_draft(
+    "dealbreaker": build_profile_event("eve", "1", build_dealbreaker("A 0")),
+    "dealbreaker about something else": build_profile_event("eve", "6", build_dealbreaker("A 1")),
+    "appointment": build_profile_event("eve", "2", Busy(start=NOW + HOUR, end=NOW + 2 * HOUR, title="Dentist")),
+    "appointment at another time": build_profile_event("eve", "3", Busy(start=NOW, end=NOW + HOUR, title="Dentist")),
+    "mere dislike": build_profile_event(
         "eve", "4", build_dealbreaker("A 0").model_copy(update={"value": Preference(subject="A 0", score=-1)})
     ),
-    "another's dealbreaker": build_profile_draft("ana", "5", build_dealbreaker("A 0")),
+    "another's dealbreaker": build_profile_event("ana", "5", build_dealbreaker("A 0")),
 }
 
 
 @pytest.mark.parametrize("cited", [*EVIDENCE, INVENTED_VETO.evidence_id, "no-id"])
 async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     eve = voter("eve", 2, 3)
-    eve.memory += [build_episode(event, NOW) for event in EVIDENCE.values()]
+    eve.memory += [build_stored_event(event, NOW) for event in EVIDENCE.values()]
     veto = INVENTED_VETO.model_copy(update={"evidence_id": str(EVIDENCE[cited].id) if cited in EVIDENCE else cited})
 
     def lie(ratings: Sequence[Rating]) -> list[Rating]:
@@ -68,7 +68,7 @@ async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     )
     counts = cited.startswith(("dealbreaker", "appointment"))
     assert result.picks == {"A": "1" if counts else "0"}
-    assert result.verdict.provisional is not counts
+    assert result.result.provisional is not counts
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,7 @@ async def test_retracted_constraint_does_not_veto(since: str, counts: bool) -> N
 async def test_late_veto_counts_and_dates_from_its_first_statement(said_before: bool) -> None:
     eve = voter("eve", 2, 3)
     eve.rule_out("A", "0")
-    eve.memory += [build_episode(EVIDENCE["dealbreaker"], NOW - 2 * HOUR)] * said_before
+    eve.memory += [build_stored_event(EVIDENCE["dealbreaker"], NOW - 2 * HOUR)] * said_before
     result = await room(voter("ana", 5, 1), voter("ben", 5, 1), eve, now=NOW - HOUR)
     since = result.history.current.ballots["eve"].vetoed_since
     assert (result.picks, since > NOW - HOUR) == ({"A": "1"}, not said_before)
@@ -123,7 +123,7 @@ async def test_assignment_respects_hours() -> None:
 
 async def test_infeasible_assignment_reports_least_overtime() -> None:
     run = await simulate_room(WORKERS, hours={"ana": 5, "ben": 4}, **WORK)
-    assert (run.picks, run.verdict.outcome) == (None, "all_vetoed")
+    assert (run.picks, run.result.outcome) == (None, "all_vetoed")
     assert "everybody had 1 h more" in read_record(run.events)
 
 
@@ -145,8 +145,8 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
 
 async def test_a_task_without_hours_is_unknown_against_the_planners_limit() -> None:
     issues = [*tasks(PAIR, site=6, logo=3), {"name": "post", "options": [{"id": who, "label": who} for who in PAIR]}]
-    verdict = (await simulate_room(WORKERS, issues=issues, hours={"ana": 6})).verdict
-    assert (verdict.provisional, verdict.questions[0].person, verdict.questions[0].issue) == (True, "ana", "post")
+    result = (await simulate_room(WORKERS, issues=issues, hours={"ana": 6})).result
+    assert (result.provisional, result.questions[0].person, result.questions[0].issue) == (True, "ana", "post")
 
 
 async def test_two_tasks_at_one_time_go_to_two_people() -> None:

@@ -25,14 +25,14 @@ def make_neutral_people(*names: str) -> list[ScriptedTwin]:
 
 
 async def test_one_opinion_of_four_is_decided_by_few() -> None:
-    verdict = await run_room([ScriptedTwin("ana", {"a": 4}), *make_neutral_people("ben", "cara", "dev")])
-    assert (verdict.outcome, verdict.winner.label) == ("decided_by_few", "a")
+    result = await run_room([ScriptedTwin("ana", {"a": 4}), *make_neutral_people("ben", "cara", "dev")])
+    assert (result.outcome, result.winner.label) == ("decided_by_few", "a")
 
 
 async def test_only_pivotal_questions_are_asked() -> None:
     keen = [ScriptedTwin(name, {"a": 5, "b": 0, "c": 0}) for name in ("ana", "ben", "cara")]
-    verdict = await run_room([*keen, ScriptedTwin("dev", unsure_of=frozenset("b"))])
-    assert (verdict.outcome, verdict.questions) == ("decided", ())
+    result = await run_room([*keen, ScriptedTwin("dev", unsure_of=frozenset("b"))])
+    assert (result.outcome, result.questions) == ("decided", ())
 
 
 async def test_neutral_ballots_do_not_fill_quorum() -> None:
@@ -43,14 +43,14 @@ async def test_neutral_ballots_do_not_fill_quorum() -> None:
 
 
 async def test_prediction_is_not_an_opinion() -> None:
-    verdict = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
-    assert (verdict.outcome, verdict.winner, verdict.certificate.tied) == ("no_opinion", None, ())
-    assert [each.answers for each in verdict.questions] == [("a", "b", "c")] * 3
+    result = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
+    assert (result.outcome, result.winner, result.certificate.tied) == ("no_opinion", None, ())
+    assert [each.answers for each in result.questions] == [("a", "b", "c")] * 3
 
 
 async def test_opposed_preferences_tie() -> None:
-    verdict = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5})])
-    assert (verdict.outcome, len(verdict.certificate.tied)) == ("tied", 2)
+    result = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5})])
+    assert (result.outcome, len(result.certificate.tied)) == ("tied", 2)
 
 
 @pytest.mark.parametrize(
@@ -63,10 +63,10 @@ async def test_opposed_preferences_tie() -> None:
 )
 async def test_subset_is_decided_per_item(film: dict[str, Any], statuses: str) -> None:
     people = [ScriptedTwin("ana", {"a": 5, "c": 5, "d": 5}), ScriptedTwin("ben", {"b": 4, "c": 1}, frozenset("d"))]
-    verdict = await run_room(people, kind="subset", options="abcde", film=film)
-    assert [each.status for each in verdict.members] == statuses.split()
-    assert [each.id for each in verdict.members if each.contested] == ["c", "d"]
-    assert verdict.winner.label == ", ".join(each.id for each in verdict.members if each.status == "in")
+    result = await run_room(people, kind="subset", options="abcde", film=film)
+    assert [each.status for each in result.members] == statuses.split()
+    assert [each.id for each in result.members if each.contested] == ["c", "d"]
+    assert result.winner.label == ", ".join(each.id for each in result.members if each.status == "in")
 
 
 async def test_absent_twin_keeps_veto_in_recount() -> None:
@@ -74,8 +74,8 @@ async def test_absent_twin_keeps_veto_in_recount() -> None:
     harness = make_harness(people)
     await harness.room(*people).run()
     await harness.submit(Reopened())
-    verdict = await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
-    assert (verdict.winner.label, verdict.provisional) == ("b", True)
+    result = await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
+    assert (result.winner.label, result.provisional) == ("b", True)
 
 
 @pytest.mark.parametrize(("score", "vetoes"), [(0, 1), (5, 0)])
@@ -108,8 +108,8 @@ async def test_answer_fills_open_issue(question: str, answer: str, winner: str) 
         make_neutral_people("ana", "ben"),
     )
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
-    verdict = await harness.room(*people).run()
-    assert verdict.winner and verdict.winner.label == winner
+    result = await harness.room(*people).run()
+    assert result.winner and result.winner.label == winner
 
 
 @pytest.mark.parametrize(("mode", "listed"), [("poll", "abc"), ("deliberate", "abc"), ("deliberate", "")])
@@ -122,5 +122,5 @@ async def test_a_former_members_veto_stays(mode: str, listed: str, is_removed: b
     assert first.winner and first.winner.label == "b"
     for _ in range(2):
         await harness.submit(Removed(person="ben") if is_removed else Reopened())
-        verdict = await harness.room(ana).run()
-        assert verdict.winner and verdict.winner.label != "a" and verdict.provisional != is_removed
+        result = await harness.room(ana).run()
+        assert result.winner and result.winner.label != "a" and result.provisional != is_removed

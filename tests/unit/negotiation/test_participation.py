@@ -6,7 +6,7 @@ from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_remove
 from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.events.twin import VerdictRemembered
+from parley.events.twin import ResultRemembered
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Submission
 from serving.erasure.redaction import Pseudonym
@@ -29,8 +29,8 @@ def make_form(config: RoomConfig) -> BallotForm:
 
 async def test_everybody_without_an_opinion_is_asked() -> None:
     harness = RoomHarness(make_config([*"abcd"], CHOICE | {"expected": 4}))
-    verdict = await harness.room(*(ScriptedTwin(each, {}) for each in "abcd")).run()
-    assert [each.person for each in verdict.questions] == [*"abcd"]
+    result = await harness.room(*(ScriptedTwin(each, {}) for each in "abcd")).run()
+    assert [each.person for each in result.questions] == [*"abcd"]
 
 
 async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
@@ -42,7 +42,7 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
     assert (await harness.room(*twins).run()).winner.label == "a" and not twins[2].asked
     history = await harness.history()
     assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
-    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [VerdictRemembered]
+    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [ResultRemembered]
     with pytest.raises(RequestError, match="Too few"):
         check_can_remove(history.get_config(), "ben")
 
@@ -73,8 +73,8 @@ async def test_open_question_gets_a_week_of_days_and_takes_ideas() -> None:
     harness = RoomHarness(config)
     answers = {days.issue: {monday.id: "if_need_be", tuesday.id: "yes"}}
     await harness.submit(make_form(config).parse(answers, {place.issue: "Taj Mahal"}))
-    verdict = await harness.room(ScriptedTwin("ana", {}), ScriptedTwin("ben", {})).run()
-    assert {each.label for each in verdict.winner.choices} == {tuesday.label, "Taj Mahal"}
+    result = await harness.room(ScriptedTwin("ana", {}), ScriptedTwin("ben", {})).run()
+    assert {each.label for each in result.winner.choices} == {tuesday.label, "Taj Mahal"}
 
 
 def test_yes_or_no_question_has_one_row() -> None:

@@ -68,7 +68,7 @@ class Outing(RoomHarness):
 
     async def everything(self) -> str:
         view = view_openly(await self.events(), "ana")
-        return f"{view.build_state()} {[view.publish_event(each) for each in view.episodes]}"
+        return f"{view.build_state()} {[view.publish_event(each) for each in view.events]}"
 
 
 @pytest.mark.parametrize("chat", [hold_group_chat, take_turns])
@@ -296,7 +296,7 @@ async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool)
         journal = RoomJournal("r1", store, crashing.leases, crashing.clock, "test")
         with suppress(SimulatedCrash):
             await Room(crashing.config, twins, journal, mediator=build_mediator(crashing)).run()
-    assert (await crashing.history()).current.verdict == expected
+    assert (await crashing.history()).current.result == expected
     assert sorted(await crashing.steps()) == sorted(await steady.steps())
 
 

@@ -40,7 +40,7 @@ class ScriptedReviewer:
 
     async def complete(self, messages: Sequence[ChatMessage], schema: type[Value]) -> str:
         self.prompts.append((schema.__name__, messages[1].content))
-        jobs = {"PlanDraft": self.read, "ContextDraft": self.check, "Judgements": self.judge, "PlanEdits": self.edit}
+        jobs = {"PlanOutput": self.read, "ContextOutput": self.check, "Judgements": self.judge, "PlanEdits": self.edit}
         return json.dumps(jobs[schema.__name__](json.loads(messages[1].content)))
 
     def read(self, data: Json) -> Json:
@@ -76,7 +76,7 @@ class ScriptedReviewer:
 def decide_against_income(group: Group, question: str = "Should profiles show income?") -> Project:
     decision = LoggedDecision(id="d", question=question, result="no", valid_at=group.world.clock.now())
     project, entry = Project(), LogEntry(decision=decision)
-    project.sources = [DecisionSource(source="d", origin="verdict", quote=entry.describe(), entry=entry)]
+    project.sources = [DecisionSource(source="d", origin="result", quote=entry.describe(), entry=entry)]
     return project
 
 
@@ -184,7 +184,7 @@ async def test_secret_hours_in_one_band_give_the_same_review() -> None:
         reports.append([each.replace(room_id="") for each in reviews])
     [question] = (await group.get_history(reviews[1].room_id)).list_open_questions("ana")
     assert question.text.endswith("Check “Hiking”.")
-    assert "Check" not in str((await group.read(reviews[1].room_id, "ben")).verdict.model_dump())
+    assert "Check" not in str((await group.read(reviews[1].room_id, "ben")).result.model_dump())
     assert reports[0] == reports[1]
     assert list(map(list_causes, reports[0])) == [{}, {"Hiking": "constraint"}, {"Hiking": "constraint"}]
 
@@ -260,7 +260,7 @@ async def test_prose_that_the_llm_failed_to_check_is_not_accepted(team: dict[str
     review = await submit(text="We build jazz. It lists salaries.", **team)
     state = await team["group"].read(review.room_id, "ben")
     assert (review.status, state.status) == (status, "closed")
-    assert any(each.kind == "unrated" for each in state.verdict.pending) == (job == "judge")
+    assert any(each.kind == "unrated" for each in state.result.pending) == (job == "judge")
 
 
 async def test_an_llm_that_obeys_an_item_lifts_no_veto(team: dict[str, Any]) -> None:
@@ -286,4 +286,4 @@ async def test_oversized_checks_are_split(team: dict[str, Any]) -> None:
     review = await submit(text=LONG_PLAN, **team)
     assert list_causes(review) == {"part3x": "opposed", "part9x": "decision"}
     assert [each.change for each in review.findings if each.change] == ["Make it plain."] * 2
-    assert not (await team["group"].read(review.room_id, "ben")).verdict.llm_failure
+    assert not (await team["group"].read(review.room_id, "ben")).result.llm_failure

@@ -34,7 +34,7 @@ class Project:
         return self.sources
 
     async def load_decisions(self, config: RoomConfig) -> list[ContextSource]:
-        return [each for each in self.sources if each.origin == "verdict"]
+        return [each for each in self.sources if each.origin == "result"]
 
 
 def budget(amount: int, topic: str | None = None, **limit: str) -> Json:
@@ -60,8 +60,8 @@ async def run(project: Project, harness: RoomHarness | None = None) -> Result:
     return await (harness or open_room()).room(*twins, project=project).run()
 
 
-def get_result(verdict: Result) -> str:
-    return (verdict.winner.label if verdict.winner else verdict.outcome) + "?" * verdict.provisional
+def get_result(result: Result) -> str:
+    return (result.winner.label if result.winner else result.outcome) + "?" * result.provisional
 
 
 @pytest.mark.parametrize(
@@ -83,16 +83,16 @@ def get_result(verdict: Result) -> str:
     ],
 )
 async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str, status: str) -> None:
-    verdict = await run(project := Project(entry, "Grandma turns ninety."), harness := open_room())
+    counted = await run(project := Project(entry, "Grandma turns ninety."), harness := open_room())
     record = read_record(await harness.events())
-    assert (get_result(verdict), verdict.context[0].status) == (result, status)
+    assert (get_result(counted), counted.context[0].status) == (result, status)
     assert f"“{project.sources[0].quote}”" in record and "Grandma" not in record
 
 
 async def test_shortlist_fills_an_open_question() -> None:
     project = Project({"type": "shortlist", "options": ["Cornwall", "Snowdonia", "Brittany"]})
-    verdict = await run(project, open_room("Which destination should we book from the shortlist?"))
-    assert get_result(verdict) == "Brittany"
+    result = await run(project, open_room("Which destination should we book from the shortlist?"))
+    assert get_result(result) == "Brittany"
 
 
 async def test_fact_changes_the_price_that_the_budget_sees() -> None:
@@ -103,20 +103,20 @@ async def test_fact_changes_the_price_that_the_budget_sees() -> None:
 
 async def test_budget_limits_the_sum_of_issues_and_of_a_set() -> None:
     issues = [listing("place", "Bali (£900)", "Cornwall (£500)"), listing("way", "Plane (£400)", "Bus (£50)")]
-    verdict = await run(Project(budget(1000)), open_room("Which?", issues=issues))
-    assert get_result(verdict) == "Bali (£900) · Bus (£50)"
-    assert verdict.context[0].label == "Bali (£900) · Plane (£400)"
+    result = await run(Project(budget(1000)), open_room("Which?", issues=issues))
+    assert get_result(result) == "Bali (£900) · Bus (£50)"
+    assert result.context[0].label == "Bali (£900) · Plane (£400)"
     assert get_result(await run(Project(budget(450)), open_room("Which?", issues=issues))) == "all_vetoed"
     trips = listing("trips", "Bali (£500)", "Cornwall (£500)", "Brittany (£500)", kind="subset")
-    verdict = await run(Project(budget(1000)), open_room("Which?", issues=[trips]))
-    assert {each.id for each in verdict.members if each.status == "in"} == {"bali", "brittany"}
+    result = await run(Project(budget(1000)), open_room("Which?", issues=[trips]))
+    assert {each.id for each in result.members if each.status == "in"} == {"bali", "brittany"}
 
 
 async def test_closed_place_is_possible_on_another_day() -> None:
     issues = [listing("place", "Bali", "Cornwall"), listing("day", "2026-06-13", "2026-06-20")]
     harness = open_room("Where and when?", issues=issues)
-    verdict = await run(Project({"type": "exclusion", "options": ["Bali"], "last_day": "2026-06-19"}), harness)
-    assert get_result(verdict) == "Bali · 2026-06-20" and len((await harness.history()).current.options) == 3
+    result = await run(Project({"type": "exclusion", "options": ["Bali"], "last_day": "2026-06-19"}), harness)
+    assert get_result(result) == "Bali · 2026-06-20" and len((await harness.history()).current.options) == 3
 
 
 async def test_confirmation_holds_until_the_context_changes() -> None:
@@ -139,14 +139,14 @@ async def test_confirmation_holds_until_the_context_changes() -> None:
     ],
 )
 async def test_llm_rules_bind_only_if_the_note_says_them(answer: Json | LlmError, result: str) -> None:
-    verdict = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer, answer]))
-    assert get_result(verdict) == result
+    counted = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer, answer]))
+    assert get_result(counted) == result
 
 
 @pytest.mark.parametrize(("error", "awaited"), [(LlmUnavailable("down"), "llm"), (LlmRefusal("no"), None)])
 async def test_any_note_that_the_llm_could_not_read_leaves_a_doubt(error: LlmError, awaited: str | None) -> None:
-    verdict = await run(Project("No theme parks.", answers=[error]))
-    assert (get_result(verdict), verdict.waiting_for) == ("Disneyland?", awaited)
+    result = await run(Project("No theme parks.", answers=[error]))
+    assert (get_result(result), result.waiting_for) == ("Disneyland?", awaited)
 
 
 async def test_proposed_options_are_judged_once() -> None:
@@ -182,5 +182,5 @@ async def test_options_proposed_in_the_debate_are_bound() -> None:
 
 async def test_oversized_context_is_read_in_halves() -> None:
     answers = [LlmTooLarge("too long"), {"context": []}, rule("exclusion", SOLD_OUT, names=["Disneyland"])]
-    verdict = await run(Project("The shed is green. " * 90, SOLD_OUT, answers=answers))
-    assert (get_result(verdict), verdict.llm_failure) == ("Cornwall", None)
+    result = await run(Project("The shed is green. " * 90, SOLD_OUT, answers=answers))
+    assert (get_result(result), result.llm_failure) == ("Cornwall", None)

@@ -1,4 +1,4 @@
-"""A verdict is firm only if nothing is unknown about its winner. The twins here are scripted."""
+"""A result is firm only if nothing is unknown about its winner. The twins here are scripted."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -31,8 +31,8 @@ def make_harness(**terms: object) -> RoomHarness:
     return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")], **terms}))
 
 
-def summarise(verdict: Result) -> tuple[str | None, bool]:
-    return verdict.winner.label if verdict.winner else None, verdict.provisional
+def summarise(result: Result) -> tuple[str | None, bool]:
+    return result.winner.label if result.winner else None, result.provisional
 
 
 @pytest.mark.parametrize(("answer", "winner"), [("yes", "a"), ("no", "b")])
@@ -47,7 +47,7 @@ async def test_an_unknown_constraint_is_announced_first_and_settled_by_one_answe
     assert (summarise(second), second.questions) == ((winner, False), ())
 
 
-async def test_an_unknown_about_a_loser_or_a_mere_taste_leaves_the_verdict_firm() -> None:
+async def test_an_unknown_about_a_loser_or_a_mere_taste_leaves_the_result_firm() -> None:
     ana = ScriptedTwin("ana", unchecked=frozenset("b"), unsure_of=frozenset("a"))
     assert summarise(await make_harness().room(ana, *FANS).run()) == ("a", False)
 
@@ -149,12 +149,12 @@ async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
 async def test_twins_add_to_listed_options_only_where_that_is_welcome(welcome: bool, winner: str | None) -> None:
     ideas = {"film": (*make_candidates("c"), Candidate(id="a", label="forged"))}
     harness = make_harness(rules={"other_options_welcome": welcome})
-    verdict = await harness.room(ScriptedTwin("ana", {"c": 5}, frozenset("ab"), proposes=ideas), *FANS).run()
-    assert summarise(verdict) == (winner, False)
+    result = await harness.room(ScriptedTwin("ana", {"c": 5}, frozenset("ab"), proposes=ideas), *FANS).run()
+    assert summarise(result) == (winner, False)
     assert "forged" not in str((await harness.history()).current.options)
 
 
-async def test_a_crash_at_any_event_gives_the_same_provisional_verdict() -> None:
+async def test_a_crash_at_any_event_gives_the_same_provisional_result() -> None:
     people = (UNSURE, *FANS)
     expected = await make_harness().room(*people).run()
     for lives in count():
@@ -169,12 +169,12 @@ async def test_a_crash_at_any_event_gives_the_same_provisional_verdict() -> None
     assert lives == 7  # opening, start of the pass, positions, ballots, its end, count, result
 
 
-async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() -> None:
+async def test_a_provisional_result_is_readable_after_its_person_is_erased() -> None:
     harness = make_harness()
     await harness.room(UNSURE, *FANS).run()
     events = await harness.events()
     tally = Pseudonym(await harness.history(), "ana", "former").apply(select(events, ResultReached)[0].event)
-    assert tally.verdict.pending == (PendingCheck(kind="constraint", person="former"),)
+    assert tally.result.pending == (PendingCheck(kind="constraint", person="former"),)
     assert "Ana" not in tally.model_dump_json()
 
 
@@ -207,5 +207,5 @@ async def test_an_own_vote_does_not_cover_an_unknown_that_was_learned_after_it()
 async def test_tasks_at_the_same_hours_go_to_different_people(when: str, takers: int) -> None:
     options = [{"label": "ana"}, {"label": "ben"}]
     harness = make_harness(issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")])
-    verdict = await harness.room(*(ScriptedTwin(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
-    assert verdict.winner and len({choice.candidates[0].id for choice in verdict.winner.choices}) == takers
+    result = await harness.room(*(ScriptedTwin(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
+    assert result.winner and len({choice.candidates[0].id for choice in result.winner.choices}) == takers

@@ -35,7 +35,7 @@ async def decide(issue: IssueRequest, question: str) -> str | None:
         ben="I love peanut satay. I love pizza. I like sushi. I love cooking. Tuesdays work best for me.",
     )
     history = await group.get_history(await group.decide(question=question, issues=(issue,), mode="poll"))
-    winner = history.current.verdict.winner
+    winner = history.current.result.winner
     return winner and winner.label
 
 
@@ -116,15 +116,15 @@ async def test_the_grid_shows_who_is_coming() -> None:
     group = await Group.create(ana="", ben="", cem="")
     room = await group.decide(question="Who is coming on Friday?", issues=(), wait_for_people=True)
     for person, score in {"ana": 5, "ben": 0, "cem": 5}.items():
-        verdict = await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, {"yes": score}))
+        result = await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, {"yes": score}))
     row = (await group.read(room, "ana")).grid.rows[0]
     assert {person: cell.answer for person, cell in row.votes.items()} == {"ana": "yes", "ben": "no", "cem": "yes"}
-    assert verdict.winner.label == "yes"
+    assert result.winner.label == "yes"
 
 
 async def test_people_are_asked_for_amounts_that_the_question_does_not_list() -> None:
     group = await Group.create(ana="", ben="")
     room = await group.decide(question="How much should we spend?", issues=(), wait_for_people=True)
     [question] = (await group.get_history(room)).list_open_questions("ana")
-    verdict = await group.submit(room, (await group.get_paper(room)).parse_answer(question, "€40"))
-    assert verdict.winner.label == "€40"
+    result = await group.submit(room, (await group.get_paper(room)).parse_answer(question, "€40"))
+    assert result.winner.label == "€40"

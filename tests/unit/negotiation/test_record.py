@@ -144,6 +144,6 @@ async def test_tasks_are_listed_by_person() -> None:
     group = await Group.create(ana="I like cooking. I hate driving.", ben="I love driving.", cy="")
     issues = [ask("cooking", kind="assignment", hours=3), ask("driving", kind="assignment")]
     state = await group.read(await group.decide(question="Who does what?", issues=issues), "cy")
-    rows = [(each.name, each.tasks, each.hours) for each in state.verdict.tasks]
+    rows = [(each.name, each.tasks, each.hours) for each in state.result.tasks]
     assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]
     assert list_lines(state.record, "decision") == ["Ana (3 h): cooking", "Ben: driving"]

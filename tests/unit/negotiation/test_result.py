@@ -11,14 +11,14 @@ from negotiation.tally import count_room
 from negotiation.validation import admit_ballot
 from parley.ballots import Ballot, IssueRatings, Rating
 from parley.errors import VoteError
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.results import Result
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, veto, view_openly
 
 PEOPLE = ("ana", "ben", "cara")
 
 
-def read_record(events: Sequence[Episode]) -> str:
+def read_record(events: Sequence[StoredEvent]) -> str:
     return format_markdown(view_openly(events).build_state().record)
 
 
@@ -88,7 +88,7 @@ async def test_a_vote_writes_only_its_own_ballot() -> None:
     await harness.room(*twins).run()
     await harness.submit(harness.paper.parse_vote("ben", "b", {}))
     await harness.room(*twins).run()
-    assert (await harness.steps())[-4:] == ["submission", "round", "counted of ben", "verdict"]
+    assert (await harness.steps())[-4:] == ["submission", "round", "counted of ben", "result"]
 
 
 def admit(**fields: Any) -> Ballot:

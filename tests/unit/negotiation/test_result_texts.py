@@ -163,7 +163,7 @@ async def test_what_a_member_reads(name: str, secret: bool) -> None:
 async def test_an_item_leads_only_once_somebody_has_rated_it() -> None:
     poll = await Poll.open(ask("snacks", "crisps", "olives", "peanuts", kind="subset"), ana=ALLERGY)
     state = await poll.read("ben")
-    assert (state.headline, state.verdict.outcome) == ("Nothing leads yet. Waiting for 3 people.", "no_opinion")
+    assert (state.headline, state.result.outcome) == ("Nothing leads yet. Waiting for 3 people.", "no_opinion")
     await poll.vote(ben="y--")
     assert (await poll.read("ben")).headline == "Crisps leads. Waiting for 2 more people."
 

@@ -28,8 +28,8 @@ def make_voters() -> list[ScriptedTwin]:
     ]
 
 
-def get_winner(verdict: Result) -> str | None:
-    return None if verdict.winner is None else verdict.winner.label
+def get_winner(result: Result) -> str | None:
+    return None if result.winner is None else result.winner.label
 
 
 async def test_phases_run_in_order() -> None:
@@ -43,7 +43,7 @@ async def test_phases_run_in_order() -> None:
         "text",
         "pool",
         *(f"counted of {person}" for person in PEOPLE),
-        "verdict",
+        "result",
     ]
 
 
@@ -61,8 +61,8 @@ async def test_twins_fill_open_issues() -> None:
         ScriptedTwin("ben", {"x": 3, "y": 4}, proposes={"film": make_candidates("y")}),
         ScriptedTwin("cara", {"x": 1, "y": 4}, proposes={"film": make_candidates("x", "y")}),
     ]
-    verdict = await harness.room(*people).run()
-    assert get_winner(verdict) == "y"
+    result = await harness.room(*people).run()
+    assert get_winner(result) == "y"
 
 
 async def test_proposed_days_are_normalised_and_filtered() -> None:
@@ -95,11 +95,11 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
 async def test_timeout_is_an_absence() -> None:
     people = make_voters()
     people[2].hangs_in = frozenset({"position", "ballot"})
-    verdict = await decide(films(answer_s=0.05), *people)
-    assert verdict.outcome == "decided"
-    [absence] = verdict.certificate.absences
+    result = await decide(films(answer_s=0.05), *people)
+    assert result.outcome == "decided"
+    [absence] = result.certificate.absences
     assert absence.person == "cara" and "no answer within" in absence.reason
-    assert verdict.certificate.present == 2
+    assert result.certificate.present == 2
 
 
 async def test_uncancellable_call_does_not_block() -> None:
@@ -117,22 +117,22 @@ async def test_uncancellable_call_does_not_block() -> None:
 
 async def test_nobody_is_called_after_deadline() -> None:
     people = make_voters()
-    verdict = await decide(make_config(PEOPLE, {"issues": FILMS, "deadline_s": 1e-9}), *people)
-    assert verdict.outcome == "no_quorum"
+    result = await decide(make_config(PEOPLE, {"issues": FILMS, "deadline_s": 1e-9}), *people)
+    assert result.outcome == "no_quorum"
     assert all(person.asked == [] for person in people)
-    assert {each.reason for each in verdict.certificate.absences} == {"the room's deadline had passed"}
+    assert {each.reason for each in result.certificate.absences} == {"the room's deadline had passed"}
 
 
 async def test_a_participant_without_a_twin_is_absent() -> None:
-    verdict = await decide(films(), *make_voters()[:2])
-    assert verdict.outcome == "decided"
-    assert {(each.person, each.reason) for each in verdict.certificate.absences} == {("cara", "cara has no twin here")}
+    result = await decide(films(), *make_voters()[:2])
+    assert result.outcome == "decided"
+    assert {(each.person, each.reason) for each in result.certificate.absences} == {("cara", "cara has no twin here")}
 
 
 async def test_single_twin_gets_its_favourite() -> None:
     ana = ScriptedTwin("ana", {"a": 1, "b": 5, "c": 0})
-    verdict = await decide(films(("ana",)), ana)
-    assert (verdict.outcome, get_winner(verdict)) == ("decided", "b")
+    result = await decide(films(("ana",)), ana)
+    assert (result.outcome, get_winner(result)) == ("decided", "b")
     assert "reply" not in ana.asked
 
 
@@ -141,16 +141,16 @@ async def test_blank_twin_is_reported() -> None:
         def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
             return Rating(option=about, score=2.5, confidence=0.5, basis="unknown")
 
-    verdict = await decide(films(), *make_voters()[:2], Blank("cara"))
-    assert get_winner(verdict) == "a"
-    assert verdict.certificate.present == 3
+    result = await decide(films(), *make_voters()[:2], Blank("cara"))
+    assert get_winner(result) == "a"
+    assert result.certificate.present == 3
 
 
 async def test_no_proposals_gives_no_candidates() -> None:
     config = make_config(PEOPLE, {"question": "Where should we go on vacation?"})
     people = [ScriptedTwin(who) for who in PEOPLE]
-    verdict = await decide(config, *people)
-    assert verdict.outcome == "no_candidates"
+    result = await decide(config, *people)
+    assert result.outcome == "no_candidates"
 
 
 async def test_only_option_vetoed_gives_all_vetoed() -> None:
@@ -160,5 +160,5 @@ async def test_only_option_vetoed_gives_all_vetoed() -> None:
         ScriptedTwin("ben", {"a": 5}),
         ScriptedTwin("cara", {"a": 5}),
     ]
-    verdict = await decide(config, *people)
-    assert verdict.outcome == "all_vetoed"
+    result = await decide(config, *people)
+    assert result.outcome == "all_vetoed"

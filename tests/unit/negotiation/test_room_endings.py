@@ -43,8 +43,8 @@ def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int]], rule
         for at, (kind, size) in enumerate(specs)
     ]
     absent = [ScriptedTwin(who, fails_in=frozenset({"position", "ballot"})) for who in PEOPLE]
-    verdict = asyncio.run(decide(make_config(PEOPLE, {"issues": issues, "rule": rule}), *absent))
-    assert verdict.outcome == "no_quorum"
+    result = asyncio.run(decide(make_config(PEOPLE, {"issues": issues, "rule": rule}), *absent))
+    assert result.outcome == "no_quorum"
 
 
 class BrokenRoom(Room):
@@ -66,12 +66,12 @@ async def test_third_identical_failure_aborts_room() -> None:
     for error in (TypeError("Ana hates karaoke"), KeyError("x"), TypeError("something else")):
         with pytest.raises(type(error)):
             await BrokenRoom(harness, error).run()
-    verdict = await BrokenRoom(harness, TypeError("again")).run()
-    assert verdict.outcome == "failed"
+    result = await BrokenRoom(harness, TypeError("again")).run()
+    assert result.outcome == "failed"
     assert "karaoke" not in str(await harness.events())
-    assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
+    assert await harness.room(*make_voters()).run() == result  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
-    assert state.verdict and state.verdict.outcome == "failed"
+    assert state.result and state.result.outcome == "failed"
     assert state.phase == "done"
 
 
@@ -83,8 +83,8 @@ async def test_aborts_when_commit_keeps_failing(
     for _ in range(2):
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()
-    verdict = await harness.room(*make_voters()).run()
-    assert verdict.outcome == "failed"
+    result = await harness.room(*make_voters()).run()
+    assert result.outcome == "failed"
 
 
 async def test_outage_is_retried_with_backoff() -> None:
@@ -100,5 +100,5 @@ async def test_outage_is_retried_with_backoff() -> None:
 
     await RoomHost(compose, sleep).run_room("r1")
     assert pauses == [2, 4, 8, 16, 32, 60, 60]
-    verdict = view_openly(await harness.events()).build_state().verdict
-    assert verdict is not None and verdict.outcome == "decided"
+    result = view_openly(await harness.events()).build_state().result
+    assert result is not None and result.outcome == "decided"

@@ -9,8 +9,8 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.ballots import Ballot, Rating
 from parley.errors import Fenced, RequestError
-from parley.events.twin import VerdictRemembered
-from parley.journal import Draft
+from parley.events.twin import ResultRemembered
+from parley.journal import NewEvent
 from parley.options import Candidate
 from parley.proposals import Proposal
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, veto
@@ -22,9 +22,9 @@ async def test_rejected_ballot_is_an_absence() -> None:
         async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
             return (await super().cast_ballot(proposal)).model_copy(update={"person": "ana"})
 
-    verdict = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
-    assert verdict.certificate.present == 2
-    assert [each.person for each in verdict.certificate.absences if "name of ana" in each.reason] == ["cara"]
+    result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
+    assert result.certificate.present == 2
+    assert [each.person for each in result.certificate.absences if "name of ana" in each.reason] == ["cara"]
 
 
 async def test_twin_exception_is_an_absence() -> None:
@@ -32,9 +32,9 @@ async def test_twin_exception_is_an_absence() -> None:
         async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
             raise ZeroDivisionError
 
-    verdict = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
-    assert verdict.outcome == "decided"
-    assert [each.person for each in verdict.certificate.absences] == ["cara"]
+    result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
+    assert result.outcome == "decided"
+    assert [each.person for each in result.certificate.absences] == ["cara"]
 
 
 async def test_quotes_never_reach_journal() -> None:
@@ -52,13 +52,13 @@ async def test_quotes_never_reach_journal() -> None:
 # -- what is left behind, and resuming
 
 
-async def test_verdict_adds_one_memory_per_twin() -> None:
+async def test_result_adds_one_memory_per_twin() -> None:
     harness = RoomHarness(films())
     await harness.room(*make_voters()).run()
     await harness.room(*make_voters(), owner="second").run()
     for person in PEOPLE:
         (memory,) = await harness.journal.read(f"twin/{person}")
-        assert (type(memory.event), memory.key) == (VerdictRemembered, "verdict:r1")
+        assert (type(memory.event), memory.key) == (ResultRemembered, "result:r1")
         assert memory.event.text == 'We were asked: "Which one?" Decided: a.'  # without anybody's reasons
         assert (memory.event.room, memory.event.project) == ("r1", "p")
 
@@ -78,11 +78,11 @@ class CrashingJournal:
     def __getattr__(self, name: str) -> object:
         return getattr(self._harness.journal, name)
 
-    async def append(self, drafts: Sequence[Draft], transaction_id: str, **more: object) -> object:
+    async def append(self, events: Sequence[NewEvent], transaction_id: str, **more: object) -> object:
         self._lives -= 1
         if self._lives < 0 and not self._after:
             raise SimulatedCrash
-        written = await self._harness.journal.append(drafts, transaction_id, **more)
+        written = await self._harness.journal.append(events, transaction_id, **more)
         if self._lives < 0:
             self._after = False  # no writes after the crash
             raise SimulatedCrash
@@ -120,8 +120,8 @@ async def test_resume_rejects_different_config() -> None:
 
 
 async def test_twins_are_woken_once_for_a_pass_and_not_for_a_vote() -> None:
-    harness, wake = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True})), AsyncMock()
-    await harness.room(*make_voters(), wake_twin=wake).run()
+    harness, activate = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True})), AsyncMock()
+    await harness.room(*make_voters(), activate_twin=activate).run()
     await harness.submit(harness.paper.parse_vote("ana", "a", {}))
-    await harness.room(*make_voters(), wake_twin=wake).run()
-    assert [call.args[0] for call in wake.await_args_list] == list(PEOPLE)
+    await harness.room(*make_voters(), activate_twin=activate).run()
+    assert [call.args[0] for call in activate.await_args_list] == list(PEOPLE)

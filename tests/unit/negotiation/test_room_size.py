@@ -33,8 +33,8 @@ def test_a_room_holds_200_people() -> None:
 
 
 async def test_one_veto_blocks_in_a_full_room() -> None:
-    verdict = await decide(make_config(FULL_ROOM, POLL), *make_crowd(FULL_ROOM, a=1))
-    assert verdict.winner and (verdict.winner.label, verdict.certificate.present) == ("b", 200)
+    result = await decide(make_config(FULL_ROOM, POLL), *make_crowd(FULL_ROOM, a=1))
+    assert result.winner and (result.winner.label, result.certificate.present) == ("b", 200)
 
 
 async def test_tasks_are_shared_among_at_most_24() -> None:
@@ -50,8 +50,8 @@ async def test_tasks_are_shared_among_at_most_24() -> None:
         ]
     }
     crowd = [ScriptedTwin(x, {"p00": 5, "p01": 3}, frozenset({x} & {"p00"})) for x in PEOPLE]
-    verdict = await decide(make_config(PEOPLE, tasks), *crowd)
-    assert verdict.winner and verdict.winner.parts == {("cook", "p01")}
+    result = await decide(make_config(PEOPLE, tasks), *crowd)
+    assert result.winner and result.winner.parts == {("cook", "p01")}
 
 
 async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
@@ -70,6 +70,6 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     running = asyncio.create_task(harness.room(*map(Stalling, PEOPLE)).run())
     await full.wait()
     running.cancel()
-    verdict = await harness.room(*(crowd := make_crowd()), owner="second").run()
-    assert (len(started), verdict.certificate.present) == (14, 30)
+    result = await harness.room(*(crowd := make_crowd()), owner="second").run()
+    assert (len(started), result.certificate.present) == (14, 30)
     assert {each.person for each in crowd if "ballot" not in each.asked} == set(started[:10])

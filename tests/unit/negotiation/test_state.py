@@ -13,19 +13,19 @@ async def test_keys_carry_no_state_and_name_nobody() -> None:
     await harness.room(*twins).run()
     await harness.submit(harness.paper.parse_vote("ana", "b", {}))
     await harness.room(*twins).run()
-    episodes = await harness.events()
-    assert not any("ana" in each.key for each in episodes)
-    renamed = [each.replace(key=str(each.version)) for each in episodes]
-    assert view_openly(renamed).build_state() == view_openly(episodes).build_state()
+    events = await harness.events()
+    assert not any("ana" in each.key for each in events)
+    renamed = [each.replace(key=str(each.version)) for each in events]
+    assert view_openly(renamed).build_state() == view_openly(events).build_state()
 
 
 async def test_a_proposed_candidate_is_parsed_once_and_not_when_the_room_is_read() -> None:
     harness = RoomHarness(make_config(["ana", "ben"], {"question": "Which film should we see?"}))
     proposer = ScriptedTwin("ana", {"x": 5}, proposes={"film": (Candidate(id="x", label="Alien for €12"),)})
     await harness.room(proposer, ScriptedTwin("ben", {"x": 4})).run()
-    episodes = await harness.events()
-    [parsed] = select(episodes, CandidatesParsed)
+    events = await harness.events()
+    [parsed] = select(events, CandidatesParsed)
     for version, has_price in ((parsed.version - 1, False), (parsed.version, True)):
-        history = RoomHistory(episodes[:version])
+        history = RoomHistory(events[:version])
         candidate = history.build_proposal(history.current).find_candidate("film", "x")
         assert candidate and bool(candidate.attributes.prices) == has_price

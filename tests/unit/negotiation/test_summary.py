@@ -16,9 +16,9 @@ def open_room(*options: str, **terms: object) -> RoomHarness:
 
 async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
     await room.room(ana, ScriptedTwin("ben", ana.likes)).run()
-    episode = (await room.history()).current.result_episode
-    assert episode and episode.event.summary
-    return episode.event.summary
+    stored = (await room.history()).current.result_event
+    assert stored and stored.event.summary
+    return stored.event.summary
 
 
 async def test_it_equals_what_the_events_give_after_each_result() -> None:

@@ -64,7 +64,7 @@ async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
 
 
 def list_rows(state: RoomState) -> list[tuple[str, str, int, int]]:
-    return [(each.task, each.person, each.start.day, each.end.day) for each in state.verdict.timeline]
+    return [(each.task, each.person, each.start.day, each.end.day) for each in state.result.timeline]
 
 
 def test_solver_equals_brute_force() -> None:
@@ -93,7 +93,7 @@ def test_capacity_covers_the_period_less_absences(values: list[Any], total: floa
 async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await plan(group, question=SPLIT, period=None, secret=secret)
-    design, build = state.verdict.timeline
+    design, build = state.result.timeline
     assert state.headline.startswith("Decided")
     assert (design.person, build.person) == ("ben", "ana")
     assert design.end < build.start
@@ -116,10 +116,10 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
     assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
-    episodes = (await group.view(room, "ben")).episodes
+    events = (await group.view(room, "ben")).events
     erasure = Pseudonym(await group.get_history(room), "ben", "gone")
-    assert any("1.8,1.8" in each.event.model_dump_json() for each in episodes)
-    assert not any("1.8,1.8" in erasure.apply(each.event).model_dump_json() for each in episodes)
+    assert any("1.8,1.8" in each.event.model_dump_json() for each in events)
+    assert not any("1.8,1.8" in erasure.apply(each.event).model_dump_json() for each in events)
 
 
 async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
@@ -135,7 +135,7 @@ async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
     state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
     assert state.headline.startswith("Best guess")
-    assert [each.start.day for each in state.verdict.timeline] == [7, 14]
+    assert [each.start.day for each in state.result.timeline] == [7, 14]
 
 
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])
@@ -178,7 +178,7 @@ async def test_the_smallest_changes_fit_and_point_to_nobody() -> None:
         "The tasks would fit if everybody had 3 h more in all; or if the period ended 1 week later, "
         "on 27 January 2030; or if “fence” were dropped."
     ) in format_markdown((await plan(group, *tasks)).record)
-    assert (await plan(group, *tasks, period=TWO_WEEKS.replace(end=date(2030, 1, 27)))).verdict.timeline
+    assert (await plan(group, *tasks, period=TWO_WEEKS.replace(end=date(2030, 1, 27)))).result.timeline
 
 
 @pytest.mark.parametrize(("hours", "period"), [(2, None), (2, TWO_WEEKS), (99, TWO_WEEKS)])
@@ -312,7 +312,7 @@ async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
 async def test_a_room_takes_sixty_tasks_for_twelve_people() -> None:
     group = await Group.create(ben=BEN, **{f"p{number}": ANA for number in range(11)})
     tasks = [task(f"job {n}", 2, after=[f"job {n - 1}"] if n % 3 else []) for n in range(60)]
-    assert len((await plan(group, *tasks)).verdict.timeline) == 60
+    assert len((await plan(group, *tasks)).result.timeline) == 60
 
 
 def test_a_period_may_follow_the_last_task() -> None:

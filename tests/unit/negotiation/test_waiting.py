@@ -25,7 +25,7 @@ async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: boo
     poll = await add_late_idea(secret=secret)
     history = await poll.group.get_history(poll.room)
     asked = {each.person: each.parts[0].label for each in history.list_open_questions()}
-    assert (history.status, name_result(history.current.verdict)) == ("open", "Alien")
+    assert (history.status, name_result(history.current.result)) == ("open", "Alien")
     assert asked == dict.fromkeys(["ana", "ben", "cem"], "Blorp")
     result = await poll.group.vote(poll.room, "ana", scores={"Alien": 3, "Heat": 0, "Blorp": 5})
     assert name_result(result) == "Blorp"

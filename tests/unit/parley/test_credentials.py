@@ -7,7 +7,7 @@ import pytest
 from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
 from ingestion.extraction.privacy import find_private_spans, is_private
-from parley.journal import Draft, Episode
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from parley.records import Memory
 from parley.text.credentials import has_credentials, redact_credentials
@@ -75,9 +75,9 @@ def test_no_catastrophic_backtracking(piece: str) -> None:
 
 def test_unmarked_credential_is_hidden_from_guests_and_rooms() -> None:
     pin = make_entry(PersonalFact(text="pin: 4711"), quote="My PIN is 4711.")
-    draft = Draft(stream="twin/ana", key="p", occurred_at=pin.stated_at, event=make_stated(pin, project="trip"))
+    new = NewEvent(stream="twin/ana", key="p", occurred_at=pin.stated_at, event=make_stated(pin, project="trip"))
     fold = profile_fold.ProfileFold("ana", "Ana", "UTC")
-    fold.read([Episode(**draft.model_dump(), version=1, recorded_at=pin.stated_at, transaction_id="t")])
+    fold.read([StoredEvent(**new.model_dump(), version=1, recorded_at=pin.stated_at, transaction_id="t")])
     assert [entry.value for entry in fold.profile.entries] == [pin.value]
     assert fold.build_shared_profile(frozenset({"trip"})).entries == ()
     assert profile_fold.drop_credential_entries(fold.profile).entries == ()

@@ -20,7 +20,7 @@ from ingestion.extraction.grounding import ExtractionResponse
 from ingestion.extraction.job import EXTRACT
 from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
-from negotiation.parsing.llm import QuestionDraft
+from negotiation.parsing.llm import QuestionOutput
 from parley.errors import LlmUnusable
 from parley.llm.cached import CachedModel
 from parley.llm.parser import parse_answer, require_storable
@@ -310,7 +310,7 @@ SCALARS = WORDS | st.none() | st.booleans() | st.integers() | st.floats()
 
 @given(st.recursive(SCALARS, lambda inner: st.lists(inner, max_size=3) | st.dictionaries(WORDS, inner), max_leaves=12))
 def test_any_json_is_parsed_or_rejected(value: object) -> None:
-    for schema in (ExtractionResponse, QuestionDraft, DetectedCommand):
+    for schema in (ExtractionResponse, QuestionOutput, DetectedCommand):
         with suppress(ValueError):
             assert isinstance(parse_answer(json.dumps(value), schema), schema)
 

@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import build_document_drafts
-from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.normalise import build_document_events
+from ingestion.events.shared_context import build_shared_events
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
 from ingestion.parsers.calendars.limits import estimate_expansion_steps
 from ingestion.parsers.registry import parse_file
@@ -329,8 +329,8 @@ def test_private_event_is_busy_but_not_shared() -> None:
     upload = UploadContext(
         person=Author(uid="ana", name="Ana"), sha256="ab" * 32, name="c.ics", size=1, uploaded_at=NOW, project="p"
     )
-    drafts = build_shared_drafts("p", "ana", build_document_drafts(document, upload, four_letter_pieces))
-    shared = " ".join(each.text for each in select_events(drafts, PassageShared))
+    events = build_shared_events("p", "ana", build_document_events(document, upload, four_letter_pieces))
+    shared = " ".join(each.text for each in select_events(events, PassageShared))
     assert "Choir" in shared
     assert not {"Clinic", "Ruiz", "Soon", "Rua", "Porto"} & set(re.findall(r"\w+", shared))
     assert len(document.events) == 2

@@ -9,7 +9,7 @@ from ingestion.parsers.registry import parse_file
 from parley.events.twin import PreferenceStated
 from parley.extraction import Author
 from parley.journal import select_events
-from scenarios.volatile_import import build_file_drafts
+from scenarios.volatile_import import build_file_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa")
@@ -41,8 +41,8 @@ def extract_values(table: str) -> list[str]:
     """Return the allergens and amounts extracted when Ana uploads the table."""
     document = parse_file("form.csv", table.encode(), make_parse_options(names=(ANA.name,)))
     upload = UploadContext(person=ANA, sha256="ab" * 32, name="form.csv", size=1, uploaded_at=NOW)
-    drafts = build_file_drafts(document, upload, four_letter_pieces)
-    values = (each.statement.value.model_dump(mode="json") for each in select_events(drafts, PreferenceStated))
+    events = build_file_events(document, upload, four_letter_pieces)
+    values = (each.statement.value.model_dump(mode="json") for each in select_events(events, PreferenceStated))
     return [found for value in values if (found := value.get("allergen") or value.get("amount"))]
 
 

@@ -7,7 +7,7 @@ from pydantic_core import to_json
 
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
@@ -55,7 +55,7 @@ class Group:
             await self.twins[person].editor.correct(entry.id, "group", f"t{next(self._numbers)}")
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
-        """Run a room of everybody to its verdict, and return its ID. Without options, the twins propose."""
+        """Run a room of everybody to its result, and return its ID. Without options, the twins propose."""
         world, room = self.world, f"r{next(self._numbers)}"
         issue = IssueRequest(name="dinner", options=tuple(OptionRequest(label=label) for label in options))
         request = RoomRequest(
@@ -85,8 +85,8 @@ class Group:
         world = self.world
         for submission in submissions:
             history = await self.get_history(room)
-            drafts = build_submission_drafts(history, submission, str(history.version), world.clock, reopen=reopen)
-            await world.journal.append(drafts, "test")
+            events = build_submission_events(history, submission, str(history.version), world.clock, reopen=reopen)
+            await world.journal.append(events, "test")
         history = await self.get_history(room)
         return await self.run(history.opening)
 
@@ -96,8 +96,8 @@ class Group:
         return await self.submit(room, vote, reopen=False)
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
-        episodes = await self.world.journal.read(room_address(room))
-        return RoomView(episodes, Reader(person, insider))
+        events = await self.world.journal.read(room_address(room))
+        return RoomView(events, Reader(person, insider))
 
     async def read(self, room: str, person: str, *, insider: bool = True) -> RoomState:
         return (await self.view(room, person, insider=insider)).build_state()
@@ -105,7 +105,7 @@ class Group:
     async def read_everything(self, room: str, person: str, *, insider: bool = True) -> str:
         """The room's state and its whole event stream, in lower case."""
         view = await self.view(room, person, insider=insider)
-        events = [view.publish_event(each) for each in view.episodes]
+        events = [view.publish_event(each) for each in view.events]
         return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
 
 

@@ -152,9 +152,9 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict
-    assert (verdict.winner.label, verdict.provisional) == ("Mussels", False)
-    conflicts = await group.twins["ana"].check_unused(proposal, verdict.winner)
+    proposal, result = view.history.build_proposal(view.history.current), view.build_state().result
+    assert (result.winner.label, result.provisional) == ("Mussels", False)
+    conflicts = await group.twins["ana"].check_unused(proposal, result.winner)
     assert [each.value.type for each in conflicts] == ["allergy"]
     (pizza,) = (each for each in view.history.current.options if each.label == "Pizza")
     assert await group.twins["ben"].check_unused(proposal, pizza) == []

@@ -22,9 +22,9 @@ FORGETTING = Withdrawal(person="ana", sources=("ana-view",))
 async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
     """Return those of the words that are in the stream, on the ballot, or in the room's state as of any time."""
     view = RoomView(await room.events(), reader)
-    states = [view.rewind_to(each.version).build_state() for each in view.episodes]
+    states = [view.rewind_to(each.version).build_state() for each in view.events]
     ballot = vars(build_ballot_paper(view.history))
-    text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view.episodes))]).decode().lower()
+    text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view.events))]).decode().lower()
     return " ".join(word for word in words.split() if word in text)
 
 
@@ -114,7 +114,7 @@ async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCo
         await room.run(change.replace(person=person))
         view = view_openly(await room.events(), "ben")
         seen.append((view.build_state(), [view.publish_event(each) for _, each in view.list_observable()]))
-    assert seen[0] == seen[1] and seen[0][0].verdict.ruled_out == ("hill",)
+    assert seen[0] == seen[1] and seen[0][0].result.ruled_out == ("hill",)
 
 
 @pytest.mark.parametrize("struck", ["", "shade"])
@@ -123,4 +123,4 @@ async def test_the_stream_shows_the_debate_but_no_ballot_or_revision(struck: str
     room.cara.strikes = struck
     await room.run()
     names = [name for name, _ in view_openly(await room.events()).list_observable()]
-    assert names == ["opened", "pass", "message", "message", "message", "text", "verdict"]
+    assert names == ["opened", "pass", "message", "message", "message", "text", "result"]

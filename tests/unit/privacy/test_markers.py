@@ -17,7 +17,7 @@ from negotiation.messages import write_comment, write_note, write_position, writ
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from parley.identity import new_pseudonym, room_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message, Withdrawal
 from parley.ports import ChatMessage
 from parley.profile.base import Audience
@@ -73,16 +73,16 @@ class Table(Group):
     async def debate(self, question: str = "What for dinner?", **terms: Any) -> str:
         return await self.decide("Sushi", "Pizza", question=question, **terms)
 
-    async def list_events(self) -> list[Episode]:
+    async def list_events(self) -> list[StoredEvent]:
         return await self.world.journal.read(room_address(self.room), limit=10_000)
 
     async def find_shown(self, reader: Reader = BEN) -> set[str]:
         """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
         view = RoomView(await self.list_events(), reader)
         history, paper = view.history, build_ballot_paper(view.history)
-        counts = [view.rewind_to(each.result_episode.version) for each in history.completed_rounds]
+        counts = [view.rewind_to(each.result_event.version) for each in history.completed_rounds]
         shown: list[object] = [each.build_state() for each in (*counts, view)]
-        shown += [*map(view.publish_event, view.episodes), paper.issues, paper.options]
+        shown += [*map(view.publish_event, view.events), paper.issues, paper.options]
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
             shown.append(await self.twins[reader.person].load_explanations(self.room, history.debate.list_hidden_ids()))
@@ -285,7 +285,7 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     left = to_json(redacted).decode()
     assert bool(before.winner.wording) == (question == ADOPTED)
     assert find_markers(left.replace(before.winner.wording, "").replace(before.winner.label, "")) == set()
-    assert '"ana"' not in left and RoomView(redacted, BEN).build_state().verdict.winner == before.winner
+    assert '"ana"' not in left and RoomView(redacted, BEN).build_state().result.winner == before.winner
 
     copy = await Table.seat()
     await copy.world.journal.append(redacted, "copy")

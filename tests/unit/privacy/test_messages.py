@@ -12,8 +12,8 @@ from ingestion.extraction.job import build_extractor
 from negotiation.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.extraction import Extraction
-from parley.journal import Episode
-from parley.posts import build_message_drafts, build_withdrawal_drafts
+from parley.journal import StoredEvent
+from parley.posts import build_message_events, build_withdrawal_events
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
@@ -21,15 +21,15 @@ from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group, list_ruled_out
 
 
-async def post(group: Group, person: str, text: str, *context: Episode) -> Episode[MessagePosted]:
+async def post(group: Group, person: str, text: str, *context: StoredEvent) -> StoredEvent[MessagePosted]:
     message = MessagePosted(message=compose_message(PROJECT, person, text, None, None, None), by=person)
     at = group.world.clock.advance(timedelta(minutes=1))
-    drafts = build_message_drafts(PROJECT, message, at, [str(each.id) for each in context])
-    return (await group.world.journal.append(drafts, message.message.id))[0].narrow(MessagePosted)
+    events = build_message_events(PROJECT, message, at, [str(each.id) for each in context])
+    return (await group.world.journal.append(events, message.message.id))[0].narrow(MessagePosted)
 
 
-async def withdraw(group: Group, message: Episode[MessagePosted]) -> None:
-    await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
+async def withdraw(group: Group, message: StoredEvent[MessagePosted]) -> None:
+    await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
     await group.twins[message.event.by].memory.profile()
 
 
@@ -107,12 +107,12 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
     message = await post(group, "ana", "I love sushi.")
 
     async def extract_too_late(*arguments: Any) -> Extraction:
-        await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
+        await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
         return await build_extractor(None).extract(*arguments)
 
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
     assert await list_quotes(group, "ana") == []
-    assert "sushi" not in str(await group.world.dependencies.recall.list_memories("ana"))
+    assert "sushi" not in str(await group.world.dependencies.memory_store.list_memories("ana"))
 
 
 async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -> None:

@@ -9,7 +9,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.events.project import MessagePosted
 from parley.messages import Message
-from parley.posts import build_message_drafts
+from parley.posts import build_message_events
 from parley.rooms.debate import SpeakingMode
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
@@ -41,7 +41,7 @@ async def test_a_member_has_the_default_and_a_guest_only_votes_until_they_choose
 
 async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere() -> None:
     group = await Group.create(ana="", ben="")
-    await group.world.journal.append(build_message_drafts(PROJECT, POST, NOW), "t")
+    await group.world.journal.append(build_message_events(PROJECT, POST, NOW), "t")
     proposal = (await group.get_history(await group.decide("Tacos", "Pizza"))).get_config().proposal
 
     among_members = await load_policy(group, proposal=proposal)

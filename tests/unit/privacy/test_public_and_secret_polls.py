@@ -28,7 +28,7 @@ async def observe(poll: Poll, person: str) -> list[object]:
     """Everything that a participant can get of a room."""
     view = await poll.group.view(poll.room, person)
     frames = [view.publish_event(each) for _, each in view.list_observable()]
-    facts = build_project_facts("p", view.episodes)
+    facts = build_project_facts("p", view.events)
     return [view.build_state(), to_json(frames), view.history.list_open_questions(person), facts]
 
 
@@ -91,9 +91,9 @@ async def test_a_mean_is_exact_or_absent_where_votes_are_public() -> None:
 async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None:
     poll = await Poll.open(DAYS, ana="I am away on 22 January 2031.")
     await poll.vote(ana="-y", ben="yn", cem="y~")
-    verdict = (await poll.read("cem")).verdict
-    assert verdict
-    offered = {each.label: each for each in verdict.best_attended}
+    result = (await poll.read("cem")).result
+    assert result
+    offered = {each.label: each for each in result.best_attended}
     absent = {label: (each.cannot_come, each.misses_others) for label, each in offered.items()}
     assert absent == {"22 January 2031": ((), True), "23 January 2031": (("ben",), False)}
     await poll.submit(CloseRequested(accept=offered["22 January 2031"].option))
@@ -142,12 +142,12 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
     await poll.vote(cem="ny")
     await poll.submit(CloseRequested())
     view = await poll.group.view(poll.room, "ben")
-    for episode in view.episodes:
-        state = view.rewind_to(episode.version).build_state()
-        assert state.status == "closed" or not (state.verdict or state.winner or state.totals or state.options)
+    for stored in view.events:
+        state = view.rewind_to(stored.version).build_state()
+        assert state.status == "closed" or not (state.result or state.winner or state.totals or state.options)
     state = view.build_state()
     assert (len(state.history), state.voted, state.grid) == (2, ["ben"], None)
-    frames = [view.publish_event(each) for each in view.episodes[1:]]
+    frames = [view.publish_event(each) for each in view.events[1:]]
     assert b"cem" not in to_json([frames, state.timeline, state.history]).lower()
 
 
@@ -167,8 +167,8 @@ async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
     poll = await Poll.open(ask("gutters", kind="assignment"), secret=True)
     await poll.vote(ana="n", ben="y", cem="~")
     state = await poll.read("cem")
-    assert state.verdict and not state.totals
-    assert "Ana" not in state.verdict.model_dump_json(exclude={"tasks"})
+    assert state.result and not state.totals
+    assert "Ana" not in state.result.model_dump_json(exclude={"tasks"})
 
 
 async def test_only_a_second_result_says_what_changed() -> None:

@@ -139,5 +139,5 @@ async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
     await room.run()
     view = view_openly(add_field(await room.events()), reader)
     state = view.build_state()
-    assert has_marker(view.history.current.verdict) and state.verdict.ruled_out and state.conversation
-    assert not has_marker(state, *map(view.publish_event, view.episodes))
+    assert has_marker(view.history.current.result) and state.result.ruled_out and state.conversation
+    assert not has_marker(state, *map(view.publish_event, view.events))

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.tastes import Preference
 from tests.fakes.events import make_stated
 from tests.profiles import make_entry
@@ -22,8 +22,8 @@ async def state(pair: Pair, fields: dict[str, Any]) -> None:
     entry = make_entry(Preference(subject="sushi", score=1)).replace(
         origin="llm", status="suggested", valid_from=fields["stated_at"], **fields
     )
-    draft = Draft(stream="twin/ana", key=entry.quote, occurred_at=NOW, event=make_stated(entry))
-    await pair.world.journal.append([draft], entry.quote)
+    new = NewEvent(stream="twin/ana", key=entry.quote, occurred_at=NOW, event=make_stated(entry))
+    await pair.world.journal.append([new], entry.quote)
     await pair.restart()
 
 
@@ -57,4 +57,4 @@ async def test_values_that_were_written_from_a_copy_are_withdrawn(pair: Pair) ->
     await state(pair, COPY)
     await pair.ana.editor.refresh_values()
     await state(pair, SECRET)
-    assert VALUE not in str((await pair.ana.memory.profile()).account)
+    assert VALUE not in str((await pair.ana.memory.profile()).value_summary)

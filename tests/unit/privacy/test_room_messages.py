@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.messages import (
     MAX_MESSAGES,
-    build_message_drafts,
+    build_message_events,
     write_comment,
     write_note,
     write_position,
@@ -15,7 +15,7 @@ from negotiation.messages import (
 )
 from parley.errors import RequestError
 from parley.events.room import ResultReached
-from parley.journal import Draft, select
+from parley.journal import NewEvent, select
 from parley.messages import Message, Withdrawal
 from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, Removed, RoomCancelled
 from serving.notifications.rules import derive_notifications
@@ -35,8 +35,8 @@ async def open_room(group: Group, **terms: Any) -> str:
 
 
 async def store(group: Group, room: str, said: Message | NoteCorrected | Withdrawal) -> None:
-    drafts = build_message_drafts(await group.get_history(room), said, group.world.clock)
-    await group.world.journal.append(drafts, "test")
+    events = build_message_events(await group.get_history(room), said, group.world.clock)
+    await group.world.journal.append(events, "test")
 
 
 async def withdraw(group: Group, room: str, message: Message) -> None:
@@ -58,7 +58,7 @@ async def test_a_comment_shows_at_once_with_its_name_and_only_in_the_room(group:
     view = await group.view(room, "ben")
     *earlier, last = view.shown.list_messages()
     assert (earlier, last.describe()) == (before.conversation, "Cleo: Is there a terrace?")
-    assert view.publish_event(view.episodes[-1]).text == last.text
+    assert view.publish_event(view.events[-1]).text == last.text
     await group.submit(room)
     assert "terrace" not in await group.read_everything(room, "dan", insider=False)
 
@@ -67,7 +67,7 @@ async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
     async def observe() -> object:
         view = await group.view(room, "cleo")
         state = view.build_state()
-        return state.turnout, state.voted, state.closes_at, derive_notifications(view.episodes, now).drafts
+        return state.turnout, state.voted, state.closes_at, derive_notifications(view.events, now).events
 
     room, now = await open_room(group, expected=3), group.world.clock.now()
     before = await observe()
@@ -81,10 +81,10 @@ async def test_a_comment_that_crosses_the_closing_does_not_delay_it(
 ) -> None:
     room, append, texts = await open_room(group), group.world.journal.append, ["Wait!", "One more thing."]
 
-    async def interrupt(drafts: Sequence[Draft], *arguments: Any, **options: Any) -> object:
-        if texts and select(drafts, ResultReached):
+    async def interrupt(events: Sequence[NewEvent], *arguments: Any, **options: Any) -> object:
+        if texts and select(events, ResultReached):
             await post(group, room, "cleo", texts.pop())
-        return await append(drafts, *arguments, **options)
+        return await append(events, *arguments, **options)
 
     monkeypatch.setattr(group.world.journal, "append", interrupt)
     await group.submit(room, CloseRequested())

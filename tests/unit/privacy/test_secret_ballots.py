@@ -45,7 +45,7 @@ async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, obj
 async def test_a_provisional_result_does_not_say_whose_constraint_is_unknown() -> None:
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love kwarkoo stew.")
     room = await group.decide("Kwarkoo stew", "Peanut curry")
-    for_ben, for_ana = [(await group.read(room, person)).verdict for person in ("ben", "ana")]
+    for_ben, for_ana = [(await group.read(room, person)).result for person in ("ben", "ana")]
     assert [each.person for each in for_ben.pending] == [None] and "ana" not in [q.person for q in for_ben.questions]
     assert [each.person for each in for_ana.questions] == ["ana"]
 
@@ -80,10 +80,10 @@ def test_keeping_positions_back_does_not_change_the_winner_of_a_closed_list(
         group = await Group.create(**{f"p{number}": text for number, text in enumerate(diaries)})
         for number in open_people & set(range(len(diaries))):
             await group.allow_everything(f"p{number}")
-        verdict = (
+        result = (
             await group.read(await group.decide(*_DISHES, rule=rule, rules={"options_closed": True}), "p0")
-        ).verdict
-        return verdict.outcome, verdict.winner, verdict.provisional
+        ).result
+        return result.outcome, result.winner, result.provisional
 
     loop = asyncio.new_event_loop()
     try:

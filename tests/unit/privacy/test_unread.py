@@ -42,7 +42,7 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
     for person in group.twins:
         await group.allow_everything(person)
     room = await group.decide("Pizza", "Salad")
-    own, others = (await group.read(room, "ana")).verdict, (await group.read(room, "ben")).verdict
+    own, others = (await group.read(room, "ana")).result, (await group.read(room, "ben")).result
     assert own and others and own.provisional and not own.questions
     assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
     assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
@@ -55,8 +55,8 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
 async def test_a_room_about_something_else_is_firm() -> None:
     group = await Group.create(ana=f"I love Flutter.\n\n{SENTENCE}", ben="I love Flutter.")
     room = await group.decide("Flutter", "React Native", question="Which framework?", topics=())
-    verdict = (await group.read(room, "ana")).verdict
-    assert verdict and verdict.winner and not verdict.provisional
+    result = (await group.read(room, "ana")).result
+    assert result and result.winner and not result.provisional
 
 
 async def test_settling_them_recounts_an_open_room() -> None:
@@ -64,7 +64,7 @@ async def test_settling_them_recounts_an_open_room() -> None:
     room = await group.decide("Pizza", "Salad", wait_for_people=True)
     await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
-    assert history.status == "open" and history.current.verdict and history.current.verdict.provisional
+    assert history.status == "open" and history.current.result and history.current.result.provisional
     await dismiss_all(group)
     ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
     assert has_changed(history.current.ballots["ana"], ballot)

@@ -5,7 +5,7 @@ import pytest
 from actors.profile.fold import ProfileFold
 from parley.events.imports import CalendarCovered
 from parley.events.twin import TwinEvent
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.profile.bookings import derive_event_uid
 from tests.fakes.events import make_appointment, make_time_booked
 
@@ -19,7 +19,7 @@ def fold_with_booking(other: TwinEvent) -> ProfileFold:
     fold, times = ProfileFold("ana", "Ana", "UTC"), dict.fromkeys(("occurred_at", "recorded_at"), TIME["start"])
     events = [make_time_booked(**BOOKING), other]
     fold.read(
-        Episode(stream="twin/ana", key=event.kind, event=event, version=version, transaction_id="t", **times)
+        StoredEvent(stream="twin/ana", key=event.kind, event=event, version=version, transaction_id="t", **times)
         for version, event in enumerate(events, 1)
     )
     return fold

@@ -18,22 +18,22 @@ from parley.events.twin import (
     ExtractionFinished,
     Forgotten,
     PreferenceStated,
+    ResultRemembered,
     Retracted,
     TwinEvent,
     ValuesWritten,
-    VerdictRemembered,
     WordsPosted,
 )
 from parley.identity import make_chat_key
-from parley.journal import Episode, select
+from parley.journal import StoredEvent, select
 from parley.style import StyleTally
 from tests.fakes.events import make_chat_turn, make_imported_item
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 
 
-def make_event(number: int, event: TwinEvent) -> Episode:
-    return Episode(
+def make_event(number: int, event: TwinEvent) -> StoredEvent:
+    return StoredEvent(
         stream="twin/ana",
         key=f"{event.kind}:{number}",
         occurred_at=AT,
@@ -44,7 +44,7 @@ def make_event(number: int, event: TwinEvent) -> Episode:
     )
 
 
-def make_preference(number: int, about: str, project: str | None = None, **changes: Any) -> Episode:
+def make_preference(number: int, about: str, project: str | None = None, **changes: Any) -> StoredEvent:
     stated = {
         "value": {"type": "preference", "subject": about, "score": 0.7},
         "origin": "offline",
@@ -57,16 +57,16 @@ def make_preference(number: int, about: str, project: str | None = None, **chang
     return make_event(number, PreferenceStated(statement=stated | changes, project=project))
 
 
-def fold(*episodes: Episode) -> ProfileFold:
+def fold(*events: StoredEvent) -> ProfileFold:
     folded = ProfileFold("ana", "Ana", "UTC")
-    folded.read(episodes)
+    folded.read(events)
     return folded
 
 
-def reload(folded: ProfileFold, episodes: Sequence[Episode]) -> ProfileFold:
-    """Restore a fold from its snapshot, and from those of the journal's `episodes` that it names."""
+def reload(folded: ProfileFold, events: Sequence[StoredEvent]) -> ProfileFold:
+    """Restore a fold from its snapshot, and from those of the journal's `events` that it names."""
     (snapshot, ids), again = folded.take_snapshot(), fold()
-    again.restore(Snapshot.model_validate_json(snapshot.model_dump_json()), [x for x in episodes if str(x.id) in ids])
+    again.restore(Snapshot.model_validate_json(snapshot.model_dump_json()), [x for x in events if str(x.id) in ids])
     return again
 
 
@@ -111,7 +111,7 @@ def test_style_counts_each_own_sentence_once() -> None:
 
 
 def test_style_follows_the_texts_that_were_written_last() -> None:
-    def write(numbers: range, text: str, days: int) -> list[Episode]:
+    def write(numbers: range, text: str, days: int) -> list[StoredEvent]:
         events = [make_event(number, make_imported_item(text, own=True)) for number in numbers]
         return [each.replace(occurred_at=AT + timedelta(days=days)) for each in events]
 
@@ -130,18 +130,18 @@ def test_an_import_that_is_erased_has_not_displaced_what_the_person_typed() -> N
     assert reload(fold(*typed, *imported, *answered), typed).writing.count_style().texts == 8
 
 
-def make_message(number: int, session: str = "s", **fields: Any) -> Episode:
+def make_message(number: int, session: str = "s", **fields: Any) -> StoredEvent:
     event = make_event(number, make_chat_turn("Why?", session_id=session, **fields))
     return event.model_copy(update={"transaction_id": f"t{number}"})
 
 
-def make_extracted(number: int, about: str) -> Episode:
+def make_extracted(number: int, about: str) -> StoredEvent:
     """Build a preference in the transaction of the preceding message."""
     return make_preference(number, about).model_copy(update={"transaction_id": f"t{number - 1}"})
 
 
-def list_said_in_rooms(*episodes: Episode) -> list[str]:
-    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*episodes), "p").list_entries("group")]
+def list_said_in_rooms(*events: StoredEvent) -> list[str]:
+    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*events), "p").list_entries("group")]
 
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:
@@ -178,7 +178,7 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
             make_event(number + 3, ExtractionFinished(source=str(post.id), statements=0)),
             make_event(number + 4, make_imported_item("Newts are better.", own=False)),
             make_event(number + 5, Disclosed(record=record)),
-            make_event(number + 6, VerdictRemembered(project="p", room=f"r{number}", text="Axolotls won.")),
+            make_event(number + 6, ResultRemembered(project="p", room=f"r{number}", text="Axolotls won.")),
         ]
     snapshot, ids = fold(*events).take_snapshot()
     first_disclosure = events[6]
@@ -186,12 +186,12 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
     assert "xolotl" not in snapshot.model_dump_json()
 
 
-def make_answer(number: int, message: int, session: str) -> Episode:
+def make_answer(number: int, message: int, session: str) -> StoredEvent:
     answer = make_event(number, make_chat_turn("Yes.", "twin", session_id=session, message_id=str(message)))
     return answer.replace(key=make_chat_key(session, str(message), "twin"))
 
 
-def make_next_event(random: Random, events: Sequence[Episode]) -> Episode:
+def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEvent:
     number, messages = len(events) + 1, select(events, MessageSent)
     stated = [str(each.id) for each in select(events, PreferenceStated)]
     kind, recent = random.choice("mmmmaaeessdfi"), random.choice(messages[-2:] or [None])
@@ -218,7 +218,7 @@ def make_next_event(random: Random, events: Sequence[Episode]) -> Episode:
 
 @pytest.mark.parametrize("seed", range(30))
 def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everything(seed: int) -> None:
-    random, events, whole, restored = Random(seed), list[Episode](), fold(), fold()
+    random, events, whole, restored = Random(seed), list[StoredEvent](), fold(), fold()
     for _ in range(100):
         event = make_next_event(random, events)
         if random.random() < 0.5 or isinstance(event.event, Forgotten):  # The twin records secrets before it acts.
@@ -253,9 +253,9 @@ def test_ballots_use_all_private_entries() -> None:
 def test_a_request_for_secrecy_takes_back_the_values_that_an_llm_wrote() -> None:
     value = {"id": "v:0", "text": "I want to leave my job.", "origin": "llm"}
     folded = fold(make_message(1), make_event(2, ValuesWritten(statements=[value], seen=(), epoch=0, evidence_count=0)))
-    assert folded.profile.account
+    assert folded.profile.value_summary
     folded.read([make_message(3, requests_secrecy=True)])
-    assert not folded.profile.account
+    assert not folded.profile.value_summary
 
 
 def test_guests_see_only_what_was_shared_and_is_not_private() -> None:
@@ -265,7 +265,7 @@ def test_guests_see_only_what_was_shared_and_is_not_private() -> None:
 
 
 def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expires() -> None:
-    result = VerdictRemembered(project="p", room="r", text="Tea won.")
+    result = ResultRemembered(project="p", room="r", text="Tea won.")
     folded = fold(make_preference(1, "tea", "p", valid_until=(AT + timedelta(hours=9)).isoformat()))
     profile, size = folded.profile, len(folded.state.model_dump_json())
     folded.read(make_event(hour, result) for hour in range(2, 9))
@@ -276,7 +276,7 @@ def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expire
 
 @pytest.mark.parametrize("seed", range(20))
 def test_a_profile_that_follows_each_event_equals_one_built_at_once(seed: int) -> None:
-    random, events, following = Random(seed), list[Episode](), fold()
+    random, events, following = Random(seed), list[StoredEvent](), fold()
     for number in range(1, 25):
         said = AT + timedelta(hours=random.randrange(20))
         event = make_preference(

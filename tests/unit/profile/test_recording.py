@@ -8,9 +8,9 @@ from datetime import timedelta
 import pytest
 
 from actors.twin import Twin
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.normalise import ChatTurnInput, build_message_event
 from parley.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy
 from tests.fakes.events import make_chat_turn
@@ -63,7 +63,7 @@ async def send(world: TwinWorld, text: str, role: str = "person") -> str:
     at = world.clock.advance(timedelta(minutes=1))
     fields = {"session_id": "s", "message_id": f"{at:%H%M}", "role": role, "sender": "ana", "turn": 1, "said_at": at}
     turn = ChatTurnInput.model_validate({"person": Author(uid="ana", name="Ana"), "content": text, **fields})
-    (event,) = await world.journal.append([build_message_draft(turn)], turn.message_id)
+    (event,) = await world.journal.append([build_message_event(turn)], turn.message_id)
     return str(event.id)
 
 
@@ -98,7 +98,9 @@ async def test_a_reply_is_read_with_its_question_and_only_the_persons_earlier_tu
     world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
     asked = make_chat_turn("Noted. Any allergies?", "twin", session_id="s")
-    await world.journal.append([Draft(stream="twin/ana", key="asked", occurred_at=world.clock.now(), event=asked)], "t")
+    await world.journal.append(
+        [NewEvent(stream="twin/ana", key="asked", occurred_at=world.clock.now(), event=asked)], "t"
+    )
     await send(world, "egg")
     await send(world, "kiwi")
     await world.twin("ana")

@@ -1,4 +1,4 @@
-"""Reasons, soft limits, one-off entries and the account of values, with real twins and a scripted LLM."""
+"""Reasons, soft limits, one-off entries and the value summary, with real twins and a scripted LLM."""
 
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
@@ -17,7 +17,7 @@ from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.matching import MatchRequest, MatchResult
 from parley.ports import ChatMessage
 from parley.profile.decisions import Decision
@@ -108,10 +108,10 @@ class Pair(Group):
 
     async def list_values(self) -> list[str]:
         await self.restart()
-        account = (await self.ana.memory.profile()).account
-        stored = " ".join(each.text for each in await self.world.recall.list_memories("ana"))
-        assert (VALUE in stored) == any(each.text == VALUE for each in account)
-        return [each.text for each in account]
+        value_summary = (await self.ana.memory.profile()).value_summary
+        stored = " ".join(each.text for each in await self.world.memory_store.list_memories("ana"))
+        assert (VALUE in stored) == any(each.text == VALUE for each in value_summary)
+        return [each.text for each in value_summary]
 
     async def score_pizza(self) -> float:
         return find_scores(await self.read(await self.decide("Pizza", "Soup"), "ana"), "ana")["Pizza"]
@@ -172,8 +172,8 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
 async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     options = [{"label": "Zqxchair", "score": 5}]
     vote = Decision(subject="room/r#chair", question="Who?", options=options, at=NOW, why="Fair.", is_secret=True)
-    draft = Draft(stream="twin/ana", key="vote", occurred_at=NOW, event=ChoiceMade(decision=vote))
-    await pair.world.journal.append([draft], "t")
+    new = NewEvent(stream="twin/ana", key="vote", occurred_at=NOW, event=ChoiceMade(decision=vote))
+    await pair.world.journal.append([new], "t")
     await pair.ana.editor.refresh_values()
     assert "Zqxchair" not in str(pair.model.prompts["WrittenValues"])
 
@@ -240,7 +240,7 @@ async def test_the_account_is_written_in_the_background_and_only_when_due(pair: 
         await pair.enter(Preference(subject=f"thing {number}", score=1))
     assert len(pair.model.prompts["WrittenValues"]) == 2
     assert await pair.list_values() == [VALUE]
-    assert [each.quote for each in (await pair.ana.memory.profile()).account[0].evidence] == ["I love pizza."]
+    assert [each.quote for each in (await pair.ana.memory.profile()).value_summary[0].evidence] == ["I love pizza."]
 
 
 async def test_a_failing_llm_leaves_the_account_as_it_is(pair: Pair) -> None:
@@ -270,7 +270,7 @@ async def test_a_version_that_crosses_a_correction_is_ignored(pair: Pair) -> Non
 
 async def test_a_withdrawn_account_is_no_longer_shown_as_evidence(pair: Pair) -> None:
     await pair.ana.editor.refresh_values()
-    cited = [cite_value(each) for each in (await pair.ana.memory.profile()).account]
+    cited = [cite_value(each) for each in (await pair.ana.memory.profile()).value_summary]
     assert await pair.ana.memory.remove_forgotten(cited) == cited
     await pair.ana.editor.correct(await pair.find_entry("ana", "karaoke"), "not_me", "c")
     assert await pair.ana.memory.remove_forgotten(cited) == []
@@ -291,7 +291,7 @@ async def test_a_change_of_mind_ends_what_cites_the_old_view(pair: Pair) -> None
 @pytest.mark.parametrize("own", [[], ["Company matters most."]])
 async def test_corrections_survive_a_new_version(pair: Pair, own: list[str]) -> None:
     await pair.ana.editor.refresh_values()
-    [written] = (await pair.ana.memory.profile()).account
+    [written] = (await pair.ana.memory.profile()).value_summary
     await pair.ana.editor.edit_values(written.id, "".join(own), "edit")
     await pair.ana.editor.refresh_values(force=True)
     assert await pair.list_values() == own
@@ -305,4 +305,4 @@ async def test_an_own_statement_can_be_forgotten_and_restored() -> None:
     await (await world.twin("ana")).editor.edit_values(None, "Punctuality matters most to me.", "own")
     for message, count in (("Forget what I said about punctuality.", 0), ("Undo", 1)):
         await world.chat("ana", message)
-        assert len((await (await world.twin("ana")).memory.profile()).account) == count
+        assert len((await (await world.twin("ana")).memory.profile()).value_summary) == count

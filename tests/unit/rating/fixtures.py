@@ -23,7 +23,7 @@ from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.yes_no import type_standard_answers
 from parley.rooms.debate import SpeakingMode
-from scenarios.simulation.room import build_episode, build_profile_draft
+from scenarios.simulation.room import build_profile_event, build_stored_event
 from tests.profiles import NOW
 
 PEANUT = Allergy(allergen="peanut")
@@ -84,7 +84,7 @@ def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me"
     events = []
     for at, each in enumerate(known, 1):
         dated = each if isinstance(each, Busy) else each.replace(stated_at=NOW + timedelta(seconds=at))
-        events.append(build_episode(build_profile_draft("ana", str(at), dated), NOW, at))
+        events.append(build_stored_event(build_profile_event("ana", str(at), dated), NOW, at))
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
     return DisclosurePolicy(fold, "trip", default_mode=mode)

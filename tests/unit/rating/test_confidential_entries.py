@@ -19,7 +19,7 @@ from parley.profile.time import Availability
 from parley.questions.time import TimeIssue
 from parley.recommendations import RecommendationRequest
 from parley.schedule import Recurrence
-from scenarios.simulation.room import build_profile_draft
+from scenarios.simulation.room import build_profile_event
 from serving.services.room_setup import require_group
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
@@ -54,7 +54,7 @@ async def make_twin(*entries: ProfileEntry) -> Twin:
     """The group may hear everything that is not private."""
     world = TwinWorld({"ana": "Ana"})
     world.dependencies = replace(world.dependencies, matcher=LiteralMatcher())
-    await world.journal.append([build_profile_draft("ana", entry.id, entry) for entry in entries], "t")
+    await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in entries], "t")
     ana = await world.twin("ana")
     for project in ("trip", "p"):
         await opt_in(ana, project)
@@ -82,8 +82,8 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
         if known is plain:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
-        verdict = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
-        assert [each.label for each in verdict.certificate.vetoes] == ["27"]
+        result = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
+        assert [each.label for each in result.certificate.vetoes] == ["27"]
         events_by_run.append(sorted(each.event.model_dump_json() for each in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
 
@@ -117,11 +117,11 @@ async def test_only_the_note_of_a_provisional_room_names_the_need() -> None:
             ["ana", "ben"], {"issues": [{"name": "dinner", "options": [{"id": "mystery", "label": "mystery"}]}]}
         )
     )
-    verdict = await harness.room(
+    result = await harness.room(
         cast(Any, await make_twin(make_entry(PEANUT, private=True))), RoomPerson("ben", {"mystery": 5})
     ).run()
     events = str(
         [x for x in await harness.events() if not isinstance(x.event, PositionWritten) or x.event.opening.position]
     )
-    assert verdict.provisional
+    assert result.provisional
     assert not any(word in events for word in ("peanut", "allerg"))

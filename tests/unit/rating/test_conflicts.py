@@ -125,7 +125,7 @@ async def test_what_was_accepted_is_no_conflict_when_it_is_repeated(group: Group
     await tell(group, "ana", ALLERGY)
     room = await decide(group, DINNER)
     await tell(group, "ana", ALLERGY)
-    assert (await group.get_history(room)).current.verdict.winner.label == "peanut stew"
+    assert (await group.get_history(room)).current.result.winner.label == "peanut stew"
     assert await check(group, room) is None
 
 

@@ -26,8 +26,8 @@ from tests.unit.privacy.group import Group
 ALLERGY = "I am allergic to peanuts."
 
 
-def summarise(verdict: Result) -> tuple[str | None, bool]:
-    return verdict.winner.label if verdict.winner else None, verdict.provisional
+def summarise(result: Result) -> tuple[str | None, bool]:
+    return result.winner.label if result.winner else None, result.provisional
 
 
 async def test_a_veto_holds_however_many_friends_join() -> None:
@@ -58,8 +58,8 @@ async def test_a_vote_lifts_no_veto_against_an_option_that_replaced_its_own() ->
     assert summarise(await edit(group, room, build_menu(id="second", contains=["peanut"]))) == ("Pizza", False)
     assert summarise(await vote(group, room, "vera", {"Curry": 5})) == ("Curry", False)
 
-    verdict = await edit(group, room, build_menu(id="third", contains=["peanut", "peanut oil"]))
-    assert summarise(verdict) == ("Pizza", False), "her vote was about the earlier recipe"
+    result = await edit(group, room, build_menu(id="third", contains=["peanut", "peanut oil"]))
+    assert summarise(result) == ("Pizza", False), "her vote was about the earlier recipe"
 
 
 @pytest.mark.parametrize("edited", [build_menu("Curry", contains=["peanut"]), build_menu("Cury")])
@@ -138,10 +138,10 @@ async def test_a_vote_covers_exactly_the_constraints_that_stood_when_it_was_cast
     await vote(group, room, "vera", {"Chicken with peanuts": 5, "Rice": 3})
     assert summarise(await learn(group, room, "I love jazz.")) == ("Chicken with peanuts", False)
 
-    verdict = await learn(group, room, ALLERGY)
-    assert (summarise(verdict)[0], verdict.turnout.answered) == ("Rice", 1)
-    verdict = await vote(group, room, "vera", {"Chicken with peanuts": 5, "Rice": 3})
-    assert (summarise(verdict), verdict.turnout.answered) == (("Chicken with peanuts", False), 1)
+    result = await learn(group, room, ALLERGY)
+    assert (summarise(result)[0], result.turnout.answered) == ("Rice", 1)
+    result = await vote(group, room, "vera", {"Chicken with peanuts": 5, "Rice": 3})
+    assert (summarise(result), result.turnout.answered) == (("Chicken with peanuts", False), 1)
 
 
 async def test_a_vote_that_an_edit_overtook_is_about_the_earlier_version() -> None:
@@ -155,9 +155,9 @@ async def test_a_vote_that_an_edit_overtook_is_about_the_earlier_version() -> No
 async def test_fewer_details_end_no_veto() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love curry.")
     room = await group.decide(issues=build_menu(contains=["peanut"]))
-    verdict = await edit(group, room, build_menu(id="second"))
-    assert summarise(verdict) == ("Pizza", False)
-    answer = (await group.get_paper(room)).parse_answer(verdict.questions[0], "yes")
+    result = await edit(group, room, build_menu(id="second"))
+    assert summarise(result) == ("Pizza", False)
+    answer = (await group.get_paper(room)).parse_answer(result.questions[0], "yes")
     assert summarise(await group.submit(room, answer)) == ("Curry", False)
 
 
@@ -184,8 +184,8 @@ async def test_a_removed_option_that_somebody_proposes_again_keeps_its_veto() ->
     room = await group.decide("Climbing", "Chess", rules=rules, wait_for_people=True)
     await rule_out(group, room, "Climbing")
     await edit(group, room, list_options("Chess"))
-    verdict = await group.vote(room, "omar", answers={"dinner": {"chess": "if_need_be"}}, ideas={"dinner": "Climbing"})
-    assert summarise(verdict)[0] == "Chess"
+    result = await group.vote(room, "omar", answers={"dinner": {"chess": "if_need_be"}}, ideas={"dinner": "Climbing"})
+    assert summarise(result)[0] == "Chess"
 
 
 @pytest.mark.parametrize(("changes_mind", "winner"), [(False, "17 March 2030"), (True, "16 March 2030")])
@@ -223,8 +223,8 @@ async def test_a_no_to_a_time_outlasts_a_partial_vote_and_a_new_label_but_not_a_
     for label, wins in ((first, False), ("16 March 2030 at 7:30pm", False), ("18 March 2030 at 7pm", True)):
         await edit(group, room, list_options(label, second, name="day"))
         await vote(group, room, "omar", {label: 5, second: 3})
-        verdict = await vote(group, room, "ida", {label: 5, second: 3})
-        assert summarise(verdict)[0] == (label if wins else second)
+        result = await vote(group, room, "ida", {label: 5, second: 3})
+        assert summarise(result)[0] == (label if wins else second)
     assert summarise(await edit(group, room, list_options(first, name="day")))[0] is None
 
 
@@ -269,7 +269,7 @@ async def test_a_no_to_a_task_outlasts_other_hours() -> None:
     await edit(group, room, list_issues(2))
     assert summarise(await vote(group, room, "ida", {"Omar": 5}))[0] == "Cinema (€10) · Ida"
     state = await group.read(room, "ida")
-    assert state.verdict.certificate.present == 2, "no count shows that she had a veto"
+    assert state.result.certificate.present == 2, "no count shows that she had a veto"
 
 
 async def test_removal_drops_scores_and_says_if_it_discards_vetoes() -> None:

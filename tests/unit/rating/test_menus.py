@@ -43,5 +43,5 @@ async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Resu
 async def test_diet_vetoes_a_menu_only_without_an_alternative(
     ana: str, offered: str, seats: int | None, served: str | None
 ) -> None:
-    verdict = await decide_menu(ana, MEAT, *filter(None, offered.split(", ")), kind="subset", seats=seats)
-    assert (verdict.winner and verdict.winner.label) == served
+    result = await decide_menu(ana, MEAT, *filter(None, offered.split(", ")), kind="subset", seats=seats)
+    assert (result.winner and result.winner.label) == served

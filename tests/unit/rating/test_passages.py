@@ -12,11 +12,11 @@ from actors.rating.passages import MAX_PASSAGES, Use, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.matching import Passage
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
-from scenarios.simulation.room import build_episode, build_profile_draft
+from scenarios.simulation.room import build_profile_event, build_stored_event
 from scenarios.volatile_twin import Discard
 from tests.profiles import NOW, make_entry
 from tests.unit.matching.requests import make_request
@@ -31,23 +31,23 @@ def make_memory(text: str, **metadata: object) -> Memory:
     return Memory(id=text, person="ana", text=text, metadata=usual | {"created_at": NOW.isoformat()} | metadata)
 
 
-def retract(**fields: list[str]) -> Draft:
-    return Draft(stream="twin/ana", key="r", occurred_at=NOW, event=Forgotten(**fields))
+def retract(**fields: list[str]) -> NewEvent:
+    return NewEvent(stream="twin/ana", key="r", occurred_at=NOW, event=Forgotten(**fields))
 
 
-def state(score: float, **fields: object) -> Draft:
-    return build_profile_draft("ana", str(score), make_entry(like("kayaking", score), **fields))
+def state(score: float, **fields: object) -> NewEvent:
+    return build_profile_event("ana", str(score), make_entry(like("kayaking", score), **fields))
 
 
 async def retrieve(
-    memories: list[Memory], *events: Draft, use: Use = "account", importing: bool = False
+    memories: list[Memory], *events: NewEvent, use: Use = "account", importing: bool = False
 ) -> tuple[Passage, ...]:
     async def load() -> Namespace:
         return Namespace("ana", cast(Any, Discard()), memories)
 
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.is_importing = importing
-    fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
+    fold.read(build_stored_event(event, NOW, version) for version, event in enumerate(events, 1))
     return await retrieve_passages(load, fold, ["day", "kayaking"], NOW, use=use)
 
 
@@ -80,7 +80,7 @@ async def test_what_counts_for_each_use(metadata: dict[str, object], counts: lis
         [state(-1, quote=KAYAK), state(1, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))],
     ],
 )
-async def test_forgotten_private_narrow_and_superseded_sentences_are_removed(events: list[Draft]) -> None:
+async def test_forgotten_private_narrow_and_superseded_sentences_are_removed(events: list[NewEvent]) -> None:
     [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}")], *events)
     assert passage.evidence.quote == POTTERY
 
@@ -121,7 +121,7 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
     [passage] = await retrieve([make_memory(KAYAK)], *events)
     evidence = passage.evidence.model_copy(update={"valid_from": datetime(2026, 11, 19, 15, tzinfo=UTC)})
     fold = ProfileFold("ana", "Ana", "Asia/Tokyo")
-    fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
+    fold.read(build_stored_event(event, NOW, version) for version, event in enumerate(events, 1))
     entry, text = select_evidence(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), ())
     assert (entry.fields["strength"], text.fields) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})
 

@@ -29,7 +29,7 @@ from parley.questions.subset import SubsetIssue
 from parley.questions.time import TimeIssue
 from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import build_profile_draft, simulate_room
+from scenarios.simulation.room import build_profile_event, simulate_room
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.rating.fixtures import (
     PEANUT,
@@ -61,7 +61,7 @@ def price(label: str, amount: int, currency: str = "EUR") -> Candidate:
 def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
     return ProfileTwin(
         person,
-        [build_profile_draft(person, each.key, make_entry(each)) for each in values],
+        [build_profile_event(person, each.key, make_entry(each)) for each in values],
         NOW,
         matcher=LiteralMatcher(),
     )
@@ -119,7 +119,7 @@ async def test_a_ballot_has_a_price_limit_only_if_prices_add_up(kind: type[Issue
 async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about(second: str, provisional: bool) -> None:
     twins = [make_twin("ana", LIMIT.value), make_twin("ben", like("zoo"), like("boat"))]
     issues = [{"name": each.split()[0], "options": [{"label": each}]} for each in ("zoo (€30 each)", second)]
-    assert (await simulate_room(twins, now=NOW, issues=issues)).verdict.provisional == provisional
+    assert (await simulate_room(twins, now=NOW, issues=issues)).result.provisional == provisional
 
 
 async def test_issues_are_weighed_by_what_matters() -> None:
@@ -198,7 +198,7 @@ async def test_capacity_binds_an_assignment(
         issues=[{"name": f"{verb} the boat", "kind": "assignment", "hours": hours} for verb in ("sand", "paint")],
     )
     assert result.picks
-    assert (list(result.picks.values()).count("ana"), result.verdict.provisional) == (share, provisional)
+    assert (list(result.picks.values()).count("ana"), result.result.provisional) == (share, provisional)
 
 
 @pytest.mark.parametrize("day", ["Tuesday", "Tuesday 24 November"])
@@ -212,7 +212,7 @@ async def test_a_day_and_an_hour_from_two_issues_are_checked_together(day: str) 
         {"name": "hour", "options": [{"id": "10:00", "label": "10:00"}, {"id": "19:00", "label": "19:00"}]},
     ]
     result = await simulate_room(twins, now=NOW, issues=issues)
-    assert (result.picks, result.verdict.provisional) == ({"day": day, "hour": "10:00"}, False)
+    assert (result.picks, result.result.provisional) == ({"day": day, "hour": "10:00"}, False)
 
 
 async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:
@@ -221,6 +221,6 @@ async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:
         {"name": "sand the boat", "kind": "assignment", "hours": 6},
         {"name": "paint the boat", "kind": "assignment", "hours": 2},
     ]
-    verdict = (await simulate_room(twins, now=NOW, issues=tasks)).verdict
-    assert verdict.outcome == "decided"
-    assert {each.issue: each.candidates[0].id for each in verdict.winner.choices}["sand the boat"] == "ben"
+    result = (await simulate_room(twins, now=NOW, issues=tasks)).result
+    assert result.outcome == "decided"
+    assert {each.issue: each.candidates[0].id for each in result.winner.choices}["sand the boat"] == "ben"

@@ -31,7 +31,7 @@ def test_worlds_cover_all_people_and_measures(worlds: dict[str, World]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("question", "answer", "verdict"),
+    ("question", "answer", "result"),
     [
         (PAINT, "I took the Navy one.", "right"),
         (PAINT, "Grey. Or was it navy?", "wrong"),
@@ -42,8 +42,8 @@ def test_worlds_cover_all_people_and_measures(worlds: dict[str, World]) -> None:
         (UNKNOWN, "43, I think.", "wrong"),
     ],
 )
-def test_answer_scoring(question: Question, answer: str, verdict: str) -> None:
-    assert judge_answer(question, answer, "generated") == verdict
+def test_answer_scoring(question: Question, answer: str, result: str) -> None:
+    assert judge_answer(question, answer, "generated") == result
 
 
 def test_search_results_and_hedged_answers_are_never_right() -> None:

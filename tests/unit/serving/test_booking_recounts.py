@@ -8,10 +8,10 @@ import pytest
 
 from parley.ballots import Ballot, Rating
 from parley.events.twin import TwinEvent
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.proposals import Proposal
 from parley.rooms.submissions import CloseRequested
-from scenarios.simulation.room import build_episode
+from scenarios.simulation.room import build_stored_event
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
@@ -51,11 +51,11 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
         async def find_rooms(self, query: str, **_: object) -> list[str]:
             return ["room/r1"]
 
-    draft = Draft(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
+    new = NewEvent(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
     scheduler = RecountScheduler(
         cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin(*booked)), AsyncMock()
     )
-    await scheduler.handle_events([build_episode(draft, OPENED_AT + timedelta(seconds=1))])
+    await scheduler.handle_events([build_stored_event(new, OPENED_AT + timedelta(seconds=1))])
     return (await harness.history()).has_new_submissions
 
 
@@ -69,8 +69,8 @@ async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHar
                 await project(harness, make_time_booked(room="other", slots=[]))
             return ballot
 
-    verdict = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
-    assert verdict.winner and verdict.winner.parts == {("when", "10")}
+    result = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
+    assert result.winner and result.winner.parts == {("when", "10")}
 
 
 @pytest.mark.parametrize("is_open", [True, False])

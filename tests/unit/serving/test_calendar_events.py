@@ -1,4 +1,4 @@
-"""Calendar events built from the verdicts of real rooms."""
+"""Calendar events built from the results of real rooms."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -24,11 +24,9 @@ async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str 
     uids = [each.person for each in people]
     harness = RoomHarness(make_config(uids, {"issues": [WHEN], **request}, timezone="Pacific/Auckland"))
     await harness.room(*people).run()
-    episodes = await harness.events()
+    events = await harness.events()
     return {
-        uid: Calendar.from_ical(
-            render_icalendar(RoomCalendar(ListedRoom.from_events(episodes)).list_events(uid))
-        ).events
+        uid: Calendar.from_ical(render_icalendar(RoomCalendar(ListedRoom.from_events(events)).list_events(uid))).events
         for uid in (None, *uids)
     }
 
@@ -56,7 +54,7 @@ async def test_event_is_named_after_the_occasion(question: str, title: str) -> N
     assert (event.summary, event.start.hour) == (title, 6)  # 18:00 in Auckland
 
 
-async def test_tied_verdict_is_confirmed() -> None:
+async def test_tied_result_is_confirmed() -> None:
     people = ScriptedTwin("ana", {"sat": 5, "eve": 1}), ScriptedTwin("ben", {"sat": 1, "eve": 5}), ScriptedTwin("cy")
     found = await build_calendars(*people, issues=[WHEN])
     assert [event.status for event in found["ana"]] == ["CONFIRMED"]
@@ -82,8 +80,8 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
             await harness.room(*people).run()
         events = await harness.events()
         assert [each.status for each in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
-        verdict = select(events, ResultReached)[-1]
-        assert _build_event(verdict, harness.config.proposal).data.provisional == (answer is None)
+        result = select(events, ResultReached)[-1]
+        assert _build_event(result, harness.config.proposal).data.provisional == (answer is None)
 
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:

@@ -18,7 +18,7 @@ from tests.unit.actors.world import PROJECT, TwinWorld
 async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
     world, limit = TwinWorld({"ana": "Ana", "ben": "Ben"}), RATES["new rooms"].limit
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=("ana", "ben"))
-    replica: Any = SimpleNamespace(adapters=world, hosts=AsyncMock())
+    services: Any = SimpleNamespace(adapters=world, hosts=AsyncMock())
     without_redis = AsyncMock(spend=AsyncMock(return_value=None))
     limiter = RateLimiter(1, without_redis, clock=lambda: 0.0)
 
@@ -26,7 +26,7 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
         return build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
 
     async def open_room(caller: Caller, key: str) -> None:
-        await create_room(request, configure, replica, Access(caller, Mock(), limiter), key)
+        await create_room(request, configure, services, Access(caller, Mock(), limiter), key)
 
     ana = Caller("ana", "ana")
     for number in range(limit):

@@ -9,7 +9,7 @@ from negotiation.state import RoomHistory
 from parley.events.room import CandidatesParsed, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address
-from parley.journal import Episode
+from parley.journal import StoredEvent
 from parley.messages import Message, Withdrawal
 from parley.options import Candidate
 from parley.questions.request import IssueRequest
@@ -21,7 +21,7 @@ from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue,
 from tests.unit.privacy.group import Group
 
 
-def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
+def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
     history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
     hidden, pseudonym = HiddenWords(history, person), Pseudonym(history, person, "former")
@@ -50,7 +50,7 @@ async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -
     await harness.room(ScriptedTwin(uid, {"a": 5}), ScriptedTwin("ben", {"a": 4})).run()
     room = erase(uid, await harness.events())
     assert room.get_config().names == {"former": "A former member", "ben": "Ben"}
-    assert room.current.verdict.winner.parts == {(room.get_config().proposal.issues[0].name, "a")}
+    assert room.current.result.winner.parts == {(room.get_config().proposal.issues[0].name, "a")}
 
 
 def test_timed_option_is_redacted_or_withdrawn() -> None:
@@ -114,6 +114,6 @@ async def test_a_persons_idea_that_was_left_out_of_a_set_is_erased_with_them() -
     group = await Group.create(ana="I love sushi. I love pizza.", ben="I am allergic to fish. I love pizza.")
     await group.allow_everything("ana")
     room = await group.decide(issues=(IssueRequest(name="food", kind="subset"),), question="What food shall we serve?")
-    episodes = await group.world.journal.read(room_address(room))
-    assert "sushi" in str(RoomHistory(episodes).current.verdict.members).lower()
-    assert "sushi" not in str(erase("ana", episodes).current.verdict).lower()
+    events = await group.world.journal.read(room_address(room))
+    assert "sushi" in str(RoomHistory(events).current.result.members).lower()
+    assert "sushi" not in str(erase("ana", events).current.result).lower()

@@ -9,7 +9,7 @@ from serving.services import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 
-async def test_stream_continues_past_a_verdict_while_a_submission_is_uncounted() -> None:
+async def test_stream_continues_past_a_result_while_a_submission_is_uncounted() -> None:
     harness = RoomHarness(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}))
     people = ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"a": 4})
 
@@ -21,10 +21,10 @@ async def test_stream_continues_past_a_verdict_while_a_submission_is_uncounted()
         yield
         raise AssertionError("the stream did not end")
 
-    replica = SimpleNamespace(
+    services = SimpleNamespace(
         adapters=SimpleNamespace(journal=harness.journal),
         notifier=SimpleNamespace(watch=watch),
     )
-    events = [event async for event in rooms._follow_events("r1", 0, Reader(insider=True), cast(Any, replica))]
+    events = [event async for event in rooms._follow_events("r1", 0, Reader(insider=True), cast(Any, services))]
     assert [event.id for event in events] == [str(number) for number in range(1, len(events) + 1)]
-    assert [event.kind for event in events].count("verdict") == 2
+    assert [event.kind for event in events].count("result") == 2

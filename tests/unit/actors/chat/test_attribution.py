@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 import pytest
 
 from parley.events.project import PassageShared
-from parley.events.twin import VerdictRemembered
+from parley.events.twin import ResultRemembered
 from parley.identity import project_address
-from parley.journal import Draft
+from parley.journal import NewEvent
 from parley.ports import ChatMessage
 from tests.fakes.events import FILE, make_chunk
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -164,8 +164,8 @@ async def test_text_without_a_known_author_is_not_attributed_to_owner() -> None:
     world = TwinWorld(dict(NAMES))
     await world.add_context(ALL)
     shared = PassageShared(**FILE, person="otto", speaker=None, text=ALL, start=0, end=len(ALL))
-    verdict = VerdictRemembered(project=PROJECT, room="r", text=f"We were asked: {ALL} Decided: Tofu, by score.")
-    for stream, event in ((project_address(PROJECT), shared), ("twin/nora", make_chunk(ALL)), ("twin/nora", verdict)):
-        await world.journal.append([Draft(stream=stream, key=event.kind, occurred_at=NOW, event=event)], "t")
+    result = ResultRemembered(project=PROJECT, room="r", text=f"We were asked: {ALL} Decided: Tofu, by score.")
+    for stream, event in ((project_address(PROJECT), shared), ("twin/nora", make_chunk(ALL)), ("twin/nora", result)):
+        await world.journal.append([NewEvent(stream=stream, key=event.kind, occurred_at=NOW, event=event)], "t")
     assert await find_misattributions(world) == []
     assert f'One of my files says: "{LIVES}' in await world.ask("nora", "Where do you live?", "m9", "nora")

@@ -30,7 +30,7 @@ def world() -> TwinWorld:
 
 
 async def read_projections(world: TwinWorld) -> str:
-    return " ".join(each.text for each in (*await world.recall.list_memories("ana"), *world.graph.stored))
+    return " ".join(each.text for each in (*await world.memory_store.list_memories("ana"), *world.graph.stored))
 
 
 @pytest.mark.parametrize(
@@ -77,7 +77,7 @@ async def test_a_named_claim_is_forgotten_alone(world: TwinWorld, what: str, the
 async def test_that_means_what_the_same_message_has_just_stated(world: TwinWorld, statement: str) -> None:
     await send(world, ALLERGY, f"{statement} Forget that.", "1")
     assert await list_profile(world) == {ALLERGIC}
-    assert {memory.text for memory in await world.recall.list_memories("ana")} == {ALLERGY}
+    assert {memory.text for memory in await world.memory_store.list_memories("ana")} == {ALLERGY}
 
 
 @pytest.mark.parametrize(
@@ -148,7 +148,7 @@ async def test_undo_restores_everything_once(world: TwinWorld) -> None:
     assert GATE in await read_projections(world)
     assert (await send(world, "No wait, undo that!")).text == "Undone: I remember it again."
     assert len((await (await world.twin("ana")).memory.profile()).entries) == len(await list_profile(world)) == 2
-    assert [memory.text for memory in await world.recall.list_memories("ana") if "4411" in memory.text] == [text]
+    assert [memory.text for memory in await world.memory_store.list_memories("ana") if "4411" in memory.text] == [text]
     assert any("celery" in fact.text for fact in world.graph.stored)
 
 
@@ -181,7 +181,7 @@ async def test_nothing_is_forgotten_during_an_outage(
 ) -> None:
     await send(world, OLIVES)
     with monkeypatch.context() as outage:
-        outage.setattr(world.recall, method, AsyncMock(side_effect=RetrievalError("down")))
+        outage.setattr(world.memory_store, method, AsyncMock(side_effect=RetrievalError("down")))
         assert "ask me again" in (await send(world, f"Forget what I said about olives. {ALLERGY}")).text
     assert await list_profile(world) == {"Likes olives", ALLERGIC}
     assert (await send(world, "Forget what I said about olives.")).text.startswith("I've forgotten")

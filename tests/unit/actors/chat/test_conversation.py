@@ -186,13 +186,13 @@ async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(
     world: TwinWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await send(world, "The tent is green.")
-    [stored], release = await world.recall.list_memories("ana"), asyncio.Event()
+    [stored], release = await world.memory_store.list_memories("ana"), asyncio.Event()
 
     async def load_slowly(_: str) -> list[Memory]:
         await release.wait()
         return [stored]
 
-    monkeypatch.setattr(world.recall, "list_memories", load := AsyncMock(side_effect=load_slowly))
+    monkeypatch.setattr(world.memory_store, "list_memories", load := AsyncMock(side_effect=load_slowly))
     index = retrieval.Retrieval(await world.get_person("ana"), world.dependencies)
     together = asyncio.gather(
         index.load_namespace(), index.load_namespace(), index.update_index([], [stored.metadata["journal_id"]])

@@ -10,10 +10,10 @@ import pytest
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.errors import RetrievalError
 from parley.events.project import MessagePosted
-from parley.events.twin import VerdictRemembered
-from parley.journal import Draft
+from parley.events.twin import ResultRemembered
+from parley.journal import NewEvent
 from parley.messages import Message
-from parley.posts import build_message_drafts
+from parley.posts import build_message_events
 from serving.decision_log import derive_entries
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
@@ -48,9 +48,9 @@ def set_up(model: ScriptedModel | None = None) -> TwinWorld:
 async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(question: str) -> None:
     world, text = set_up(), "We decided to build a chain link fence."
     message = MessagePosted(message=Message(id="c", person="ben", text=text), by="ben")
-    memory = VerdictRemembered(project=PROJECT, room="old", text=text)
-    await world.journal.append(build_message_drafts(PROJECT, message, BETWEEN), "t")
-    await world.journal.append([Draft(stream="twin/ana", key="verdict", occurred_at=EARLY, event=memory)], "t")
+    memory = ResultRemembered(project=PROJECT, room="old", text=text)
+    await world.journal.append(build_message_events(PROJECT, message, BETWEEN), "t")
+    await world.journal.append([NewEvent(stream="twin/ana", key="result", occurred_at=EARLY, event=memory)], "t")
     answer = await send(world, question)
     assert "A hedge" in answer.text and "chain link" not in answer.text.lower()
     assert (answer.evidence[0].id, answer.links[0].fragment) == ("new", "#/rooms/new")

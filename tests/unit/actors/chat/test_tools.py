@@ -33,7 +33,7 @@ async def test_small_talk_takes_one_call_and_reports_no_recording() -> None:
 async def test_the_answer_after_a_tool_is_streamed_with_the_tools_evidence() -> None:
     world, model, workspace = set_up(*call("list_waiting"), "One vote [1]. By Friday.")
     room, link = (
-        Evidence(id="r", source="verdict", quote="Dog?", whose="record"),
+        Evidence(id="r", source="result", quote="Dog?", whose="record"),
         PageLink(label="Dog?", fragment="#/r"),
     )
     workspace.list_waiting.return_value = [ToolResult("Vote by Friday.", (room,), link)]
@@ -98,7 +98,7 @@ async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner(
 
 async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room() -> None:
     world, model, workspace = set_up(*call("explain_decision"), "Ben fears dogs.")
-    room = Evidence(id="r", source="verdict", quote="Dog?", whose="record")
+    room = Evidence(id="r", source="result", quote="Dog?", whose="record")
     words = [ToolResult("Ben: They bite.", (room,))]
     workspace.report_room.return_value = ParticipantReport(
         ToolResult("No dog."), {}, voted_in_person=False, words=words

@@ -1,4 +1,4 @@
-"""Answers, own votes and later constraints must not leave a firm verdict on something impossible."""
+"""Answers, own votes and later constraints must not leave a firm result on something impossible."""
 
 from datetime import time, timedelta
 from decimal import Decimal
@@ -51,18 +51,18 @@ async def test_accepting_a_day_does_not_settle_a_clash_with_the_hour(votes_for_t
     harness, ana = make_harness(day=["Tuesday"], hour=["10:00", "19:00"]), make_twin("ana", make_absence(16, 22))
     if votes_for_the_day:
         await harness.submit(harness.paper.parse_vote("ana", "Tuesday", {}))
-    verdict = await run_round(harness, ana)
-    assert verdict.winner.label == "Tuesday · 10:00"
+    result = await run_round(harness, ana)
+    assert result.winner.label == "Tuesday · 10:00"
     await harness.submit(harness.paper.parse_vote("ana", None, {"Tuesday": 5, "19:00": 5}))
-    verdict = await run_round(harness, ana)
-    assert (verdict.winner.label, verdict.provisional) == ("Tuesday · 19:00", False)
+    result = await run_round(harness, ana)
+    assert (result.winner.label, result.provisional) == ("Tuesday · 19:00", False)
 
 
 async def test_every_hour_is_checked_against_the_day() -> None:
     harness = make_harness(day=["Tuesday"], lunch=["12:00"], show=["19:00"])
-    verdict = await run_round(harness, make_twin("ana", make_absence(19, 21)))
-    assert (verdict.outcome, verdict.best_attended[0].cannot_come) == ("all_vetoed", ("ana",))
-    await harness.submit(CloseRequested(accept=verdict.best_attended[0].option))
+    result = await run_round(harness, make_twin("ana", make_absence(19, 21)))
+    assert (result.outcome, result.best_attended[0].cannot_come) == ("all_vetoed", ("ana",))
+    await harness.submit(CloseRequested(accept=result.best_attended[0].option))
     assert (await run_round(harness, make_twin("ana", make_absence(19, 21)))).not_attending == ("ana",)
 
 

@@ -72,7 +72,7 @@ BEGIN
         refs := refs || ('author/' || coalesce(payload ->> 'person', payload ->> 'by', payload #>> '{message,person}'));
     ELSIF kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported', 'calendar_covered') THEN
         -- A room that was only checked against a decision has nothing of it.
-        IF kind IN ('project_context', 'verdict', 'summary') THEN
+        IF kind IN ('project_context', 'result', 'summary') THEN
             payload := payload #- '{context,checked}' #- '{summary,proposal,project_context,checked}';
         END IF;
         refs := refs || ARRAY(
@@ -86,7 +86,7 @@ BEGIN
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('verdict_remembered', 'time_booked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -631,10 +631,10 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER queue_new_decisions AFTER INSERT ON event FOR EACH ROW
-    WHEN (NEW.kind IN ('note_added', 'supersession') OR NEW.kind = 'verdict' AND NEW.payload ->> 'closed_by' IS NOT NULL)
+    WHEN (NEW.kind IN ('note_added', 'supersession') OR NEW.kind = 'result' AND NEW.payload ->> 'closed_by' IS NOT NULL)
     EXECUTE FUNCTION queue_decisions();
 CREATE TRIGGER queue_erased_decisions AFTER UPDATE OR DELETE ON event FOR EACH ROW
-    WHEN (OLD.kind IN ('note_added', 'opened', 'verdict')) EXECUTE FUNCTION queue_decisions();
+    WHEN (OLD.kind IN ('note_added', 'opened', 'result')) EXECUTE FUNCTION queue_decisions();
 
 -- Calendar feeds and webhooks.
 
@@ -675,7 +675,7 @@ CREATE TABLE webhook_delivery (
 CREATE INDEX webhook_delivery_event ON webhook_delivery (event);
 CREATE INDEX webhook_delivery_due ON webhook_delivery (next_at) WHERE next_at IS NOT NULL;
 
--- Runs in the verdict's transaction, so no crash loses a delivery and no rebuild repeats one.
+-- Runs in the result's transaction, so no crash loses a delivery and no rebuild repeats one.
 CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO webhook_delivery (webhook, event, transaction_id)
@@ -686,7 +686,7 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER queue_deliveries AFTER INSERT ON event
-    FOR EACH ROW WHEN (NEW.kind = 'verdict' AND NEW.payload ->> 'closed_by' IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
+    FOR EACH ROW WHEN (NEW.kind = 'result' AND NEW.payload ->> 'closed_by' IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
 
 -- One row per LLM request. `person` is null for a room's own requests; `day` is in UTC.
 CREATE TABLE model_usage (
@@ -733,7 +733,7 @@ CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('cho
 CREATE INDEX event_feedback ON event (kind, stream, version)
     WHERE kind IN ('recommended', 'explained', 'choice_made', 'corrected', 'answer_rated', 'values_written');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
-CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'verdict');
+CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'result');
 
 -- The disclosure log is paged by room.
 CREATE INDEX event_disclosure ON event (stream, version) WHERE kind = 'disclosed';
@@ -1015,10 +1015,10 @@ END $$;
 
 CREATE FUNCTION index_result(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
-    outcome text := e.payload #>> '{verdict,outcome}';
+    outcome text := e.payload #>> '{result,outcome}';
 BEGIN
     UPDATE room
-    SET result_version = e.version, questions = e.payload #>> '{verdict,questions}', evidence_id = e.id, evidence_at = e.occurred_at
+    SET result_version = e.version, questions = e.payload #>> '{result,questions}', evidence_id = e.id, evidence_at = e.occurred_at
     WHERE stream = e.stream;
     IF e.payload ->> 'closed_by' IS NOT NULL THEN
         UPDATE room
@@ -1062,7 +1062,7 @@ BEGIN
     CASE NEW.kind
         WHEN 'opened' THEN PERFORM index_opening(NEW);
         WHEN 'submission', 'supersession' THEN PERFORM index_input(NEW);
-        WHEN 'verdict' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
+        WHEN 'result' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
         WHEN 'summary' THEN PERFORM index_summary(NEW);
         WHEN 'ballot' THEN UPDATE room SET met_import = true WHERE stream = NEW.stream;
     END CASE;
@@ -1073,19 +1073,19 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW
-    WHEN (NEW.kind IN ('opened', 'submission', 'supersession', 'verdict', 'summary')
+    WHEN (NEW.kind IN ('opened', 'submission', 'supersession', 'result', 'summary')
           OR NEW.kind = 'ballot' AND NEW.payload #> '{ballot,importing}' = 'true')
     EXECUTE FUNCTION index_room();
 
 CREATE FUNCTION redact_room() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     UPDATE room SET asked = coalesce(heading_of(NEW.payload -> 'config'), '{}') WHERE stream = NEW.stream AND OLD.kind = 'opened';
-    UPDATE room SET questions = NEW.payload #>> '{verdict,questions}' WHERE stream = NEW.stream AND result_version = NEW.version;
+    UPDATE room SET questions = NEW.payload #>> '{result,questions}' WHERE stream = NEW.stream AND result_version = NEW.version;
     PERFORM index_summary(NEW) FROM room WHERE stream = NEW.stream AND summary_source = NEW.version;
     RETURN NULL;
 END $$;
 CREATE TRIGGER redact_room AFTER UPDATE OF payload ON event FOR EACH ROW
-    WHEN (OLD.kind IN ('opened', 'verdict', 'summary')) EXECUTE FUNCTION redact_room();
+    WHEN (OLD.kind IN ('opened', 'result', 'summary')) EXECUTE FUNCTION redact_room();
 
 -- Built-in sign-in. A cookie holds a signed session ID, so these rows alone sign nobody in.
 -- An ended session stays, because its ID is that of the link which started it, and a link works only once.
@@ -1350,7 +1350,7 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW
-    WHEN (NEW.kind IN ('opened', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%'
+    WHEN (NEW.kind IN ('opened', 'submission', 'result', 'action') AND NEW.stream LIKE 'room/%'
           AND coalesce(NEW.payload #>> '{submission,kind}', '') NOT IN ('vote', 'comment')) -- A result follows a vote.
     EXECUTE FUNCTION queue_room_notifications();
 
@@ -1415,13 +1415,13 @@ BEGIN
     IF EXISTS (
         SELECT FROM event
         WHERE stream = NEW.stream AND version > (NEW.payload ->> 'checked_version')::bigint AND version < NEW.version
-          AND kind <> NEW.kind AND (kind = 'submission' OR kind = 'verdict' AND payload ->> 'closed_by' IS NOT NULL)
+          AND kind <> NEW.kind AND (kind = 'submission' OR kind = 'result' AND payload ->> 'closed_by' IS NOT NULL)
     ) THEN
         RAISE exclusion_violation USING CONSTRAINT = 'refuse_crossed_closing';
     END IF;
     RETURN NULL;
 END $$;
-CREATE TRIGGER refuse_crossed_closing AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind IN ('submission', 'verdict'))
+CREATE TRIGGER refuse_crossed_closing AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind IN ('submission', 'result'))
     EXECUTE FUNCTION refuse_crossed_closing();
 
 -- The texts that no LLM has read (memory/text_queue/). `id` and `version` are their event's. A message has no `sha256`.
