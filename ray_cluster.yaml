@@ -29,7 +29,7 @@ docker:
     - --ulimit nofile=65536:65536
     - --env RAY_AUTH_MODE=token   # explicit: Ray's own default differs between its commands
     - --env RAY_USAGE_STATS_ENABLED=0
-    - --env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH=serving.api.gate.build_proxy_middleware
+    - --env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH=serving.http.gate.build_proxy_middleware
     - --env RAY_health_check_period_ms=1000  # a dead node is given up after five checks
     - --env PARLEY_ROOM__ANSWER_S=60         # time for that, and for a twin to wake elsewhere
     - --volume /srv/parley:/var/lib/parley

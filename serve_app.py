@@ -8,10 +8,10 @@ import gc
 import math
 from typing import TYPE_CHECKING, Any
 
-from actors.interpreter import tune_interpreter
-from parley.compat import bind_serve_replica_to_loopback
 from parley.settings import Settings, load_settings
 from parley.settings.groups import MAX_REPLICA_REQUESTS
+from parley.system.compat import bind_serve_replica_to_loopback
+from parley.system.processes import tune_interpreter
 
 if TYPE_CHECKING:
     from ray.serve import Application

@@ -5,10 +5,9 @@ from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, NamedTuple, Protocol
 from uuid import UUID, uuid4
 
-from actors.ray_calls import ActorFailed, ActorUnavailable
-from actors.runtime import Actor
-from parley.batching import Batcher
+from actors.runtime import Actor, ActorFailed, ActorUnavailable
 from parley.errors import RequestError, TwinError
+from parley.system.concurrency import Batcher
 
 _WAIT_S = 0.5  # for the slowest call of a batch
 _KEEP_S = 60.0  # a result whose caller has not come back for it

@@ -18,7 +18,6 @@ from actors.profile.disclosure import DisclosurePolicy
 from parley.decisions import LoggedDecision
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
-from parley.messages import Source
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
@@ -26,9 +25,9 @@ from parley.profile.tastes import Leaning, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.wording import word_statement
 from parley.profile.work import Capacity, Skill
-from parley.public.plans import PublicQuote
 from parley.records import Value
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import Source, SpeakingMode
+from parley.rooms.public import PublicQuote
 from parley.schedule import Period
 from parley.text.words import measure_overlap, split_words, stem
 

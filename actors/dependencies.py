@@ -11,12 +11,12 @@ from actors.chat.workspace import Workspace
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.events.twin import Explained
-from parley.extraction import PreferenceExtractor
 from parley.journal import NewEvent, StoredEvent
-from parley.matching import OptionMatcher
 from parley.people import Person, Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
 from parley.posts import FoundText, TextQuery
+from parley.profile.extraction import PreferenceExtractor
+from parley.profile.matching import OptionMatcher
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
 

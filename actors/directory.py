@@ -7,17 +7,16 @@ from contextlib import suppress
 from typing import Any
 
 from actors.batched_calls import BatchClient
+from actors.host import TwinHost
+from actors.host_pool import ListHosts, broadcast
 from actors.profile_editor import ProfileEditor
-from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.remote import Forwarded, Invocation, Method
-from actors.runtime import Actor
+from actors.runtime import Actor, ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.tracing import get_traceparent
 from actors.twin import Twin
-from actors.twin_host import TwinHost
-from actors.twin_hosts import ListHosts, broadcast
 from actors.twin_memory import TwinMemory
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
-from parley.resilience import Backoff
+from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
 

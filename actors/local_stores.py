@@ -5,13 +5,13 @@ from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from typing import Any, Literal
 
-from actors.ray_calls import log_unexpected_errors
 from actors.remote import Invocation
+from actors.runtime import log_unexpected_errors
 from memory.encoders.priority import low_priority
 from parley.errors import RequestError, RetrievalError, TwinError
-from parley.liveness import AsyncLazy
 from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.settings import Settings
+from parley.system.concurrency import AsyncLazy
 
 BuildStores = Callable[[Settings], Awaitable[tuple[MemoryStore, FactGraph, Embedder]]]
 """Opens the stores. It runs in a twin host, so that no other process imports their libraries."""

@@ -11,16 +11,16 @@ from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
-from actors.values import WRITE_VALUES, ValueSummaryWriter
-from parley.disclosure import DisclosureChange
+from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged, Corrected, Retracted, TwinEvent, ValueRejected, ValueStated
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
-from parley.profile.account import MAX_VALUES, ValueStatement
 from parley.profile.entries import Change, Profile, ProfileEntry
+from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
-from parley.proposals import Proposal
+from parley.rooms.debate import DisclosureChange
+from parley.rooms.proposals import Proposal
 from parley.text.credentials import has_credentials
 
 

@@ -12,8 +12,7 @@ from typing import Any, Concatenate, Protocol
 from uuid import UUID, uuid4
 from weakref import WeakValueDictionary
 
-from parley.llm.cause import Cause, bind_cause, current_cause
-from parley.llm.deadline import get_llm_time, limit_llm_time
+from parley.llm.cause import Cause, bind_cause, current_cause, get_llm_time, limit_llm_time
 
 _KEEP_ABANDONED_S = 60.0  # The notice can arrive before its call.
 

@@ -1,17 +1,198 @@
-"""Named actors, on Ray or in this process (`PARLEY_RAY__ADDRESS=none`)."""
+"""Named actors, on Ray or in this process (`PARLEY_RAY__ADDRESS=none`). Ray's exceptions become Parley's.
+
+Calls to Ray actors, with Ray's exceptions translated into Parley's.
+
+Ray is imported inside the functions, so that single-process mode never loads it.
+"""
 
 import asyncio
+import logging
 import threading
+import time
+from collections.abc import Generator, Mapping
 from concurrent.futures import Future
+from contextlib import contextmanager
 from functools import cache
 from typing import Any, Protocol
 
 import uvloop
 
-from actors.ray_calls import ActorFailed, RayActor
 from actors.remote import Invocation, Method
 from parley.errors import RequestError, TwinError
 from parley.settings import Settings
+from parley.system.concurrency import LivenessMonitor, PeerUnresponsive, SingleFlight
+from parley.system.processes import tune_interpreter
+
+_OPTIONS = {
+    "namespace": "parley",
+    "get_if_exists": True,
+    "lifetime": "detached",
+    "num_cpus": 0,
+    "max_concurrency": 1000,
+}
+_PING_GROUP = "ping"  # a concurrency group of its own, so that a busy actor still responds
+_START_TIMEOUT_S = 180.0
+
+log = logging.getLogger(__name__)
+
+
+class ActorUnavailable(Exception):
+    """The actor is dead or unreachable. Another call may start a new one."""
+
+
+class ActorUnresponsive(ActorUnavailable):
+    """The actor's process hangs. It may still execute the call if it resumes."""
+
+
+class ActorUnreachable(ActorUnavailable):
+    """The connection to the actor broke, but it is not known to be dead."""
+
+
+class ActorFailed(Exception):
+    """The actor raised an unexpected exception, which indicates a bug."""
+
+
+class RayActor[T]:
+    """An `actors.runtime.Actor` on Ray. By default it is detached, so it outlives the process that started it.
+
+    See `actors.runtime.get_actor` for the arguments.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        actor_class: type[T],
+        arguments: tuple[object, ...],
+        options: Mapping[str, Any],
+        turn: int | None = None,
+    ) -> None:
+        self._class, self._arguments, self._turn = actor_class, arguments, turn
+        self._options = {"name": name, **_OPTIONS, **options}
+        self._handle: Any = None  # until the actor is found dead
+        self._last_handle: Any = None
+        self._first_ping: Future[None] = Future()
+        self._start_deadline = 0.0
+        self._connect_once = SingleFlight(self._connect)
+        self._monitor = LivenessMonitor(self._ping)
+
+    async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Call a method and await its result. See `Actor.call` for the errors."""
+        from ray.exceptions import (
+            ActorUnavailableError,
+            ActorUnschedulableError,
+            GetTimeoutError,
+            RayActorError,
+            RayError,
+            RayTaskError,
+            TaskCancelledError,
+        )
+
+        try:
+            handle = self._handle or await self._connect_once()
+            return await self._monitor.run(_invoke(handle, Invocation.of(method, *args, **kwargs)))
+        except PeerUnresponsive as error:
+            raise ActorUnresponsive(f"{method.__name__}: {error}") from error
+        except RayTaskError as error:
+            if isinstance(error.cause, TwinError | RequestError):
+                raise error.cause from None
+            # Only the type: the message may quote personal data. The actor has logged the details.
+            raise ActorFailed(f"{method.__name__} failed: {type(error.cause).__name__}") from error
+        except (RayActorError, ActorUnschedulableError, TaskCancelledError, GetTimeoutError) as error:
+            self._handle = None
+            kind = ActorUnreachable if isinstance(error, ActorUnavailableError | GetTimeoutError) else ActorUnavailable
+            raise kind(f"{method.__name__}: {type(error).__name__}") from error
+        except RayError as error:
+            raise ActorFailed(f"{method.__name__}: {type(error).__name__}") from error
+
+    def send[**P](self, method: Method[T, P, object], /, *args: P.args, **kwargs: P.kwargs) -> None:
+        """Call a method without waiting for the result. Blocks while the actor is looked up."""
+        getattr(self._handle or self._connect(), method.__name__).remote(*args, **kwargs)
+
+    async def kill(self) -> None:
+        """End the actor. That also frees the name of a dead one (findings/ray-keeps-the-name-of-a-dead-actor.sh)."""
+        import ray
+
+        if self._last_handle:
+            await asyncio.to_thread(ray.kill, self._last_handle)
+
+    def _connect(self) -> Any:
+        """Look the actor up, creating it if necessary. Blocks."""
+        import ray
+
+        class_options: Any = {"concurrency_groups": {_PING_GROUP: 1}}  # not accepted by `options()`
+        remote_class = ray.remote(**class_options)(type(self._class.__name__, (_Worker, self._class), {}))
+        options = self._options | ({} if self._turn is None else _place_round_robin(self._turn))
+        handle: Any = remote_class.options(**options).remote(*self._arguments)
+        self._first_ping = handle.ping.options(concurrency_group=_PING_GROUP).remote().future()
+        self._start_deadline = time.monotonic() + _START_TIMEOUT_S
+        self._handle = self._last_handle = handle
+        return handle
+
+    async def _ping(self) -> None:
+        """Ping the actor, unless it may still be starting, which takes minutes on a busy machine."""
+        if self._handle and (self._first_ping.done() or time.monotonic() > self._start_deadline):
+            await self._handle.ping.options(concurrency_group=_PING_GROUP).remote()
+
+
+class _Worker:
+    """Mixed into every actor class that runs in a Ray worker."""
+
+    def __init__(self, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        tune_interpreter()
+
+    async def ping(self) -> None:
+        """Return at once, to show that the process responds."""
+
+
+def list_nodes() -> dict[str, float]:
+    """Return the CPUs of each live node by its ID. Nodes without CPUs count only if there are no others. Blocks."""
+    import ray
+
+    alive = {node["NodeID"]: node["Resources"].get("CPU", 0) for node in ray.nodes() if node["Alive"]}
+    return {node: cpus for node, cpus in alive.items() if cpus} or alive
+
+
+def place_on_node(node: str, *, may_move: bool) -> dict[str, Any]:
+    """Return the options that start an actor on the node with this ID.
+
+    Ray ignores the strategy of an actor that needs no resources (findings/ray-places-free-actors-at-random.sh), so
+    one byte of memory is requested.
+
+    Args:
+        may_move: If the node is dead, use another one. Otherwise calls raise `ActorUnavailable`.
+    """
+    from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
+
+    return {"scheduling_strategy": NodeAffinitySchedulingStrategy(node, soft=may_move), "memory": 1}
+
+
+def place_on_this_node() -> dict[str, Any]:
+    """Return the options that start an actor on the caller's node."""
+    import ray
+
+    return place_on_node(ray.get_runtime_context().get_node_id(), may_move=False)
+
+
+def _place_round_robin(turn: int) -> dict[str, Any]:
+    nodes = sorted(list_nodes())
+    return place_on_node(nodes[turn % len(nodes)], may_move=True)
+
+
+async def _invoke(handle: Any, invocation: Invocation) -> Any:
+    return await getattr(handle, invocation.method).remote(*invocation.args, **invocation.kwargs)
+
+
+@contextmanager
+def log_unexpected_errors(method: str) -> Generator[None]:
+    """Log and re-raise unexpected exceptions in an actor's `method`. Its caller only learns their type."""
+    try:
+        yield
+    except (TwinError, RequestError):
+        raise
+    except Exception:
+        log.exception("Unexpected error in an actor", extra={"method": method})
+        raise
 
 
 class Actor[T](Protocol):

@@ -16,22 +16,21 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.checks import build_bare_request, list_match_options
 from parley.errors import LlmError, RetrievalError
-from parley.estimates import Estimate
+from parley.issues import Issue
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
-from parley.matching import MatchRequest
-from parley.messages import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
 from parley.options import REFUSED_BELOW, Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
+from parley.profile.estimates import Estimate
+from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Preference
-from parley.proposals import Proposal
-from parley.questions import Issue
 from parley.records import Value
-from parley.rooms.debate import Opening, RedLine
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, RedLine, Source
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics
 from parley.schedule import load_zone
 from parley.text.words import collect_stems, measure_overlap
-from parley.topics import find_topics
 
 log = logging.getLogger(__name__)
 

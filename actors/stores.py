@@ -9,17 +9,17 @@ import hashlib
 from collections.abc import Collection, Sequence
 from typing import Any
 
+from actors.host import TwinHost
+from actors.host_pool import ListHosts, broadcast
 from actors.local_stores import LocalStores, StoreName
-from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.remote import Forwarded, Invocation, Method
+from actors.runtime import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.tracing import call_span
-from actors.twin_host import TwinHost
-from actors.twin_hosts import ListHosts, broadcast
 from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, MemoryStore, NewMemory
 from parley.records import Entity, Fact
-from parley.resilience import Backoff
+from parley.system.concurrency import Backoff
 
 _BACKOFF = Backoff(retries=5, initial_s=0.125)
 _READS = (

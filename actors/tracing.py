@@ -15,7 +15,7 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.settings import Settings
-from parley.threads import bind_variable
+from parley.system.concurrency import bind_variable
 
 _W3C = TraceContextTextMapPropagator()
 _parent = ContextVar("traceparent", default="")

@@ -21,26 +21,29 @@ from actors.rating.replay import replay_votes
 from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
-from parley.answers import Answer
-from parley.ballots import Ballot
-from parley.conflicts import ConflictCause, ConflictQuery
+from parley.chat import Answer
 from parley.cost import Cost, collect_costs
-from parley.disclosure import BRIEF_PREFIX, DisclosureRecord
 from parley.errors import LlmError, RetrievalError, TwinError, VoteError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address
+from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select, select_events
-from parley.log import bind_scope
-from parley.messages import Message, Source
 from parley.options import Candidate, Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.recommendations import RecommendationRecord, RecommendationRequest, Suggestions
-from parley.rooms.debate import Opening
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
+from parley.rooms.proposals import Proposal
+from parley.rooms.recommendations import (
+    ConflictCause,
+    ConflictQuery,
+    RecommendationRecord,
+    RecommendationRequest,
+    Suggestions,
+)
 from parley.schedule import Period
+from parley.system.log import bind_scope
 from parley.text.quotation import sanitise_name
 
 

@@ -10,16 +10,16 @@ from typing import Any, Self
 from uuid import UUID
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.ray_calls import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
 from actors.remote import AbandonedCalls, Invocation
+from actors.runtime import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
 from actors.tracing import continue_trace, get_traceparent
 from actors.twin import Twin
 from parley.errors import Fenced
 from parley.identity import twin_address
-from parley.llm.deadline import end_llm_time_on
-from parley.log import bind_scope
+from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
 from parley.records import Fence
+from parley.system.log import bind_scope
 
 type Connect = Callable[[], TwinDependencies]
 """Builds a twin's dependencies in its actor's process. It is pickled, and may block."""

@@ -20,12 +20,13 @@ from actors.chat.confirmation import (
     describe_unread,
     list_changes,
     list_usual,
+    report_standing,
+    warn_of_conflicts,
 )
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.offline.generator import needs_search
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.chat.standing import report_standing, warn_of_conflicts
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request
@@ -37,21 +38,15 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from actors.twin_memory import TwinMemory
-from parley.answers import Answer, PageLink
+from parley.chat import Answer, PageLink
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmUnavailable
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
-from parley.extraction import ProfileUpdate
-from parley.identity import (
-    derive_event_id,
-    make_chat_key,
-    make_message_key,
-    new_transaction,
-    parse_planner_projects,
-)
+from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import ProfileEntry
+from parley.profile.extraction import ProfileUpdate
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
 from parley.text.words import collect_stems, split_words

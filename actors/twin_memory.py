@@ -8,6 +8,7 @@ from contextlib import suppress
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.disclosure import build_withdrawal_events, find_restricted, fingerprint_restricted
 from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
     build_profile_memory,
@@ -16,22 +17,20 @@ from actors.profile.memories import (
     make_value_summary_id,
 )
 from actors.profile.recording import Recorder
-from actors.profile.withdrawals import build_withdrawal_events, find_restricted, fingerprint_restricted
 from actors.reconciliation import repair_projections, write_projections
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided
-from parley.extraction import ProfileUpdate
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent
-from parley.llm.cause import Cause, Priority, bind_cause
-from parley.llm.deadline import wait_for_llm
-from parley.profile.account import describe_value_summary
+from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.extraction import ProfileUpdate
+from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
-from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
+from parley.text.style import StyleTally, describe_style
 
 log = logging.getLogger(__name__)
 

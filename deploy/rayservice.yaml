@@ -46,7 +46,7 @@ spec:
                 - secretRef: {name: parley}
               env:
                 - {name: RAY_USAGE_STATS_ENABLED, value: "0"}
-                - {name: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH, value: serving.api.gate.build_proxy_middleware}
+                - {name: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH, value: serving.http.gate.build_proxy_middleware}
                 - {name: RAY_health_check_period_ms, value: "1000"}  # a node is dead after five failed checks
                 - {name: PARLEY_ROOM__ANSWER_S, value: "60"}  # allows for that, and for a twin to restart
                 - {name: PARLEY_RAY__ADDRESS, value: auto}

@@ -1,1 +1,1 @@
-"""Benchmarks, one per module or package. Their commands are defined in `serving.cli.bench`."""
+"""Benchmarks, one per module or package. Their commands are defined in `evals.cli`."""

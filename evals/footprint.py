@@ -17,8 +17,8 @@ import psutil
 from evals.bench import Bench
 from evals.llm_service.endpoint import ScriptedService
 from evals.temporary_server import Installation
-from parley.processes import ProcessId, list_process_tree
 from parley.settings import REPOSITORY
+from parley.system.processes import ProcessId, list_process_tree
 from scenarios.reporting import Figures, Progress
 
 _ROUNDS = 3

@@ -11,12 +11,12 @@ from typing import TextIO
 import yaml
 
 from evals.bench import Bench
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.registry import parse_file
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from parley.profile.tastes import Preference
 from parley.records import Value
 from scenarios.reporting import Figures, Progress, print_table

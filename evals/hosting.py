@@ -11,7 +11,7 @@ from evals.prose import ProseGenerator
 from evals.scale.load import ServerStopwatch, wait_until_idle
 from evals.scale.rooms import hold_room
 from evals.temporary_server import TemporaryServer, temporary_server
-from parley.processes import list_process_tree
+from parley.system.processes import list_process_tree
 from scenarios.reporting import Figures, Progress
 
 _PEOPLE = ("ana", "ben", "cleo", "dev", "eva")

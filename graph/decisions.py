@@ -3,10 +3,9 @@
 from functools import partial
 
 from graph.ontology import Label, Relation
-from parley.decisions import LoggedDecision
+from parley.decisions import END_OF_TIME, LinkedDecision, LoggedDecision
 from parley.identity import project_group
 from parley.records import Entity, Fact
-from parley.succession import END_OF_TIME, LinkedDecision
 
 
 def build_decision_facts(project: str, linked: LinkedDecision) -> list[Fact]:

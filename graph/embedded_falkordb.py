@@ -3,8 +3,8 @@
 import socket
 from pathlib import Path
 
-from parley import processes
-from parley.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder
+from parley.system import processes
+from parley.system.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder
 
 _SOCKET = "redis.sock"
 # Snapshots include uninitialised buffers, which would otherwise hold fragments of deleted data.

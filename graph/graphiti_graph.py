@@ -32,14 +32,13 @@ from graphiti_core.nodes import EntityNode
 
 from graph import ontology, queries, rows
 from graph.ontology import Relation, validate_group
-from graph.rows import StoredFact
+from graph.rows import FactInterval, StoredFact, compute_end_times
 from graph.search import SearchQueries, search_entities, search_facts
-from graph.timeline import FactInterval, compute_end_times
 from parley.errors import RequestError, RetrievalError, translate_errors
-from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.ports import NO_EVENT, Clock, Embedder
-from parley.processes import ServerFailed
 from parley.records import Entity, Fact
+from parley.system.concurrency import LivenessMonitor, PeerUnresponsive, SingleFlight
+from parley.system.processes import ServerFailed
 
 
 class GraphitiGraph:
@@ -333,7 +332,7 @@ class GraphitiGraph:
                 fact=fact.text,
                 fact_embedding=vectors.get(ontology.describe_fact(fact)),
                 group_id=group,
-                events=[fact.evidence_id],
+                episodes=[fact.evidence_id],
                 created_at=now,
                 valid_at=fact.valid_at.astimezone(UTC),
                 invalid_at=end_times[name],

@@ -15,7 +15,15 @@ from typing import NamedTuple
 import neo4j
 import neo4j.exceptions
 
-from parley.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder, is_alive, start_or_join, stop
+from parley.system.processes import (
+    LaunchSpec,
+    ServerFailed,
+    SharedServer,
+    create_socket_folder,
+    is_alive,
+    start_or_join,
+    stop,
+)
 
 _POM = Path(__file__).parent / "neo4j" / "pom.xml"
 _MAIN_JAR = "neo4j-5.26.30.jar"

@@ -9,7 +9,6 @@ from datetime import UTC, datetime
 
 from graph.ontology import Label, Relation, document, named_entity, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
-from parley.ballots import CountedBallot
 from parley.events.chat import MessageSent
 from parley.events.imports import (
     AppointmentImported,
@@ -21,11 +20,7 @@ from parley.events.imports import (
 )
 from parley.events.project import DocumentShared, MessagePosted
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
-from parley.events.twin import (
-    ChoiceMade,
-    Corrected,
-    PreferenceStated,
-)
+from parley.events.twin import ChoiceMade, Corrected, PreferenceStated
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.base import Edge, EdgeKind
@@ -34,8 +29,9 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
-from parley.proposals import Proposal
 from parley.records import Attribute, Entity, Fact
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.proposals import Proposal
 from parley.text.quotation import escape_label
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)

@@ -6,9 +6,11 @@ from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 from graph.ontology import LABELS, get_relation_family
-from graph.timeline import FactInterval, compute_end_times
 from parley.identity import derive_id
 from parley.records import Attribute, Entity, Fact
+
+Slot = tuple[str, tuple[str, ...], str]
+"""Source id, relations that supersede each other, slot name."""
 
 Row = Mapping[str, Any]
 
@@ -21,6 +23,50 @@ AS_OF = "as_of"
 _RESERVED_PROPERTIES = frozenset(
     {"uuid", "name", "group_id", "summary", "created_at", "name_embedding", "labels", "key", "attributes"}
 )
+
+
+class FactInterval(NamedTuple):
+    """The part of a fact that determines when it is valid.
+
+    Attributes:
+        source: The ID of its source node.
+        stated_end: The end that the fact itself states, if any.
+        invalid_at: Its stored end, which is earlier if it was superseded.
+    """
+
+    id: str
+    source: str
+    relation: str
+    slot: str
+    valid_at: datetime
+    precedence: int
+    evidence_id: str
+    stated_end: datetime | None
+    invalid_at: datetime | None
+
+    @property
+    def slot_key(self) -> Slot:
+        """The key shared by all facts that supersede each other."""
+        return (self.source, get_relation_family(self.relation), self.slot)
+
+    @property
+    def priority(self) -> tuple[int, str]:
+        """The order of facts that begin together. The highest holds; the others are never valid."""
+        return (self.precedence, self.evidence_id)
+
+
+def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime | None]:
+    """Return when each fact ends, by ID, or None if it is still valid. Input order does not matter."""
+    slots: dict[Slot, list[FactInterval]] = {}
+    for interval in intervals:
+        slots.setdefault(interval.slot_key, []).append(interval)
+    end_times: dict[str, datetime | None] = {}
+    for chain in slots.values():
+        chain.sort(key=lambda interval: (interval.valid_at, interval.priority))
+        for interval, following in zip(chain, [*chain[1:], None], strict=True):
+            limits = [interval.stated_end, following.valid_at if following else None]
+            end_times[interval.id] = min((limit for limit in limits if limit is not None), default=None)
+    return end_times
 
 
 def derive_entity_id(group: str, entity: Entity) -> str:

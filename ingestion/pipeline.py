@@ -1,7 +1,7 @@
 """Import one uploaded file into the journal, dead-lettering it if it cannot be parsed.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
-Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `serving.text_queue`.
+Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `serving.workers.text_queue`.
 """
 
 import asyncio
@@ -18,12 +18,10 @@ from zoneinfo import ZoneInfo
 from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import Wordpieces
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_events, build_fact_versions, list_item_ids
-from ingestion.events.normalise import build_document_events, mark_private, summarize_contents
-from ingestion.events.offline_reading import FoldEntries, read_offline
-from ingestion.events.shared_context import build_shared_events
-from ingestion.events.statements import build_statement_events, collect_sources
+from ingestion.events.normalise import build_document_events, build_shared_events, mark_private, summarize_contents
+from ingestion.events.statements import FoldEntries, build_statement_events, collect_sources, read_offline
+from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
@@ -38,24 +36,23 @@ from ingestion.replacements.store import ReplacementStore
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import AfterAppend, EventQuery, PostgresJournal
-from memory.journal.file_queries import FileQueries
-from memory.journal.registry import Registry
-from memory.journal.speakers import AnsweredFile
+from memory.journal.file_queries import AnsweredFile, FileQueries
+from memory.journal.membership import Registry
+from memory.journal.text_queue import TextQueue, add_texts
 from memory.journal.uploads import FileContents, FileJob, FileKey
 from memory.postgres import Connection
-from memory.text_queue.store import TextQueue, add_texts
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import PreferenceStated
-from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
-from parley.log import bind_scope
 from parley.people import Person
 from parley.ports import Clock
+from parley.profile.extraction import Author, ExtractedStatement, SourceText
 from parley.records import Value
-from parley.resilience import Backoff
+from parley.system.concurrency import Backoff
+from parley.system.log import bind_scope
 
 log = logging.getLogger(__name__)
 

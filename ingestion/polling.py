@@ -13,7 +13,7 @@ from memory.journal.uploads import NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import IngestionError
 from parley.identity import new_transaction
-from parley.log import bind_scope
+from parley.system.log import bind_scope
 
 _MAX_BATCHES = 200
 """Per poll."""

@@ -14,16 +14,14 @@ from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
 from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
-from ingestion.parsers.assistants.exports import AssistantJsonParser, read_team, split_conversations
-from ingestion.parsers.assistants.pages import GeminiPageParser
+from ingestion.parsers.assistants import AssistantJsonParser, GeminiPageParser, read_team, split_conversations
 from ingestion.parsers.base import ArchiveParser, Parser, RejectedInputError, UnpackedFile
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
 from ingestion.parsers.documents.text import TextParser
 from ingestion.parsers.documents.webpage import WebPageParser
-from ingestion.parsers.mail.mbox import split_mailbox
-from ingestion.parsers.mail.messages import EmailParser
+from ingestion.parsers.mail.messages import EmailParser, split_mailbox
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
 from ingestion.parsers.office.parser import OFFICE_SUFFIXES
 from ingestion.parsers.pdf.parser import PdfParser

@@ -16,10 +16,10 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from memory.stored_format import mark_format, require_format
-from parley import processes
-from parley.downloads import install_conda_packages
 from parley.errors import DownloadError
-from parley.processes import LaunchSpec, ServerFailed, SharedServer, copy_environment, create_socket_folder
+from parley.system import processes
+from parley.system.downloads import install_conda_packages
+from parley.system.processes import LaunchSpec, ServerFailed, SharedServer, copy_environment, create_socket_folder
 
 PACKAGES = ("postgresql==18.6", "pgvector==0.8.1")
 USER = "parley"

@@ -20,11 +20,10 @@ from pydantic_core import from_json
 
 from memory.jobs import NewJob, enqueue, migrate_queue
 from memory.stored_format import require_database_format
-from parley.batching import Batcher
 from parley.errors import BookingConflict, ClosingConflict, RequestError, SyncError
 from parley.identity import new_transaction
-from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
-from parley.processes import ServerFailed
+from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive, SingleFlight
+from parley.system.processes import ServerFailed
 
 _PACKAGE = Path(__file__).parent
 MIGRATIONS = _PACKAGE / "migrations"

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from pathlib import Path
 from typing import NamedTuple
 
-from parley.processes import ServerFailed
+from parley.system.processes import ServerFailed
 
 FORMAT = "9"
 """The format of 0.3.0, which only migrations may change. That of 0.2.0 is 3, and the others were never released."""

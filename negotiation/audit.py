@@ -10,21 +10,18 @@ from datetime import datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
-from parley.ballots import Ballot, Clash, Rating, Veto
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select, select_events
-from parley.messages import Message
-from parley.night import NIGHT_EVIDENCE
 from parley.options import Candidate
 from parley.ports import Participant
-from parley.profile.bookings import Booking
-from parley.profile.calendars import Busy
+from parley.profile.calendars import Booking, Busy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
-from parley.proposals import Proposal
-from parley.rooms.debate import Opening
+from parley.rooms.ballots import Ballot, Clash, Rating, Veto
+from parley.rooms.debate import Message, Opening
+from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
 
 
 class AuditSource(Protocol):

@@ -3,22 +3,21 @@
 import logging
 from collections.abc import Awaitable, Callable, Collection
 
-from negotiation.bookings import book_result
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
-from negotiation.journal import RoomJournal, RoundSuperseded
+from negotiation.journal import RoomJournal, RoundSuperseded, book_result
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.summary import add_summary
 from negotiation.tally import Count, build_blank_result
-from parley.ballots import CountedBallot
 from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
-from parley.results import Result
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.results import Result
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, Reopened
 from parley.text.quotation import quote_text
 

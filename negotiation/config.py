@@ -9,23 +9,20 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.parsing.budget import apply_budget
-from negotiation.parsing.given import MAX_ISSUES, check_issues
+from negotiation.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.issues import apply_budget
 from negotiation.parsing.offline.parser import parse_question
-from negotiation.parsing.tasks import link_tasks
 from negotiation.rules.registry import get_rule
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
+from parley.issues import Issue
+from parley.issues.request import IssueRequest
+from parley.issues.yes_no import type_standard_answers
 from parley.options import Goal
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.request import IssueRequest
-from parley.questions.yes_no import type_standard_answers
 from parley.records import Value
-from parley.results import Rule
 from parley.rooms.config import (
     CONCURRENT_TWINS,
     MAX_ASSIGNEES,
@@ -35,9 +32,11 @@ from parley.rooms.config import (
     RoomTerms,
     check_deadline,
 )
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Rule
+from parley.rooms.topics import find_topics
 from parley.schedule import Period
 from parley.text.words import find_duplicate
-from parley.topics import find_topics
 
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60

@@ -7,10 +7,10 @@ from negotiation.config import parse_correction
 from negotiation.parsing.interface import ParsedQuestion, QuestionParser
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
+from parley.issues import Issue
+from parley.issues.base import SubjectIssue
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import Candidate
-from parley.questions import Issue
-from parley.questions.base import SubjectIssue
-from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import IssuesReviewed, Vote
 
 

@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from negotiation.state import RoomHistory
-from parley.proposals import Proposal
-from parley.questions.time import TimeIssue
+from parley.issues.time import TimeIssue
 from parley.rooms.config import DEFAULT_WAIT
+from parley.rooms.proposals import Proposal
 from parley.rooms.submissions import (
     CloseRequested,
     CountRetried,

@@ -7,7 +7,6 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from parley.ballots import Ballot
 from parley.events.room import (
     BallotCast,
     PassEnded,
@@ -21,9 +20,9 @@ from parley.events.room import (
     TwinReplied,
 )
 from parley.journal import StoredEvent
-from parley.messages import Message, Source, Withdrawal
 from parley.options import Candidate, Option
-from parley.rooms.debate import Opening, RedLine, SpeakingMode, Text
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Message, Opening, RedLine, Source, SpeakingMode, Text, Withdrawal
 from parley.rooms.submissions import CountRetried, GuestsAdmitted, NoteCorrected, PassRequested, Submission
 
 MAX_PASSES = 3

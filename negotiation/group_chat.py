@@ -16,7 +16,7 @@ from autogen_agentchat.teams import DiGraphBuilder, GraphFlow
 from autogen_core import CancellationToken
 
 from negotiation.turns import Turn
-from parley.messages import Message
+from parley.rooms.debate import Message
 
 _Post = StructuredMessage[Message]
 _ROOM = "room"

@@ -11,14 +11,14 @@ from negotiation.deadline import find_deadline, has_noted_deadline
 from negotiation.options.opinions import Opinions, has_passed
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
-from negotiation.people.participation import can_leave
+from negotiation.people.submissions import can_leave
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import is_pseudonym
-from parley.messages import Message, Withdrawal
-from parley.outcomes import Question
-from parley.results import Result
 from parley.rooms.config import CloseReason
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.outcomes import Question
+from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,

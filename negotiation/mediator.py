@@ -6,10 +6,9 @@ from dataclasses import dataclass, field
 from negotiation.state import RoomHistory
 from negotiation.tally import Count
 from negotiation.turns import draw_heard
-from parley.messages import Message
 from parley.options import Option
-from parley.proposals import Proposal
-from parley.rooms.debate import Text
+from parley.rooms.debate import Message, Text
+from parley.rooms.proposals import Proposal
 from parley.text.words import split_words
 
 _COPIED_WORDS = 6

@@ -12,18 +12,17 @@ from pydantic import Field
 from negotiation.mediator import Briefing, Mediator
 from parley.attributes import Category, OptionAttributes, Price, PriceUnit
 from parley.identity import derive_id
+from parley.issues import Issue
+from parley.issues.choice import ChoiceIssue
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.job import Job
 from parley.llm.quotes import copy_quote
-from parley.messages import Message
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate, Choice, Option, make_option
 from parley.ports import ChatModel
-from parley.profile.extracted import parse_amount
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.choice import ChoiceIssue
+from parley.profile.base import parse_amount
 from parley.records import Value
-from parley.rooms.debate import Line, RedLine, Section, Text
+from parley.rooms.debate import Line, Message, RedLine, Section, Text
+from parley.rooms.proposals import Proposal
 
 _MAX_WORDS = 500  # a page
 _MAX_NOTES = 20  # of the project, the latest

@@ -7,8 +7,8 @@ from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.journal import NewEvent
-from parley.messages import Message, Withdrawal
 from parley.ports import Clock
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import NoteCorrected
 from parley.text.credentials import has_credentials
 
@@ -92,7 +92,7 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
 
 
-def build_message_events(
+def build_comment_events(
     history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock
 ) -> list[NewEvent]:
     """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""

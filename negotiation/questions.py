@@ -14,17 +14,16 @@ from negotiation.people.consent import index_listings
 from negotiation.people.own_vote import OwnVote
 from negotiation.people.submissions import NO, SKIP, SKIP_CARD, YES, Submissions, format_refusal
 from negotiation.state import RoomHistory
-from parley.ballots import Rating
 from parley.context import ContextCheck
 from parley.errors import RequestError
 from parley.identity import derive_id
-from parley.night import NIGHT_EVIDENCE
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
 from parley.options import MEDIATED, Candidate, Option
-from parley.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
 from parley.profile.description import join_phrases
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
+from parley.rooms.ballots import Rating
+from parley.rooms.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
+from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
 from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, CardSkipped, Mark, Vote
 
 _MEDIATED_LABEL = "the mediator's proposal"

@@ -20,16 +20,14 @@ from negotiation.understanding import describe_ignored_dates
 from negotiation.visibility import Reader, Visibility
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
-from parley.messages import Message
+from parley.issues.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
 from parley.options import Option
-from parley.outcomes import Outcome, PendingReason, Turnout
 from parley.profile.hours import FULL_DAY_HOURS
-from parley.proposals import Proposal, format_option
-from parley.public.record import DecisionRecord, RecordSection, SectionName
-from parley.public.results import PublicAttendance, PublicResult
-from parley.questions.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
-from parley.results import Result
-from parley.rooms.pool import TaskReport
+from parley.rooms.debate import Message
+from parley.rooms.outcomes import Outcome, PendingReason, Turnout
+from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.public import DecisionRecord, PublicAttendance, PublicResult, RecordSection, SectionName
+from parley.rooms.results import Result, TaskReport
 from parley.text.quotation import quote_text
 
 _MAX_LISTED = 6

@@ -17,19 +17,17 @@ from negotiation.debate import Pass
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason
 from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
-from negotiation.panel import ActivateTwin, Panel
-from negotiation.round_context import ProjectRecords, RoundContext
+from negotiation.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
 from negotiation.summary import summarise_room
 from negotiation.tally import Count
 from negotiation.turns import Chat, Turn, list_heard, list_speakers
 from parley.errors import LlmError, LlmFailure, RequestError
 from parley.events.room import PassEnded, PassStarted, RoomSummarised, TextDrafted
-from parley.llm.deadline import limit_llm_time
-from parley.messages import Message
+from parley.llm.cause import limit_llm_time
 from parley.ports import Participant
-from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Text
+from parley.rooms.debate import Message, Text
+from parley.rooms.results import Result
 from parley.rooms.submissions import Vote
 
 log = logging.getLogger(__name__)

@@ -9,7 +9,7 @@ from itertools import count
 from negotiation.journal import RoomSuspended, is_transient
 from negotiation.room import Room
 from parley.errors import Fenced
-from parley.resilience import Backoff
+from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
 

@@ -13,11 +13,8 @@ from typing import Literal, assert_never
 from negotiation.debate import Debate
 from negotiation.options.candidates import fill_issues
 from negotiation.people.consent import ConsentLog
-from negotiation.people.participation import apply_submissions
-from negotiation.people.submissions import Submissions
-from parley.ballots import Absence, Ballot, CountedBallot
+from negotiation.people.submissions import Submissions, apply_submissions
 from parley.context import ProjectContext
-from parley.context_checks import apply_context, fill_shortlists
 from parley.errors import LlmFailure
 from parley.events.room import (
     ActionRecorded,
@@ -43,14 +40,15 @@ from parley.events.room import (
     TwinAbsent,
     TwinReplied,
 )
+from parley.issues import Issue
 from parley.journal import StoredEvent
 from parley.options import Candidate, Option
-from parley.outcomes import Attendance, Awaited, Question
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.results import Result
+from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
-from parley.rooms.pool import Pool
+from parley.rooms.context_checks import apply_context, fill_shortlists
+from parley.rooms.outcomes import Attendance, Awaited, Question
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import (
     CandidateAnswer,
     CloseRequested,

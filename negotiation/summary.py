@@ -10,9 +10,9 @@ from negotiation.outcomes.turnout import get_turnout
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
-from parley.outcomes import Attendance
-from parley.proposals import format_option
-from parley.results import Result
+from parley.rooms.outcomes import Attendance
+from parley.rooms.proposals import format_option
+from parley.rooms.results import Result
 from parley.rooms.submissions import CandidateAnswer, Vote
 from parley.rooms.summary import Summary
 

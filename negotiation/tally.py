@@ -11,8 +11,7 @@ from statistics import fmean
 from negotiation.deadline import is_closing
 from negotiation.options.candidates import remove_mediated
 from negotiation.options.opinions import Opinions, Target, index_targets
-from negotiation.options.pool import build_pool
-from negotiation.options.subsets import select_members
+from negotiation.options.pool import build_pool, select_members
 from negotiation.outcomes.attendance import (
     confirm_acceptance,
     excuse_absences,
@@ -29,15 +28,14 @@ from negotiation.people.own_vote import OwnVote
 from negotiation.questions import Confirmations, deal_cards, select_questions
 from negotiation.state import RoomHistory
 from negotiation.validation import recall_ballot
-from parley.ballots import Ballot, CountedBallot, Rating
 from parley.context import UNCHECKED_DECISIONS, ContextCheck
-from parley.context_checks import apply_context, check_choices, list_joint_violations, list_violations
+from parley.issues.choice import SubsetIssue
 from parley.options import MEDIATED, REFUSED_BELOW, Option
-from parley.outcomes import Attendance, Member, Outcome
-from parley.proposals import Proposal
-from parley.questions.subset import SubsetIssue
-from parley.results import Result, Tally, VetoedPart, VetoRecord
-from parley.rooms.pool import Pool
+from parley.rooms.ballots import Ballot, CountedBallot, Rating
+from parley.rooms.context_checks import apply_context, check_choices, list_joint_violations, list_violations
+from parley.rooms.outcomes import Attendance, Member, Outcome
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Pool, Result, Tally, VetoedPart, VetoRecord
 from parley.rooms.submissions import CardSkipped
 
 _AGAINST_BELOW = 2.25

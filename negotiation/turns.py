@@ -6,7 +6,7 @@ from typing import Any
 
 from negotiation.state import RoomHistory
 from parley.identity import derive_id
-from parley.messages import Message
+from parley.rooms.debate import Message
 
 MAX_SPEAKERS = 12
 """With more, there are no replies."""

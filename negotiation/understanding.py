@@ -11,17 +11,17 @@ from negotiation.context.supersession import list_warnings
 from negotiation.parsing.offline.times import only_mentions_past
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
-from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.decisions import DecisionWarning
+from parley.issues import Issue
 from parley.options import Candidate
 from parley.profile.description import describe_zone
-from parley.proposals import Proposal
-from parley.questions import Issue
 from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
+from parley.rooms.context_checks import check_choices, fill_shortlists, list_violations
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
-from parley.topics import find_topics
 
 
 class Understanding(Value):

@@ -8,10 +8,10 @@ from collections.abc import Hashable, Iterable, Mapping
 
 from negotiation.options.opinions import Target, index_targets, make_unknown_rating
 from negotiation.people.submissions import Submissions
-from parley.ballots import Ballot, Clash, IssueRatings, Rating, Veto
 from parley.errors import VoteError
 from parley.options import MEDIATED
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot, Clash, IssueRatings, Rating, Veto
+from parley.rooms.proposals import Proposal
 
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 

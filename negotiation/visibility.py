@@ -1,4 +1,4 @@
-"""What one reader may see of a room: the only way from its sealed state to the types of `parley.public`.
+"""What one reader may see of a room: the only way from its sealed state to the types of `parley.rooms.public`.
 
 A twin's ballot, an unsent position and a note are for their person. Participants and the opener also get the
 conversation, coarse totals and, in a public poll, the votes cast by hand. Everybody gets the result.
@@ -18,31 +18,32 @@ from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ContextRule
-from parley.context_checks import fill_shortlists
-from parley.messages import Message
+from parley.issues import Issue
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
-from parley.outcomes import Attendance
-from parley.proposals import Proposal, format_option
-from parley.public.messages import OwnPart, PublicMessage, publish_message
-from parley.public.results import (
+from parley.rooms.config import RoomConfig
+from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.debate import Message, Text
+from parley.rooms.outcomes import Attendance
+from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.public import (
     DatedTask,
     GridCell,
     GridRow,
     OptionTotal,
+    OwnPart,
     PublicAttendance,
     PublicBallot,
     PublicIneligible,
     PublicMember,
+    PublicMessage,
     PublicPendingCheck,
     PublicResult,
     PublicTally,
     TaskShare,
     VoteGrid,
+    publish_message,
 )
-from parley.questions import Issue
-from parley.results import Result
-from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Text
+from parley.rooms.results import Result
 from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Submission, Vote, is_signed
 
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))

@@ -4,7 +4,7 @@ import re
 
 from pydantic import Field
 
-from parley.answers import Action
+from parley.chat import Action
 from parley.records import Value
 from parley.text.quotation import QUOTATION
 from parley.text.words import collect_stems

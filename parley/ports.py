@@ -7,14 +7,13 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field
 from pydantic.alias_generators import to_snake
 
-from parley.ballots import Ballot
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
-from parley.messages import Message
 from parley.options import Candidate
-from parley.proposals import Proposal
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
-from parley.rooms.debate import Opening
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Message, Opening
+from parley.rooms.proposals import Proposal
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `Recall.forget` and `FactGraph.retract`."""

@@ -68,7 +68,7 @@ class Evidence(Value):
 
 
 class Memory(Value):
-    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_recall.py."""
+    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_store.py."""
 
     id: str  # uuid5 of the journal id
     person: str

@@ -45,20 +45,20 @@ from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.cost import Cost
 from parley.errors import LlmError, RequestError
-from parley.extraction import Author, Caution
 from parley.identity import UID_PATTERN, derive_id, new_transaction
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.llm.cached import CachedModel
 from parley.llm.metered import Ledger
 from parley.llm.model import ProviderModel
-from parley.log import bind_scope
 from parley.people import Person
 from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
-from parley.proposals import format_option
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
+from parley.rooms.proposals import format_option
 from parley.settings import Settings, load_settings
-from parley.threads import bind_variable
+from parley.system.concurrency import bind_variable
+from parley.system.log import bind_scope
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import PROJECT, VolatileTwin

@@ -6,17 +6,17 @@ from functools import cache
 from hashlib import sha256
 
 from ingestion.events.chunking import Wordpieces
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_events, build_fact_versions
 from ingestion.events.normalise import build_document_events
 from ingestion.events.statements import build_statement_events, collect_sources
+from ingestion.events.upload import UploadContext
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.registry import parse_file
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.events.imports import ChunkImported
-from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.journal import NewEvent
+from parley.profile.extraction import Author, ExtractedStatement, SourceText
 
 load_tokenizer = cache(WordPieceTokenizer)
 

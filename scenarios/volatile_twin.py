@@ -11,23 +11,23 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.profile.memories import as_stored
-from actors.profile.merging import hide_successors
+from actors.profile.recording import hide_successors
 from actors.twin import Twin
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.events.stored_texts import rebuild_texts
 from ingestion.extraction.job import build_extractor
-from memory.retrieval.mem0_recall import plan_rows
+from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
-from parley.answers import Answer
+from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, ItemImported
-from parley.extraction import Author, Caution, ExtractedStatement
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
+from parley.profile.extraction import Author, Caution, ExtractedStatement
 from parley.records import Memory
 from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

@@ -8,21 +8,19 @@ from contextlib import asynccontextmanager
 from fastapi import FastAPI
 from starlette.middleware import Middleware
 
-from memory.monitoring.metrics import MetricsStore
+from memory.metrics import MetricsStore
 from parley.settings import Settings
-from serving.api import problems
-from serving.api.bodies import DiskBodyMiddleware
-from serving.api.gate import UPLOAD_BUFFER_DIR, build_middleware
-from serving.api.measurement import MetricsMiddleware
 from serving.composition import open_adapters
-from serving.integrations import mcp_endpoint, websocket
-from serving.integrations.a2a import routes as a2a
-from serving.monitoring.requests import RequestCounter
-from serving.replica import Services
-from serving.routes import oauth, web
-from serving.routes.table import ROUTES
+from serving.http import oauth, page, problems
+from serving.http.bodies import DiskBodyMiddleware
+from serving.http.gate import UPLOAD_BUFFER_DIR, build_middleware
+from serving.http.measurement import MetricsMiddleware
+from serving.http.routes import add_route, list_routes
+from serving.integrations import endpoints, websocket
+from serving.request_counter import RequestCounter
+from serving.services import Services
 
-PROTOCOL_ROUTERS = (oauth.router, web.router, websocket.router, mcp_endpoint.router, a2a.router)
+PROTOCOL_ROUTERS = (oauth.router, page.router, websocket.router, endpoints.router)
 """The routes that are not operations, and are left out of OpenAPI."""
 
 
@@ -52,13 +50,12 @@ def create_app(settings: Settings) -> FastAPI:
             *build_middleware(settings),
             Middleware(DiskBodyMiddleware),
         ],
-        docs_url=None,  # `routes.web` serves /docs under a content security policy.
+        docs_url=None,  # `http.page` serves /docs under a content security policy.
         redoc_url=None,
     )
     app.state.requests = requests
-    for tag, routes in ROUTES.items():
-        for route in routes:
-            route.add_to(app.router, tag)
+    for route, operation in list_routes():
+        add_route(app.router, route, operation)
     for router in PROTOCOL_ROUTERS:
         app.include_router(router)
     problems.install_handlers(app)

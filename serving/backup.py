@@ -18,8 +18,8 @@ from pathlib import Path
 from memory import embedded_postgres
 from memory.files.originals import iter_originals
 from parley.errors import SyncError
-from parley.processes import ServerFailed, make_private
 from parley.settings import Settings
+from parley.system.processes import ServerFailed, make_private
 from serving.auth.tokens import KEY_FILE
 from serving.composition import build_object_store, move_originals
 from serving.runtime import lifecycle

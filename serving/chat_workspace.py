@@ -8,28 +8,24 @@ from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
-from parley.answers import Answer, PageLink, PickList
-from parley.ballots import Rating
+from parley.chat import Answer, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
-from parley.outcomes import Question
 from parley.records import Evidence
+from parley.rooms.ballots import Rating
+from parley.rooms.outcomes import Question
+from serving.api.conflicts import report_conflicts
+from serving.api.notifications import NotificationOut, list_notifications
+from serving.api.projects import ProjectSummary, list_projects
+from serving.api.questions import list_questions
+from serving.api.recommendations import ChoiceIn, Recommendation, RecommendationIn, choose, recommend
+from serving.api.room_view import RoomState, RoomView
+from serving.api.rooms import view_own_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
-from serving.replica import Services
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
-from serving.schemas.notifications import NotificationOut
-from serving.schemas.people import ProjectSummary
-from serving.schemas.recommendations import ChoiceIn, Recommendation, RecommendationIn
-from serving.schemas.rooms import RoomState
-from serving.services.conflicts import report_conflicts
-from serving.services.notifications import list_notifications
-from serving.services.projects import list_projects
-from serving.services.questions import list_questions
-from serving.services.recommendations import choose, recommend
-from serving.services.room_views import view_own_room
-from serving.views.room_view import RoomView
+from serving.services import Services
 
 _MAX_ROOMS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 24, 50
 

@@ -10,32 +10,30 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 from actors.directory import Directory
+from actors.host_pool import TwinHosts
 from actors.local_stores import LocalStores
 from actors.stores import Stores
 from actors.tracing import start_tracing
-from actors.twin_hosts import TwinHosts
 from graph import embedded_falkordb
-from memory.decisions.store import DecisionStore
 from memory.encoders.caching import CachingEmbedder
 from memory.files.bucket import S3Store
-from memory.files.folder import FolderStore
-from memory.files.originals import ObjectStore, OriginalStore, iter_originals
+from memory.files.originals import FolderStore, ObjectStore, OriginalStore, iter_originals
 from memory.journal.connections import ConnectionStore
+from memory.journal.decisions import DecisionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
+from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
-from memory.journal.registry import Registry
-from memory.llm.traffic import RedisTrafficStore
-from memory.model_ledger import ModelLedger
+from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from negotiation.rules.registry import load_server_rules
 from parley.llm.cached import CachedModel
-from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
+from parley.system.log import configure
 from parley.text.caches import start_cache_sweeper
 from serving.decision_log import DecisionLog, derive_entries
 from serving.llm_connection import ActiveLlm
@@ -45,7 +43,7 @@ from serving.runtime.twin_hosts import build_twin_hosts
 if TYPE_CHECKING:  # These imports take about 5 s, and only twin hosts need them.
     from graph.graphiti_graph import GraphitiGraph
     from memory.retrieval.mem0_cloud import Mem0Cloud
-    from memory.retrieval.mem0_recall import Mem0Store
+    from memory.retrieval.mem0_store import Mem0Store
 
 
 @dataclass(frozen=True)
@@ -167,7 +165,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
 
 def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | Mem0Cloud":
     from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
-    from memory.retrieval.mem0_recall import Mem0Store
+    from memory.retrieval.mem0_store import Mem0Store
 
     set_mem0_folder(settings)
     if settings.mem0_api_key is not None:

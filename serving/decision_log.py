@@ -11,21 +11,20 @@ from actors.chat.decisions import BEST, MAX_DECISIONS, NEWEST, FoundDecision
 from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
-from memory.decisions.store import DecisionRows, DecisionStore
+from memory.journal.decisions import DecisionRows, DecisionStore
 from negotiation.context.supersession import list_effects
 from negotiation.record import label_winner
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ProjectDecision
-from parley.decisions import LogEntry, LoggedDecision, Supersession
+from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.identity import derive_id, project_group, room_address
+from parley.issues import Issue
 from parley.journal import StoredEvent, select
 from parley.ports import Embedder, FactGraph
-from parley.proposals import Proposal
-from parley.questions import Issue
 from parley.records import Fact
-from parley.results import Result
-from parley.succession import END_OF_TIME, LinkedDecision
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 
 _BATCH_DECISIONS = 50
 _MAX_RANKINGS = 1000

@@ -11,19 +11,18 @@ from rich.console import Console
 from rich.markup import escape
 
 from memory import embedded_postgres
-from memory.llm.traffic import RedisTrafficStore
+from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
-from parley.errors import LlmError, RequestError, SyncError
-from parley.extras import EXTRAS, format_install_hint, has_extra
+from parley.errors import EXTRAS, LlmError, RequestError, SyncError, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
-from parley.llm.state import describe_trouble
-from parley.processes import ServerFailed, make_private
+from parley.llm.traffic import describe_trouble
 from parley.settings import Settings
-from serving.downloads import list_required_extras
+from parley.system.processes import ServerFailed, make_private
+from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages
 from serving.runtime.record import find_server, find_supervisor

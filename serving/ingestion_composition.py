@@ -8,10 +8,10 @@ from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
 from ingestion.pipeline import IngestionStores
 from memory.encoders.tokenizer import WordPieceTokenizer
-from memory.text_queue.store import TextQueue
-from parley.extraction import Author
+from memory.journal.text_queue import TextQueue
 from parley.journal import StoredEvent
 from parley.profile.entries import ProfileEntry
+from parley.profile.extraction import Author
 from parley.settings import Settings
 from serving.composition import Adapters
 
@@ -49,7 +49,7 @@ def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[Pro
 @lru_cache(maxsize=1)
 def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     """Return the connectors by source kind. Their SDKs are imported on the first call."""
-    from ingestion.connectors.calendars.ical import IcalConnector
+    from ingestion.connectors.ical import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
     from ingestion.connectors.web.crawl import CrawlLimits
     from ingestion.connectors.website import WebsiteConnector
@@ -61,7 +61,7 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
         LinkedInConnector(settings.website),
     ]
     if not steps["caldav"]:
-        from ingestion.connectors.calendars.dav import CalDavConnector
+        from ingestion.connectors.caldav import CalDavConnector
 
         connectors.append(CalDavConnector(settings.calendars, settings.clock))
     if not steps["twitter"]:

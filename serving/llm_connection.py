@@ -14,10 +14,8 @@ from cryptography.fernet import InvalidToken
 from pydantic import Field
 
 from actors.tracing import TracedModel
-from memory.llm.connection import load_connection, save_connection
-from memory.model_ledger import ModelLedger
+from memory.llm import ModelLedger, load_connection, save_connection
 from memory.postgres import Postgres
-from parley.batching import share_calls
 from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cause import BUDGET_SHARES, Priority
@@ -25,11 +23,12 @@ from parley.llm.limiter import TrafficStore
 from parley.llm.metered import MeteredModel, UsageMeter
 from parley.llm.model import ProviderModel
 from parley.llm.prices import estimate_dollars
-from parley.llm.state import BudgetStatus, LlmState
+from parley.llm.traffic import BudgetStatus, LlmState
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.settings import Settings
 from parley.settings.groups import Thinking
+from parley.system.concurrency import share_calls
 from serving.auth.encryption import build_cipher
 
 log = logging.getLogger(__name__)

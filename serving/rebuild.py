@@ -6,7 +6,7 @@ from dataclasses import replace
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
-from memory.retrieval.mem0_recall import Mem0Store
+from memory.retrieval.mem0_store import Mem0Store
 from parley.identity import person_group, project_group
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters

@@ -16,14 +16,14 @@ from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import AskTwin, RoomConflict, build_decision_query, find_conflict, lies_ahead
 from negotiation.state import RoomHistory
 from negotiation.summary import summarise_room
-from parley.conflicts import ConflictCause, ConflictQuery
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.identity import room_address
 from parley.journal import StoredEvent
-from parley.outcomes import Question
 from parley.ports import Journal
 from parley.rooms.config import RoomConfig
+from parley.rooms.outcomes import Question
+from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.summary import Closing, Standing
 
 log = logging.getLogger(__name__)

@@ -7,18 +7,18 @@ from typing import Any
 
 from actors.chat.job import build_answerer
 from actors.dependencies import TwinDependencies
+from actors.host import TwinHost
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from actors.runtime import Actor
 from actors.tracing import TracedModel, get_traceparent, start_tracing
-from actors.twin_host import TwinHost
 from ingestion.extraction.job import build_extractor
 from parley.llm.cached import CachedModel
 from parley.llm.metered import MeteredModel, UsageMeter
 from parley.llm.model import ProviderModel
-from parley.log import configure, current_scope
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
+from parley.system.log import configure, current_scope
 from parley.text.caches import start_cache_sweeper
 from serving.runtime.twin_hosts import build_twin_hosts
 

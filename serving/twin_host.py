@@ -12,21 +12,21 @@ from typing import Any
 
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
+from actors.host import HostedTwin
 from actors.local_stores import LocalStores
 from actors.remote import Invocation
 from actors.twin import Twin
 from actors.twin_actor import TwinInActor
-from actors.twin_host import HostedTwin
 from memory.journal.leases import PostgresSnapshots
-from memory.text_queue.store import TextQueue
+from memory.journal.text_queue import TextQueue
 from parley.errors import Fenced
-from parley.liveness import AsyncLazy
-from parley.llm.deadline import end_llm_time_on
+from parley.llm.cause import end_llm_time_on
 from parley.ports import Leases
 from parley.settings import Settings
+from parley.system.concurrency import AsyncLazy
 from serving.composition import Adapters, open_adapters
 from serving.twin_actor import build_local_dependencies, connect_to_host
-from serving.workers.values import schedule_values
+from serving.workers.periodic import schedule_values
 
 
 @dataclass(frozen=True)

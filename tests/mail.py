@@ -10,7 +10,7 @@ from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import Envelope
 from icalendar import Calendar
 
-from parley.processes import find_free_port
+from parley.system.processes import find_free_port
 from tests.e2e.server import wait_for
 
 

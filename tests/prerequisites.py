@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from parley.settings import Settings
-from serving.downloads import download_dependencies
+from serving.runtime.downloads import download_dependencies
 
 _DESELECTED = pytest.StashKey[Counter[str]]()
 

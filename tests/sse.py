@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from parley.client.sse import EventReader, ServerEvent
+from parley.client.calls import EventReader, ServerEvent
 
 
 def parse_events(chunks: Iterable[str]) -> Iterator[ServerEvent]:

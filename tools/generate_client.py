@@ -24,7 +24,7 @@ type Schema = dict[str, Any]
 _SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
 _JSON, _FORM, _EVENTS = "application/json", "multipart/form-data", "text/event-stream"
-_REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|public\.(ballots|moves|results))")  # `Person` needs tzdata
+_REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|rooms\.(debate|outcomes))")  # `Person` needs tzdata
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
 """{title}"""
 from __future__ import annotations
@@ -34,7 +34,7 @@ from typing import Any, Literal
 from pydantic import Field
 from parley.client import models
 from parley.client.calls import NOT_GIVEN, File, Model
-from parley.client.sse import ServerEvent
+from parley.client.calls import ServerEvent
 from parley.client.transports import operation, stream
 '''
 
@@ -178,7 +178,7 @@ class ClientGenerator:
 
 
 def _render_module(title: str, body: str) -> str:
-    shared = sorted(set(re.findall(r"\b(parley\.(?:public\.)?\w+)\.[A-Z]", body)))
+    shared = sorted(set(re.findall(r"\b(parley\.(?:rooms\.)?\w+)\.[A-Z]", body)))
     return _HEAD.format(title=title) + "".join(f"import {each}\n" for each in shared) + body
 
 

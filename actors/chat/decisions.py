@@ -13,11 +13,10 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult
 from actors.profile.citations import PROJECT
-from parley.answers import PageLink
-from parley.decisions import LoggedDecision
+from parley.chat import PageLink
+from parley.decisions import LinkedDecision, LoggedDecision
 from parley.profile.description import format_day
 from parley.records import Evidence
-from parley.succession import LinkedDecision
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap
 

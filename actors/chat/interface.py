@@ -9,13 +9,13 @@ from zoneinfo import ZoneInfo
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
 from actors.profile.citations import describe_entry
-from parley.answers import AnswerKind, PageLink, PickList
+from parley.chat import AnswerKind, PageLink, PickList
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
-from parley.style import StyleTally
 from parley.text.quotation import sanitise_name
+from parley.text.style import StyleTally
 
 TextSink = Callable[[str], Awaitable[object]]
 """Receives provisional pieces of an answer while it is written."""

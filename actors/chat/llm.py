@@ -18,7 +18,7 @@ from actors.chat.prompt import EvidenceItem, build_messages, describe_command_st
 from actors.chat.tool_calls import run_tool_round
 from actors.chat.workspace import join_results
 from actors.profile.citations import introduce_author, normalise_text
-from parley.answers import AnswerKind, PageLink
+from parley.chat import AnswerKind, PageLink
 from parley.commands import Command
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.answers import UNUSABLE, ask_and_read, compose_prompt, request_repair, require_numbers

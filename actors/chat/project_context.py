@@ -11,20 +11,14 @@ from graph.ontology import Relation
 from memory.retrieval.keyword_index import extract_terms
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
-from parley.events.project import (
-    CONVERSATION,
-    MessagePosted,
-    NoteAdded,
-    PassageShared,
-    ProjectText,
-)
+from parley.events.project import CONVERSATION, MessagePosted, NoteAdded, PassageShared, ProjectText
 from parley.identity import project_group
 from parley.journal import StoredEvent
-from parley.messages import Source
 from parley.posts import PLANNER, FoundText, TextQuery
 from parley.profile.withheld import remove_withheld
-from parley.proposals import Proposal
 from parley.records import Authorship, Evidence
+from parley.rooms.debate import Source
+from parley.rooms.proposals import Proposal
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
 from parley.text.sentences import BlockKind, split_blocks, split_sentences

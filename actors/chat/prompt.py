@@ -7,20 +7,14 @@ from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.workspace import ToolResult
-from actors.profile.citations import (
-    cite_appointment,
-    cite_calendar,
-    cite_entries,
-    cite_value,
-    describe_entry,
-)
+from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value, describe_entry
 from actors.profile.validity import is_outdated, list_stand_ins
 from actors.profile.voice import build_style_prompt
 from parley.ports import ChatMessage
-from parley.profile.account import ValueStatement
 from parley.profile.calendars import KnownBusy
 from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
+from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
 from parley.text.quotation import sanitise_name
 

@@ -25,12 +25,12 @@ from actors.chat.workspace import (
 from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry
-from parley.answers import Answer
-from parley.ballots import Rating
+from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
 from parley.ports import Tool
 from parley.profile.description import format_day
 from parley.records import Evidence
+from parley.rooms.ballots import Rating
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 

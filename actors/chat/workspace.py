@@ -7,10 +7,10 @@ from typing import Protocol, Self
 
 from pydantic import Field, model_validator
 
-from parley.answers import Answer, AnswerKind, PageLink, PickList
-from parley.ballots import Rating
+from parley.chat import Answer, AnswerKind, PageLink, PickList
 from parley.ports import Tool
 from parley.records import Evidence
+from parley.rooms.ballots import Rating
 
 _MAX_DAYS = 31
 

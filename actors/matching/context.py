@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from parley.llm.answers import compose_prompt
-from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated, restore_reasons
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
+from parley.profile.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
 from parley.profile.wording import word_statement

@@ -6,15 +6,15 @@ from datetime import UTC, datetime
 
 from actors.matching.judgement import judge_options
 from actors.matching.offline import OfflineMatcher
-from parley.estimates import NOTHING_KNOWN
 from parley.llm.job import Job
-from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel
 from parley.profile.assessment import build_check
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.estimates import NOTHING_KNOWN
 from parley.profile.food import Allergy, Diet
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence

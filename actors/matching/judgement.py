@@ -32,9 +32,15 @@ from actors.matching.prompts import (
 from actors.matching.tables import screen_option
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.errors import LlmTooLarge, LlmUnavailable
-from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Estimate, add_up, to_probability
 from parley.llm.answers import ask_and_read, require_numbers
-from parley.matching import (
+from parley.options import NO_OPINION
+from parley.ports import ChatModel
+from parley.profile.assessment import Assessment, build_check, build_passage_check
+from parley.profile.base import Finding
+from parley.profile.entries import ProfileEntry
+from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Estimate, add_up, to_probability
+from parley.profile.food import Allergy, Diet
+from parley.profile.matching import (
     MatchOption,
     MatchRequest,
     MatchResult,
@@ -44,15 +50,9 @@ from parley.matching import (
     is_only_a_time,
     list_open_constraints,
 )
-from parley.options import NO_OPINION
-from parley.ports import ChatModel
-from parley.profile.assessment import Assessment, build_check, build_passage_check
-from parley.profile.base import Finding
-from parley.profile.entries import ProfileEntry
-from parley.profile.food import Allergy, Diet
 from parley.profile.time import Availability
+from parley.system.concurrency import run_scoring
 from parley.text.words import collect_stems
-from parley.threads import run_scoring
 
 BATCH_SIZE = 32
 """Options per call. Each call repeats the evidence and the debate. A plan or a mediator's text is read whole."""

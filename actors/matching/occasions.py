@@ -12,8 +12,8 @@ from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.profile.scope import QUESTION, Fit, Fits
-from parley.proposals import Proposal
 from parley.records import Value
+from parley.rooms.proposals import Proposal
 
 _MAX_OPTION_CHARS = 300
 _PROMPT = """\

@@ -10,17 +10,18 @@ from typing import NamedTuple
 
 from actors.matching.tables import check_limits, screen_option
 from parley.attributes import MAX_AMOUNT
-from parley.candidates import build_candidate, derive_candidate_id
-from parley.estimates import Estimate, add_up, cite, quote_person
-from parley.matching import MatchOption, MatchRequest, MatchResult, is_only_a_time
+from parley.issues.request import build_candidate, derive_candidate_id
 from parley.options import EVEN_ODDS, Candidate
 from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import CheckContext
 from parley.profile.entries import ProfileEntry
+from parley.profile.estimates import Estimate, add_up, cite, quote_person
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, is_only_a_time
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
+from parley.system.concurrency import run_scoring
 from parley.text.labels import (
     MEALS,
     OUTINGS,
@@ -33,7 +34,6 @@ from parley.text.labels import (
 )
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
-from parley.threads import run_scoring
 
 PROFILE_STEMS = collect_stems("profile field")
 

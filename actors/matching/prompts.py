@@ -3,7 +3,7 @@
 from pydantic import Field
 
 from parley.attributes import Category, Price
-from parley.estimates import Basis
+from parley.profile.estimates import Basis
 from parley.records import Value
 
 DATA_ONLY = """\

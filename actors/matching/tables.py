@@ -8,7 +8,12 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from parley.attributes import TOPICS, ConstraintCheck, ConstraintStatus, Topic
-from parley.matching import (
+from parley.profile.access import AccessNeed
+from parley.profile.assessment import Assessment, build_check
+from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.entries import ProfileEntry
+from parley.profile.food import Allergy, Diet
+from parley.profile.matching import (
     MatchOption,
     MatchRequest,
     Screening,
@@ -17,11 +22,6 @@ from parley.matching import (
     is_only_a_time,
     list_open_constraints,
 )
-from parley.profile.access import AccessNeed
-from parley.profile.assessment import Assessment, build_check
-from parley.profile.conditions import Conditional, TextConstraint
-from parley.profile.entries import ProfileEntry
-from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.text.durations import parse_minutes, remove_durations

@@ -6,10 +6,9 @@ from contextlib import suppress
 from itertools import dropwhile
 from zoneinfo import ZoneInfo
 
-from parley.profile.bookings import Booking, Slot, derive_event_uid
-from parley.profile.calendars import KnownBusy
-from parley.proposals import Proposal
-from parley.questions import Issue
+from parley.issues import Issue
+from parley.profile.calendars import Booking, KnownBusy, Slot, derive_event_uid
+from parley.rooms.proposals import Proposal
 from parley.schedule import Interval
 
 _DERIVED_UID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")

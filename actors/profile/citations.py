@@ -6,12 +6,12 @@ from functools import lru_cache
 from zoneinfo import ZoneInfo
 
 from parley.events.project import CONVERSATION
-from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
+from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
 from parley.text.words import split_words

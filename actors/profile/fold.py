@@ -6,10 +6,10 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from actors.profile.account import ValueSummaryState
 from actors.profile.bookings import find_event_uid
 from actors.profile.told import ToldState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
+from actors.profile.value_summary import ValueSummaryState
 from actors.profile.voice import WritingSample, derive_tuning
 from parley.events.base import Erased, ProjectScoped
 from parley.events.chat import AnswerRated, MessageAnswered, MessageSent, SessionSummarised
@@ -40,12 +40,10 @@ from parley.events.twin import (
 )
 from parley.identity import derive_id, make_chat_key
 from parley.journal import StoredEvent
-from parley.profile.bookings import Booking
-from parley.profile.calendars import CalendarSpan, KnownBusy
+from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
-from parley.profile.decisions import Decision
+from parley.profile.decisions import AnswerRating, Decision
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
-from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
 from parley.rooms.debate import SpeakingMode

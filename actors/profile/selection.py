@@ -9,12 +9,12 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from actors.profile.validity import get_category, stands_in
+from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.profile.tastes import Preference
-from parley.proposals import Proposal
-from parley.questions.time import TimeIssue
+from parley.rooms.proposals import Proposal
 from parley.schedule import load_zone, span_days
 from parley.text.labels import (
     MEALS,

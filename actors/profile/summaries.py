@@ -21,10 +21,10 @@ from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
-from parley.style import find_own_sentences
-from parley.style.forms import PERSONAL, SLANG
 from parley.text.locale import get_locale
 from parley.text.quotation import FIRST_PERSON, quote_text
+from parley.text.style import find_own_sentences
+from parley.text.style_forms import PERSONAL, SLANG
 from parley.text.words import fold_text, list_content_words, split_words, stem
 
 MAX_SENTENCES = 3

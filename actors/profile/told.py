@@ -4,13 +4,13 @@ from collections.abc import Mapping
 
 from pydantic import BaseModel, Field
 
-from parley.disclosure import DisclosureRecord, Reach
 from parley.events.chat import MessageSent
 from parley.events.twin import ConsentChanged, Corrected, Disclosed, DisclosureWithdrawn, Forgotten, PreferenceStated
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
 from parley.posts import derive_post_id
 from parley.profile.entries import Statement
+from parley.rooms.debate import DisclosureRecord, Reach
 
 
 class Told(BaseModel):

@@ -13,13 +13,12 @@ from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated, WordsPosted
 from parley.journal import StoredEvent
+from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
 from parley.profile.entries import Profile
-from parley.profile.ratings import AnswerRating, Manner, VoiceRequest
 from parley.profile.tastes import Preference
 from parley.records import Evidence
-from parley.style import StyleTally, describe_style
-from parley.style.description import measure_formality, measure_median_length
 from parley.text.quotation import split_by_author, split_quotable
+from parley.text.style import StyleTally, describe_style, measure_formality, measure_median_length
 
 _MAX_SAMPLE_TEXTS, _MAX_SAMPLE_CHARS = 100, 10_000
 _MIN_QUOTES = 5

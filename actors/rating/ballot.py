@@ -11,17 +11,17 @@ from actors.rating.conflicts import digest_limits
 from actors.rating.evaluation import Checked, Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
-from parley.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
-from parley.matching import MatchOption, assess_typed
+from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.entries import Profile
+from parley.profile.matching import MatchOption, assess_typed
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.proposals import Proposal
-from parley.questions.time import TimeIssue
-from parley.threads import run_scoring
-from parley.topics import find_topics
+from parley.rooms.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics
+from parley.system.concurrency import run_scoring
 
 _MAX_WINDOW_DAYS = 400
 _DEFAULT_WINDOW = timedelta(weeks=4)

@@ -12,11 +12,10 @@ from actors.matching.tables import check_limits
 from actors.rating import plans
 from actors.rating.workload import check_workload, list_capacities
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import Clash, Veto
-from parley.candidates import names_candidate
-from parley.estimates import Estimate, add_up, cite
-from parley.matching import MatchOption, MatchRequest, assess_typed
-from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
+from parley.issues.plan import PlanIssue
+from parley.issues.request import names_candidate
 from parley.options import Candidate, Option
 from parley.profile.agenda import assess_time, has_stated_hours
 from parley.profile.answers import apply_answers
@@ -24,17 +23,17 @@ from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import NOT_FREE
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
+from parley.profile.estimates import Estimate, add_up, cite
 from parley.profile.facts import Knowledge
+from parley.profile.matching import MatchOption, MatchRequest, assess_typed
 from parley.profile.money import PriceLimit
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
-from parley.questions.plan import PlanIssue
+from parley.rooms.ballots import Clash, Veto
+from parley.rooms.proposals import AWAKE, NIGHT_EVIDENCE, Proposal, list_outside, list_sittings
+from parley.rooms.topics import find_topics, find_topics_by_issue
 from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
 from parley.text.prices import parse_prices
 from parley.text.sentences import split_sentences
 from parley.text.times import parse_times
-from parley.topics import find_topics, find_topics_by_issue
 
 _CONVENIENT = (time(8), time(21, 30))
 _SAMPLE_PERIOD = timedelta(weeks=4)  # of a recurrence

@@ -11,8 +11,8 @@ from actors.profile.validity import get_category, stands_in
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
-from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
+from parley.issues import Issue
 from parley.options import Candidate
 from parley.profile.base import CheckContext
 from parley.profile.description import format_period
@@ -21,8 +21,8 @@ from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue
-from parley.questions import Issue
 from parley.records import Evidence
+from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.schedule import load_zone
 
 _STRONG_DISLIKE = -0.8

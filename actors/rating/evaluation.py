@@ -17,10 +17,13 @@ from actors.rating.checks import build_bare_request, check_issue, doubt_wording,
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
-from parley.ballots import BASE_IMPORTANCE, PrivateRating, Veto
 from parley.errors import LlmError, LlmFailure
-from parley.estimates import Estimate
-from parley.matching import (
+from parley.issues import Issue
+from parley.options import Candidate, Option
+from parley.profile.assessment import Assessment
+from parley.profile.entries import Profile
+from parley.profile.estimates import Estimate
+from parley.profile.matching import (
     PLAN_EVIDENCE_SCALE,
     MatchOption,
     MatchRequest,
@@ -29,14 +32,11 @@ from parley.matching import (
     Passage,
     TextCheck,
 )
-from parley.options import Candidate, Option
-from parley.profile.assessment import Assessment
-from parley.profile.entries import Profile
-from parley.proposals import Proposal
-from parley.questions import Issue
 from parley.records import Evidence
-from parley.threads import run_scoring
-from parley.topics import find_topics
+from parley.rooms.ballots import BASE_IMPORTANCE, PrivateRating, Veto
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics
+from parley.system.concurrency import run_scoring
 
 
 @dataclass(frozen=True)

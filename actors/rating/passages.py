@@ -12,9 +12,9 @@ from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import keep_statements
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
-from parley.matching import Passage
 from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.matching import Passage
 from parley.profile.tastes import Preference
 from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_statements, remove_withheld

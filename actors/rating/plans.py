@@ -3,18 +3,18 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from parley.attributes import ConstraintCheck
-from parley.ballots import Objection, ObjectionKind
-from parley.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
+from parley.issues.plan import PLAN_DATES, PLAN_TOTAL, Plan
 from parley.options import Candidate
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.base import CheckContext
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
+from parley.profile.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
 from parley.profile.facts import Knowledge
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.questions.plan import PLAN_DATES, PLAN_TOTAL, Plan
+from parley.rooms.ballots import Objection, ObjectionKind
 from parley.text.labels import MEALS, TRIPS, categorise_terms, read_label
 
 _OPPOSED_BELOW = 2.0

@@ -9,19 +9,20 @@ from actors.matching.context import build_messages, number_items, select_evidenc
 from actors.matching.occasions import judge_occasions
 from actors.matching.offline import find_likes, select_candidates
 from actors.matching.prompts import PROPOSE_PROMPT, Idea, Ideas
-from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluation, Evaluator
+from actors.rating.precedents import list_earlier_choices
 from parley.attributes import OptionAttributes
-from parley.ballots import BaseRating
-from parley.candidates import build_candidate
 from parley.context import describe_checks
-from parley.context_checks import add_facts, check_choices
 from parley.identity import derive_id
+from parley.issues import Issue
+from parley.issues.choice import ChoiceIssue
+from parley.issues.request import build_candidate
+from parley.issues.time import TimeIssue
+from parley.issues.yes_no import YesNoIssue, type_standard_answers
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
-from parley.matching import MatchOption, MatchRequest, assess_typed
 from parley.options import EVEN_ODDS, Candidate, Choice, Option
 from parley.ports import ChatModel
 from parley.profile.agenda import check_interval
@@ -29,16 +30,15 @@ from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, R
 from parley.profile.description import format_period
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.choice import ChoiceIssue
-from parley.questions.time import TimeIssue
-from parley.questions.yes_no import YesNoIssue, type_standard_answers
-from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
+from parley.profile.matching import MatchOption, MatchRequest, assess_typed
+from parley.rooms.ballots import BaseRating
+from parley.rooms.context_checks import add_facts, check_choices
+from parley.rooms.proposals import Proposal
+from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
 from parley.schedule import Interval, Period, load_zone, span_days
+from parley.system.concurrency import run_scoring
 from parley.text.labels import TRIPS, find_categories
 from parley.text.times import parse_times
-from parley.threads import run_scoring
 
 ISSUE_NAME = "choice"
 _MAX_IDEAS, _MAX_LIKES = 3, 4

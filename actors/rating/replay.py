@@ -3,10 +3,10 @@
 from dataclasses import replace
 from datetime import datetime
 
-from actors.prediction.faithfulness import measure_top1
 from actors.rating.evaluation import Evaluator
+from actors.rating.faithfulness import measure_top1
 from parley.profile.entries import Profile
-from parley.proposals import Proposal
+from parley.rooms.proposals import Proposal
 
 
 async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: Proposal) -> list[float]:

@@ -8,25 +8,24 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import NamedTuple
 
-from actors.prediction.precedents import apply_same_decisions
 from actors.rating import plans
 from actors.rating.checks import find_inconvenient
+from actors.rating.precedents import apply_same_decisions
 from parley.attributes import ConstraintCheck
-from parley.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
-from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, quote_person
-from parley.matching import MatchOption, has_time
-from parley.night import NIGHT_EVIDENCE
+from parley.issues import Issue
+from parley.issues.plan import PlanIssue
 from parley.options import EVEN_ODDS, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.profile.assessment import Assessment
 from parley.profile.base import Constraint
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
+from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, quote_person
 from parley.profile.food import Diet
+from parley.profile.matching import MatchOption, has_time
 from parley.profile.time import Availability
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.plan import PlanIssue
-from parley.threads import run_scoring
+from parley.rooms.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
+from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
+from parley.system.concurrency import run_scoring
 
 SPILLOVER = 0.4
 """How much wanting a task counts against giving it to somebody else, and the other way round."""

@@ -6,17 +6,16 @@ from math import ceil
 from typing import Literal
 
 from parley.attributes import ConstraintCheck
-from parley.ballots import Ballot
-from parley.bands import round_down_to_scale
+from parley.issues.assignment import MAX_EXTRA_WEEKS
+from parley.issues.plan import Plan, find_days
 from parley.options import Candidate, Choice
 from parley.profile.assessment import build_calendar_check, build_check
 from parley.profile.base import Finding
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import FEWEST_DAYS, compute_working_hours
 from parley.profile.work import Capacity
-from parley.proposals import Proposal
-from parley.questions.assignment import MAX_EXTRA_WEEKS
-from parley.questions.plan import Plan, find_days
+from parley.rooms.ballots import Ballot, round_down_to_scale
+from parley.rooms.proposals import Proposal
 from parley.schedule import SERIES_HORIZON, Interval, Period, load_zone, span_days
 
 _DAYS = {"day": 1, "week": 7, "month": 30}

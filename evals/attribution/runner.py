@@ -11,13 +11,13 @@ from typer import BadParameter
 
 from evals.attribution.scoring import Credit, JudgedMessage, MessageOutcome, SpeakerLabels, judge_messages
 from evals.bench import Bench
-from ingestion.events.attribution import find_provenance
-from ingestion.events.drafts import UploadContext
+from ingestion.events.chunking import find_provenance
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.registry import parse_file
-from parley.extraction import Author, SourceText
+from parley.profile.extraction import Author, SourceText
 from parley.text.quotation import split_by_author
 from scenarios.reporting import Figures, Progress, print_table
 

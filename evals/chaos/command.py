@@ -19,8 +19,8 @@ from evals.chaos.people import PEOPLE, TIMEOUT_S, AcceptedRequests, ChaosWorkloa
 from evals.chaos.victims import RESTARTS_RAY, SUPERVISOR, VICTIMS, cycle_shuffled, kill_process
 from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.client import ClientError
-from parley.processes import find_free_port
 from parley.settings import BASE_FOLDER
+from parley.system.processes import find_free_port
 
 TARGET_OUTAGE_S = 5.0
 """The target for every kill that leaves Ray alive."""

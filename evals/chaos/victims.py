@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
 from evals.temporary_server import TemporaryServer, wait_until
-from parley.processes import ProcessId, list_process_tree, read_command_line
+from parley.system.processes import ProcessId, list_process_tree, read_command_line
 
 
 def _find(marker: str, server: TemporaryServer) -> list[int]:

@@ -29,10 +29,10 @@ from parley.events.project import MessagePosted
 from parley.events.room import ResultReached
 from parley.identity import derive_id, new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.messages import Message
 from parley.posts import build_message_events
 from parley.records import Value
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Message
 from parley.rooms.submissions import Vote
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

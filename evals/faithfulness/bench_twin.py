@@ -14,13 +14,13 @@ from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.clock import FixedClock
 from parley.events.twin import ChoiceMade
-from parley.extraction import Author
 from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatModel, FactGraph, MemoryStore
 from parley.profile.decisions import Decision, RatedOption
-from parley.recommendations import RecommendationRecord, RecommendationRequest
+from parley.profile.extraction import Author
 from parley.records import Evidence
+from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
 from scenarios.volatile_import import parse_upload
 from scenarios.volatile_twin import VolatileTwin
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from scenarios.studies.comparison import export_svg, open_figure
+from scenarios.studies.results import export_svg, open_figure
 
 type Point = tuple[float, float]
 

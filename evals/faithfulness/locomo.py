@@ -25,14 +25,14 @@ from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from graph import embedded_falkordb
 from ingestion.entities import EntityExtractor
-from ingestion.entities.spacy_pipeline import SpacyExtractor
-from ingestion.events.drafts import UploadContext
+from ingestion.entities.chain import SpacyExtractor
 from ingestion.events.items import DocumentItems
 from ingestion.events.mentions import build_mention_events, select_texts
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
-from memory.retrieval.mem0_recall import Mem0Store
+from memory.retrieval.mem0_store import Mem0Store
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
 from parley.journal import select

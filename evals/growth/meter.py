@@ -17,8 +17,8 @@ from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.postgres import parse_statements
-from parley.processes import list_process_tree
 from parley.settings import REPOSITORY
+from parley.system.processes import list_process_tree
 
 type Usage = defaultdict[tuple[str, str], float]
 """Amounts by figure and by the SQL statement that caused them, or "" for none."""

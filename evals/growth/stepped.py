@@ -166,13 +166,13 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
         host = get_actor(hosts.settings, PROJECTOR, SteppedHost, hosts)
         replacements = {
             "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
-            "serving.monitoring.requests.RequestCounter.flush_periodically": AsyncMock(),
-            "serving.services.portability._PROJECTION_WAIT_S": 0,
+            "serving.request_counter.RequestCounter.flush_periodically": AsyncMock(),
+            "serving.api.erasure._PROJECTION_WAIT_S": 0,
             "negotiation.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "actors.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
-            "parley.batching.BATCH_SIZE": 1,
+            "parley.system.concurrency.BATCH_SIZE": 1,
         }
         for target, replacement in replacements.items():
             stack.enter_context(patch(target, replacement))

@@ -12,8 +12,7 @@ import numpy as np
 from evals.bench import Bench
 from evals.negotiation.scoring import OURS, Result, Scores, run_tasks
 from scenarios.reporting import Progress
-from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import Game, build_issues, generate_game
+from scenarios.simulation.games import Delegate, Game, build_issues, generate_game
 from scenarios.simulation.policy import LIES, Liar, Lie, veto_falsely
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.data import Respondent
-from parley.estimates import Estimate
 from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE
+from parley.profile.estimates import Estimate
 from parley.records import Value
 from parley.rooms.submissions import MAX_SCORE
 

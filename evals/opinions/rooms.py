@@ -25,10 +25,10 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns
 from parley.clock import FixedClock
-from parley.outcomes import Question
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.ports import ChatModel
-from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import WEEK_S
+from parley.rooms.outcomes import Question
 from parley.rooms.submissions import MAX_SCORE, Submission
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import configure_simulation

@@ -15,8 +15,8 @@ from evals.opinions import everyday, rooms
 from evals.opinions.data import Respondent, read_respondents
 from evals.opinions.people import Prediction, Twins, ask_twin, convert_probabilities, read_directly
 from evals.opinions.scoring import Trial, grade_calibration, grade_confidence, grade_order
-from parley.estimates import Basis
 from parley.llm.model import ProviderModel
+from parley.profile.estimates import Basis
 from parley.rooms.submissions import MAX_SCORE
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM

@@ -15,8 +15,8 @@ import numpy as np
 from evals.opinions.data import Respondent
 from evals.opinions.intervals import estimate_ratio
 from evals.opinions.people import Prediction
-from parley.estimates import Basis, Estimate
 from parley.options import EVEN_ODDS, NO_OPINION
+from parley.profile.estimates import Basis, Estimate
 from scenarios.reporting import Figures
 
 CONFIDENT = 0.8

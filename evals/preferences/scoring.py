@@ -13,8 +13,8 @@ from typing import TextIO
 from evals.bench import Bench
 from evals.preferences.labels import MAX_EXTRA_FACT_WORDS, MAX_EXTRA_WORDS, Case, Label, is_about, read_cases
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from parley.extraction import Author, SourceText
 from parley.profile.entries import Statement
+from parley.profile.extraction import Author, SourceText
 from parley.profile.tastes import Opinion
 from scenarios.reporting import Figures, Progress, print_table
 

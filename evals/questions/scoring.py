@@ -13,17 +13,17 @@ from typing import Literal
 import yaml
 
 from evals.bench import Bench, compute_ratio
-from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.issues import apply_budget
 from negotiation.parsing.job import build_parser
 from parley.errors import LlmRefusal, LlmUnusable, RequestError
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
+from parley.issues.base import ListIssue
+from parley.issues.time import TimeIssue
 from parley.llm.model import ProviderModel
 from parley.options import Candidate
 from parley.ports import ChatModel
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
-from parley.questions.base import ListIssue
-from parley.questions.time import TimeIssue
 from parley.records import Value
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM

@@ -21,8 +21,8 @@ from evals.prose import ProseGenerator
 from evals.scale import plain_mem0
 from evals.scale.load import JsonRequest, ServerStopwatch, send_requests, wait_until_idle
 from evals.temporary_server import TemporaryServer
-from parley.log import LOG_FILE
-from parley.processes import list_process_tree
+from parley.system.log import LOG_FILE
+from parley.system.processes import list_process_tree
 
 RATES = (5, 10, 15, 25, 40)
 """Offered requests a second."""

@@ -12,8 +12,8 @@ from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generat
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from evals.scale.rooms import hold_room
 from evals.temporary_server import Installation, TemporaryServer, temporary_server
-from memory.encoders.bpe import count_tokens
 from memory.encoders.embedding import LocalEmbedder
+from memory.encoders.tokenizer import count_tokens
 from parley.clock import SystemClock
 
 _DISH = "Roasted peanuts"

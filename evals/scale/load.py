@@ -13,7 +13,7 @@ import aiohttp
 import psutil
 
 from evals.temporary_server import TemporaryServer, wait_until
-from parley.processes import list_process_tree
+from parley.system.processes import list_process_tree
 
 type JsonRequest = tuple[str, str, object]
 """A method, a path and a JSON body."""

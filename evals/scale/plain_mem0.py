@@ -9,8 +9,8 @@ from typing import Any
 
 from memory import embedded_postgres
 from memory.encoders.embedding import make_embedder
-from parley.compat import bind_serve_replica_to_loopback, disable_mem0_spacy
 from parley.settings import load_settings
+from parley.system.compat import bind_serve_replica_to_loopback, disable_mem0_spacy
 
 ROUTE = "/plain-mem0"
 

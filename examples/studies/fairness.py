@@ -7,8 +7,8 @@ from statistics import fmean
 from typing import override
 
 from negotiation.mediator import Briefing
-from parley.ballots import Rating
 from parley.options import make_option
+from parley.rooms.ballots import Rating
 from parley.rooms.debate import Line, Text
 from scenarios.studies import Trial, TwinPolicy
 

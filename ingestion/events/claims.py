@@ -8,15 +8,15 @@ from collections import ChainMap, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
-from ingestion.events.attribution import find_provenance
-from ingestion.events.drafts import build_event
+from ingestion.events.chunking import find_provenance
+from ingestion.events.upload import build_event
 from ingestion.events.versions import hash_parts
 from parley.events.imports import NEVER, TextImported
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
-from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.claims import fingerprint_claim, identify_claim
 from parley.profile.entries import Correction, DatedBy, Statement
+from parley.profile.extraction import Author, ExtractedStatement, SourceText
 from parley.profile.unread import Unread
 from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
 

@@ -8,22 +8,20 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property
 
-from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
-from ingestion.events.authorship import DocumentAuthorship, build_item_id
-from ingestion.events.chunking import Wordpieces, split_passages
+from ingestion.events.authorship import DocumentAuthorship, build_item_id, normalize_name
+from ingestion.events.chunking import Provenance, Wordpieces, attribute_passages, find_provenance, split_passages
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_event, build_preference_event, shorten_key
-from ingestion.events.names import normalize_name
 from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first
 from ingestion.events.statements import build_document_source
+from ingestion.events.upload import UploadContext, build_event, build_preference_event, shorten_key
 from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_request
 from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, StructuredFact
 from parley.events.imports import NEVER, AppointmentImported, ItemImported, ReplyLinks, Revision
-from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.profile.calendars import Busy
 from parley.profile.entries import DatedBy, Statement
+from parley.profile.extraction import ExtractedStatement, SourceText
 from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.text.temporal.written_dates import to_aware_datetime

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from itertools import groupby
 
 from ingestion.entities import EntityExtraction
-from ingestion.events.drafts import shorten_key
+from ingestion.events.upload import shorten_key
 from ingestion.events.versions import get_item_id
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
@@ -16,7 +16,7 @@ from memory.retrieval.windows import MIN_BULK_MESSAGES
 from parley.events.imports import ChunkImported, EntitiesFound, ItemImported, LocatedEntity, TextImported
 from parley.identity import twin_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.log import bind_scope
+from parley.system.log import bind_scope
 from parley.text.sentences import ByteOffsets
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.

@@ -6,16 +6,16 @@ Keys depend only on content, never on the order of imports.
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
+from itertools import groupby
 from typing import Literal
 
 from pydantic import AwareDatetime
 
-from ingestion.events.attribution import attribute_passages, find_provenance
 from ingestion.events.authorship import find_document_provenance
-from ingestion.events.chunking import Wordpieces, split_chunks
-from ingestion.events.drafts import UploadContext, build_event
+from ingestion.events.chunking import Wordpieces, attribute_passages, find_provenance, split_chunks
 from ingestion.events.items import DocumentItems, build_appointment_events, list_replaceable_items
 from ingestion.events.statements import build_document_source, locate_notes
+from ingestion.events.upload import UploadContext, build_event, shorten_key
 from ingestion.extraction.privacy import find_private_spans, is_amendment, is_private, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
@@ -23,11 +23,13 @@ from memory.journal.uploads import FileContents
 from parley.commands import find_named_secret
 from parley.events.base import ByteRange
 from parley.events.chat import ButtonCall, MessageSent
-from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported
-from parley.extraction import Author, SourceText
-from parley.identity import make_chat_key
+from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported, ItemImported, TextImported
+from parley.events.project import DocumentShared, PassageShared
+from parley.identity import make_chat_key, project_address
 from parley.journal import NewEvent, select_events
+from parley.profile.extraction import Author, SourceText
 from parley.records import Value
+from parley.text.quotation import split_by_author
 from parley.text.sentences import ByteOffsets
 from parley.text.temporal.written_dates import to_aware_datetime
 
@@ -227,3 +229,66 @@ def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[dat
         yield from (event.start, event.end)
     if document.dated is not None:
         yield to_aware_datetime(document.dated, upload.timezone)
+
+
+def build_shared_events(project: str, person: str, events: Sequence[NewEvent]) -> list[NewEvent]:
+    """Build a project's events from a person's, leaving out private items and sentences."""
+    stream, shared = project_address(project), list[NewEvent]()
+    for new in events:
+        match new.event:
+            case DocumentImported(sha256=sha256, name=name, is_dated=is_dated):
+                event = DocumentShared(person=person, sha256=sha256, name=name, is_dated=is_dated)
+                key = f"document:{person}:{sha256}"
+                shared.append(NewEvent(stream=stream, key=key, occurred_at=new.occurred_at, event=event))
+            case ChunkImported() | ItemImported(private=False) as source:
+                shared += _share_text(stream, person, new, source)
+    return shared
+
+
+def build_passage_key(person: str, source: TextImported) -> str:
+    """Return the key of the first passage that a person shares of a text. Further ones add their number."""
+    if isinstance(source, ChunkImported):
+        return f"context:{person}:{source.sha256}:{source.number}"
+    return f"context:{person}:item:{shorten_key(source.revision.item)}:{source.revision.digest}"
+
+
+def _share_text(stream: str, person: str, new: NewEvent, source: TextImported) -> Iterator[NewEvent]:
+    if isinstance(source, ChunkImported):
+        page, author = source.page, None
+    else:
+        page, author = None, source.other_author
+    dates = _find_date_changes(source)
+    for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
+        at = next((at for begin, at in reversed(dates.items()) if begin <= start), new.occurred_at)
+        event = PassageShared(
+            person=person,
+            speaker=person if own else author,
+            sha256=source.sha256,
+            name=source.name,
+            text=text,
+            start=start,
+            end=end,
+            page=page,
+            dated_by=source.dated_by if at == new.occurred_at else "header",
+        )
+        key = build_passage_key(person, source) + (f":{number}" if number else "")
+        yield NewEvent(stream=stream, key=key[:512], occurred_at=at, event=event)
+
+
+def _find_date_changes(source: TextImported) -> dict[int, datetime]:
+    """Map each byte offset at which the passage date changes to the new date."""
+    days = groupby(source.passages, key=lambda passage: passage.written_at)
+    return {next(passages).start: at for at, passages in days if at}
+
+
+def _split_public_text(source: TextImported, date_changes: Iterable[int]) -> Iterator[tuple[str, int, int, bool]]:
+    """Yield (text, start, end, own) for non-private text, split where the author or date changes."""
+    data, begin = source.text.encode(), source.start
+    others = [(passage.start, passage.end) for passage in source.passages if not passage.own]
+    gaps = [(offset, offset) for offset in (*date_changes, source.end)]
+    if isinstance(source, ChunkImported):
+        gaps += source.private_ranges
+    position = begin
+    for start, end in sorted(gaps):
+        yield from split_by_author(data[position - begin : start - begin].decode(), position, others)
+        position = max(position, end)

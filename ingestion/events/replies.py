@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from ingestion.parsers.base import Item, ReplyTo
 from parley.events.imports import ReplyLinks
-from parley.extraction import SourceText
 from parley.posts import CONTEXT_MESSAGES
+from parley.profile.extraction import SourceText
 from parley.text.sentences import has_question_mark
 
 _CONTEXT_CHARS = 300

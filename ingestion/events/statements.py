@@ -1,18 +1,21 @@
 """The texts of a document to extract from, and the events for what was extracted."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import datetime
 
 from ingestion.events.authorship import is_own_text
 from ingestion.events.chunking import find_page
-from ingestion.events.drafts import UploadContext, build_preference_event
+from ingestion.events.upload import UploadContext, build_preference_event
+from ingestion.extraction.job import build_extractor
+from ingestion.extraction.offline.extractor import link_endings
 from ingestion.parsers.base import CalendarNote, ParsedDocument
+from memory.journal.file_queries import FileQueries
 from parley.events.imports import NoteRange
 from parley.events.twin import PreferenceStated
-from parley.extraction import ExtractedStatement, SourceText
-from parley.journal import NewEvent
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.access import AccessNeed
-from parley.profile.entries import Statement
+from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.unread import Unread
@@ -21,6 +24,9 @@ from parley.text.quotation import FIRST_PERSON
 from parley.text.temporal.written_dates import to_aware_datetime
 
 _NOTE_CONTEXT = "A note on one calendar event"
+
+type FoldEntries = Callable[[Author, Sequence[StoredEvent]], Sequence[ProfileEntry]]
+"""Folds a person's events into their current entries."""
 
 
 def build_document_source(document: ParsedDocument, upload: UploadContext) -> SourceText:
@@ -92,3 +98,13 @@ def outlasts_event(statement: Statement) -> bool:
     """Return whether a statement in a calendar note is lasting. Offline, times, prices and errands never are."""
     is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference | Unread)
     return statement.origin == "llm" or (is_lasting and FIRST_PERSON.search(statement.quote) is not None)
+
+
+async def read_offline(
+    texts: Sequence[SourceText], author: Author, journal: FileQueries, fold: FoldEntries
+) -> Extraction:
+    """Return what the texts state, as if the extractor had been given the author's whole profile."""
+    found = await build_extractor(None).extract([each.replace(ahead_of_history=True) for each in texts], author)
+    endings = [each.statement for each in found.statements if each.statement.is_ending]
+    known = fold(author, await journal.read_claims(endings)) if endings else ()
+    return found.replace(statements=link_endings(found.statements, texts, known))

@@ -6,18 +6,17 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_preference_event
 from ingestion.events.items import add_origin
-from ingestion.events.normalise import mark_private
+from ingestion.events.normalise import build_shared_events, mark_private
 from ingestion.events.replies import EarlierMessage, add_context
-from ingestion.events.shared_context import build_shared_events
 from ingestion.events.statements import build_note_source, outlasts_event
+from ingestion.events.upload import UploadContext, build_preference_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
 from parley.events.twin import PreferenceStated
-from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement
+from parley.profile.extraction import ExtractedStatement, SourceText
 from parley.records import Span
 
 

@@ -6,11 +6,11 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import GREETING, MAIL_HEADER, find_foreign_spans
-from ingestion.extraction.offline.fields import is_field
+from ingestion.extraction.offline.segments import is_field
 from ingestion.extraction.spans import blank_spans
-from ingestion.voices.names import is_about_others, is_field_name, is_person_name
-from memory.encoders.bpe import count_tokens
-from parley.extraction import Author
+from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name
+from memory.encoders.tokenizer import count_tokens
+from parley.profile.extraction import Author
 from parley.text.detect import detect_language
 from parley.text.words import LETTERS, STOP_WORDS, fold_text, split_words
 

@@ -2,8 +2,8 @@
 
 from datetime import date, datetime, timedelta
 
+from ingestion.extraction.attribution import find_posts
 from ingestion.extraction.spans import flatten
-from ingestion.extraction.threads import find_posts
 from parley.text.sentences import Block, BlockKind, split_blocks
 from parley.text.temporal.month_names import parse_foreign_date
 from parley.text.temporal.written_dates import (

@@ -17,13 +17,13 @@ from pydantic import Field
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.spans import blank_spans, overlaps
-from parley.extraction import Author, Caution, ExtractedStatement, SourceText
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
+from parley.profile.base import ExtractedClaim, More
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Statement
-from parley.profile.extracted import ExtractedClaim, More
+from parley.profile.extraction import Author, Caution, ExtractedStatement, SourceText
 from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning

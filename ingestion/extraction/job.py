@@ -12,10 +12,10 @@ from ingestion.extraction.grounding import ByteRange
 from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from parley.errors import TwinError
-from parley.extraction import Author, Caution, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference

@@ -9,10 +9,10 @@ from zoneinfo import ZoneInfo
 
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from parley.errors import LlmTooLarge
-from parley.extraction import Author, SourceText
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
+from parley.profile.extraction import Author, SourceText
 from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
 from parley.text.sentences import has_question_mark

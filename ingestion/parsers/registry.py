@@ -8,15 +8,20 @@ from datetime import date, datetime, timedelta
 from pathlib import PurePosixPath
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.assistants.exports import AssistantJsonParser
-from ingestion.parsers.assistants.pages import AssistantTextParser, CopilotParser, GeminiPageParser
-from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, RejectedInputError, ValidatingParser
+from ingestion.parsers.assistants import AssistantJsonParser, AssistantTextParser, CopilotParser, GeminiPageParser
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    Parser,
+    RejectedInputError,
+    ValidatingParser,
+    clean_text,
+)
 from ingestion.parsers.calendars.google import GoogleCalendarParser
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.calendars.outlook_csv import OutlookCsvParser
-from ingestion.parsers.chats.discord import DiscordJsonParser, DiscordTextParser
+from ingestion.parsers.chats.discord import DiscordJsonParser, DiscordPackageParser, DiscordTextParser
 from ingestion.parsers.chats.discord_html import DiscordHtmlParser
-from ingestion.parsers.chats.discord_package import DiscordPackageParser
 from ingestion.parsers.chats.imessage import IMessageHtmlParser, IMessageTextParser
 from ingestion.parsers.chats.messages import MIN_TIMESTAMP, parse_iso_time
 from ingestion.parsers.chats.messenger import MessengerHtmlParser, MessengerJsonParser
@@ -32,17 +37,14 @@ from ingestion.parsers.documents.text import UTF16_BOMS, TextParser, decode_text
 from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.messages import EmailParser
 from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
-from ingestion.parsers.meetings.captions import CaptionParser
-from ingestion.parsers.meetings.turns import MeetingJsonParser
+from ingestion.parsers.meetings.turns import CaptionParser, MeetingJsonParser
 from ingestion.parsers.office.parser import OfficeParser
 from ingestion.parsers.pdf.parser import PdfParser
-from ingestion.parsers.posts.twitter import TwitterArchiveParser
-from ingestion.parsers.posts.twitter_api import TwitterApiParser
 from ingestion.parsers.profiles.contacts import VCardParser
 from ingestion.parsers.profiles.linkedin import LinkedInExportParser
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
-from ingestion.parsers.ratings.parser import RatingsParser
-from ingestion.parsers.text_builder import clean_text
+from ingestion.parsers.ratings import RatingsParser
+from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from parley.errors import TwinError
 from parley.text.temporal.written_dates import Moment, find_dates
 

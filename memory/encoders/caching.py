@@ -6,8 +6,8 @@ from array import array
 from collections import OrderedDict
 from collections.abc import Sequence
 
-from parley.batching import Batcher
 from parley.ports import Embedder
+from parley.system.concurrency import Batcher
 from parley.text.caches import clear_caches
 
 MAX_CACHED_BATCH_CHARS = 24_000

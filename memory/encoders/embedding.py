@@ -10,10 +10,10 @@ from tokenizers import Tokenizer
 
 from memory.encoders.priority import run_in_thread
 from memory.encoders.tokenizer import load_tokenizer, replace_surrogates
-from parley.inference.loader import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session, release_freed_memory
 from parley.llm.limiter import TrafficStore
 from parley.ports import Embedder
 from parley.settings import Settings
+from parley.system.models import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session, release_freed_memory
 
 _MAX_TOKENS = 256
 _MAX_INTERACTIVE_TEXTS = 256  # no answer needs more, so larger batches run at low priority

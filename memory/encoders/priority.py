@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
 
-from parley.threads import bind_variable
+from parley.system.concurrency import bind_variable
 
 # Niceness 6 gets a quarter of the normal share of a core. Only Linux sets niceness per thread.
 _BACKGROUND_POOL = ThreadPoolExecutor(None, "background", os.nice, (6 if sys.platform == "linux" else 0,))

@@ -14,8 +14,8 @@ from parley.errors import LlmError, LlmRefusal, LlmTooLarge, RetrievalError
 from parley.llm.limiter import Permit, TrafficStore
 from parley.llm.provider_errors import classify_error, parse_limits, parse_retry_after, read_error_text
 from parley.llm.queued import RequestQueue, estimate_tokens
-from parley.resilience import CircuitBreaker
 from parley.settings import ModelSettings
+from parley.system.concurrency import CircuitBreaker
 
 BATCH_SIZE = 96  # texts in one request, until the endpoint refuses that many
 BASE_TIMEOUT_S = 10.0  # short, because an answer waits for its question's vector

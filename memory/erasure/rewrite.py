@@ -12,9 +12,9 @@ from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
 from memory.journal.events import append_within
 from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
+from memory.journal.text_queue import move_texts
 from memory.journal.uploads import FileKey
 from memory.postgres import SQL, Connection, parse_statements
-from memory.text_queue.store import move_texts
 from parley.events.base import Event
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction

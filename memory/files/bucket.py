@@ -6,10 +6,9 @@ from contextlib import contextmanager, suppress
 from functools import cached_property
 from typing import Any
 
-from parley.errors import SyncError
-from parley.extras import require_extra
-from parley.resilience import CircuitBreaker
+from parley.errors import SyncError, require_extra
 from parley.settings import S3Settings
+from parley.system.concurrency import CircuitBreaker
 
 _TIMEOUT_S = 10.0
 MAX_FAILURES = 3

@@ -12,14 +12,15 @@ from memory.files.references import FileReferences, check_storage
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job, enqueue_entity_job_if_idle
-from memory.journal.speakers import AnsweredFile, FileVoices
+from memory.journal.file_queries import AnsweredFile, FileVoices
+from memory.journal.text_queue import READ_TEXT_TASK, schedule_reading
 from memory.journal.uploads import (
     READ_FILE_TASK,
     DeadLetter,
     FileContents,
     FileJob,
     FileKey,
-    FileStatus,
+    FileRecord,
     JournalledFile,
     NewFile,
     NewUpload,
@@ -28,11 +29,10 @@ from memory.journal.uploads import (
     UploadStatus,
 )
 from memory.postgres import SQL, Connection, Postgres, parse_row
-from memory.text_queue.store import READ_TEXT_TASK, schedule_reading
 from parley.errors import RequestError
-from parley.extraction import Caution
 from parley.identity import PersonId, derive_id
 from parley.ports import Clock
+from parley.profile.extraction import Caution
 
 type ExtraWrite = Callable[[Connection], Awaitable[object]]
 """A write that joins another operation's transaction."""
@@ -177,9 +177,9 @@ class DocumentStore:
         """List the files that are journalled and extracted but not yet marked as ingested, oldest first."""
         return await self._postgres.fetch_records(JournalledFile, "files_read")
 
-    async def list_doubtful_files(self, person: str, uploads: int) -> list[FileStatus]:
+    async def list_doubtful_files(self, person: str, uploads: int) -> list[FileRecord]:
         """List the files that may have a question for a person, among this many of their latest uploads."""
-        return await self._postgres.fetch_records(FileStatus, "doubtful_files", person=person, uploads=uploads)
+        return await self._postgres.fetch_records(FileRecord, "doubtful_files", person=person, uploads=uploads)
 
     async def mark_ingested(self, file: FileKey) -> bool:
         """Mark a file as fully projected. After a person's last, queue the search for named entities.
@@ -279,7 +279,7 @@ class DocumentStore:
             raise RequestError(f"There is no upload {upload!r}.", 404, "Upload files first: POST /upload.")
         id, person, project, uploaded_at, left_out = row
         files = tuple(
-            parse_row(FileStatus, values) for _, *values in await self._postgres.fetch_all("upload_files", id=upload)
+            parse_row(FileRecord, values) for _, *values in await self._postgres.fetch_all("upload_files", id=upload)
         )
         return UploadStatus(
             id=id, person=person, project=project, uploaded_at=uploaded_at, left_out=left_out, files=files

@@ -14,7 +14,6 @@ from psycopg.types.json import Jsonb
 
 from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
 from memory.postgres import SQL, Connection, Postgres
-from parley.batching import Batcher
 from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -26,6 +25,7 @@ from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
+from parley.system.concurrency import Batcher
 
 _UNPROJECTED = (
     Recommended,

@@ -5,11 +5,11 @@ from functools import partial
 
 from memory.journal.rows import parse_stored_event
 from memory.postgres import SQL, Connection, Postgres, PostgresStore
-from parley.batching import Batcher
 from parley.errors import Fenced
 from parley.identity import new_transaction, twin_address
 from parley.journal import StoredEvent
 from parley.records import Fence
+from parley.system.concurrency import Batcher
 
 
 class PostgresLeases:

@@ -7,11 +7,11 @@ from itertools import groupby
 from memory.journal.events import PROJECTED_KINDS
 from memory.journal.rows import InvalidEventError, parse_stored_event
 from memory.postgres import SQL, Connection, Postgres
-from parley.batching import Batcher
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.records import Value
+from parley.system.concurrency import Batcher
 
 log = logging.getLogger(__name__)
 

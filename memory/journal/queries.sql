@@ -102,3 +102,264 @@ ORDER BY stage_at DESC, room DESC LIMIT %(limit)s;
 SELECT count(*) FROM room_task
 WHERE project = ANY(%(projects)s) AND stage = ANY(%(stages)s) AND stage_at >= %(since)s
   AND (%(context)s = '' OR context = %(context)s);
+
+-- name: decision_status
+SELECT EXISTS (SELECT FROM decision_backlog WHERE project = %(project)s),
+       (SELECT coalesce(max(revision), 0) FROM decision WHERE project = %(project)s),
+       coalesce(json_object_agg(revision, linked ORDER BY number), '{}')
+FROM linked_decision WHERE project = %(project)s AND NOT is_projected;
+
+-- name: lock_decisions
+SELECT pg_advisory_xact_lock(hashtextextended('decisions of ' || %(project)s, 0));
+
+-- name: take_decision_source
+WITH taken AS (
+    DELETE FROM decision_backlog
+    WHERE source = (SELECT source FROM decision_backlog WHERE project = %(project)s ORDER BY number LIMIT 1)
+    RETURNING source
+)
+SELECT DISTINCT source FROM taken;
+
+-- name: events_of_decision_source
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event WHERE stream = %(source)s
+UNION ALL
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
+WHERE id = ANY((SELECT ARRAY[id, superseded_by]::uuid[] FROM project_note WHERE id = %(source)s)::uuid[])
+ORDER BY version;
+
+-- name: replace_decisions
+WITH new AS (SELECT entry #>> '{decision,id}' AS id, entry FROM unnest(%(entries)s::jsonb[]) AS entry),
+     gone AS (DELETE FROM decision WHERE source = %(source)s AND id NOT IN (SELECT id FROM new))
+INSERT INTO decision (id, project, source, valid_at, entry, transaction_id)
+SELECT id, %(project)s, %(source)s, (entry #>> '{decision,valid_at}')::timestamptz, entry, %(transaction_id)s FROM new
+ON CONFLICT (id) DO UPDATE SET entry = excluded.entry, thread = excluded.thread;
+
+-- Returns what it replaces, or did before. Besides what it names, a binding decision replaces the earlier versions of
+-- its plan. If it asked the same people, it also replaces a copy of its plan, or a question that it repeated unknowingly.
+-- name: link_decision
+WITH own AS (
+    SELECT * FROM decision WHERE id = %(id)s
+), alike AS (
+    SELECT d.* FROM own JOIN decision d ON d.plan = own.plan AND d.ends_at >= own.valid_at
+    UNION ALL
+    SELECT d.* FROM own JOIN decision d ON d.digest = own.digest AND d.ends_at >= own.valid_at
+    WHERE (own.plan IS NOT NULL OR own.entry -> 'is_unchecked' = 'true')
+      AND d.entry -> 'voters' <> '[]' AND (d.entry -> 'voters') <@ (own.entry -> 'voters')
+      AND (own.plan IS NOT NULL OR d.entry ->> 'over_at' IS NULL)
+), versions AS (
+    SELECT d.id FROM own JOIN alike d ON (d.valid_at, d.number) < (own.valid_at, own.number)
+    WHERE own.entry #> '{decision,binding}' = 'true'
+), links (earlier, item, replaces) AS (
+    SELECT each ->> 'decision', (each ->> 'item')::int, true FROM own, jsonb_array_elements(entry -> 'replaces') AS each
+    UNION SELECT jsonb_array_elements_text(entry -> 'related'), NULL, false FROM own
+    UNION SELECT id, NULL, true FROM versions v WHERE NOT EXISTS ( -- One that another replaces for good needs no link.
+        SELECT FROM decision_link l JOIN decision d ON d.id = l.later
+        WHERE l.earlier = v.id AND l.replaces AND l.item IS NULL
+          AND d.id IN (SELECT id FROM versions) AND d.entry #>> '{decision,invalid_at}' IS NULL)
+), old AS (
+    DELETE FROM decision_link WHERE later = %(id)s RETURNING earlier, replaces
+), new AS (
+    INSERT INTO decision_link (later, earlier, item, replaces, transaction_id)
+    SELECT %(id)s, earlier, item, replaces, %(transaction_id)s FROM links
+)
+SELECT earlier FROM old WHERE replaces UNION SELECT earlier FROM links WHERE replaces;
+
+-- name: join_threads
+WITH joined AS (
+    SELECT thread FROM decision
+    WHERE id = ANY(%(id)s::text || ARRAY(SELECT earlier FROM decision_link WHERE later = %(id)s AND replaces AND item IS NULL))
+)
+UPDATE decision SET thread = (SELECT min(thread) FROM joined)
+WHERE thread = ANY(ARRAY(SELECT thread FROM joined EXCEPT SELECT min(thread) FROM joined));
+
+-- name: set_decision_periods
+UPDATE decision SET held = %(held)s, ends_at = coalesce(%(ends_at)s::timestamptz, 'infinity'), is_projected = false,
+                    revision = DEFAULT, transaction_id = %(transaction_id)s
+WHERE id = %(id)s;
+
+-- name: mark_decisions_projected
+UPDATE decision SET is_projected = true
+WHERE project = %(project)s AND revision = ANY(%(revisions)s);
+
+-- name: mark_decisions_unprojected
+UPDATE decision SET is_projected = false
+WHERE id = ANY(coalesce(%(ids)s, ARRAY(SELECT id FROM decision WHERE project = coalesce(%(project)s, project)
+                                       EXCEPT SELECT unnest(%(but)s::text[]))));
+
+-- name: decisions_by_id
+SELECT linked FROM linked_decision WHERE id = ANY(%(ids)s) ORDER BY valid_at, number;
+
+-- name: decisions_of_project_by_id
+WITH found AS MATERIALIZED (SELECT project, linked FROM linked_decision WHERE id = ANY(%(ids)s))
+SELECT linked FROM found WHERE project = %(project)s;
+
+-- name: decisions_of_source
+SELECT linked FROM linked_decision WHERE source = %(source)s ORDER BY valid_at, number;
+
+-- name: standing_plan_versions
+SELECT linked FROM linked_decision WHERE plan = %(plan)s AND ends_at = 'infinity';
+
+-- name: decisions_made
+SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(
+    SELECT id FROM decision WHERE project = %(project)s AND valid_at <= %(at)s
+    ORDER BY valid_at DESC, number DESC LIMIT %(limit)s::bigint OFFSET %(offset)s::bigint
+))
+ORDER BY valid_at DESC, number DESC;
+
+-- A page of those that stand and those that have ended since, and after it the newest `plans`.
+-- name: decisions_held
+WITH page AS (
+    (SELECT id, valid_at, number FROM decision
+     WHERE project = %(project)s AND ends_at = 'infinity' AND valid_at <= %(at)s AND held @> %(at)s::timestamptz
+     ORDER BY valid_at DESC, number DESC LIMIT %(limit)s::bigint + %(offset)s::bigint)
+    UNION ALL
+    SELECT id, valid_at, number FROM decision
+    WHERE project = %(project)s AND ends_at > %(at)s AND ends_at < 'infinity' AND held @> %(at)s::timestamptz
+    ORDER BY valid_at DESC, number DESC LIMIT %(limit)s::bigint OFFSET %(offset)s::bigint
+), plans AS (
+    SELECT id FROM decision
+    WHERE project = %(project)s AND plan IS NOT NULL AND valid_at <= %(at)s AND held @> %(at)s::timestamptz
+    ORDER BY valid_at DESC, number DESC LIMIT %(plans)s
+)
+SELECT linked FROM linked_decision WHERE id = ANY(ARRAY(SELECT id FROM page UNION ALL SELECT id FROM plans))
+ORDER BY valid_at DESC, number DESC;
+
+-- name: count_standing_decisions
+SELECT count(*) FROM decision WHERE project = %(project)s AND ends_at = 'infinity';
+
+-- The decisions that matching facts lead to, best first, each with the positions of those facts from 0. A fact that
+-- `holds` leads to its decision, and any other to that decision's thread. Both also lead to its amendments.
+-- name: decisions_matched
+WITH match AS (
+    SELECT * FROM unnest(%(ids)s::text[], %(holds)s::boolean[]) WITH ORDINALITY AS match (id, holds, place)
+), start AS (
+    SELECT id, place, 1 AS distance FROM match WHERE NOT holds
+    UNION ALL
+    SELECT unnest(ARRAY(SELECT later FROM decision_link WHERE earlier = match.id AND item IS NOT NULL)), place, 2 FROM match
+), reached AS (
+    SELECT id, place, 0 AS distance FROM match WHERE holds OR %(at)s::timestamptz IS NULL
+    UNION ALL
+    SELECT unnest(ARRAY(
+        SELECT id FROM decision
+        WHERE thread = (SELECT thread FROM decision WHERE id = start.id)
+          AND ends_at > coalesce(%(at)s::timestamptz, '-infinity') AND (held @> %(at)s::timestamptz) IS NOT false
+        ORDER BY ends_at DESC LIMIT %(limit)s
+    )), place, distance FROM start
+), best AS (
+    SELECT id, min(ARRAY[place, distance]) AS rank, array_agg(place - 1) FILTER (WHERE distance < 2) AS places
+    FROM reached GROUP BY id ORDER BY rank, id LIMIT %(limit)s
+)
+SELECT d.linked, coalesce(places, '{}')
+FROM best, LATERAL (SELECT linked, number FROM linked_decision WHERE id = best.id LIMIT 1) d ORDER BY rank, d.number DESC;
+
+-- For each of some decisions, the latest standing ones that may contradict it, newest first. None if it has ended.
+-- name: related_decisions
+SELECT own.id, ARRAY(
+    SELECT entry::text FROM decision
+    WHERE id = ANY(ARRAY(SELECT earlier FROM decision_link WHERE later = own.id AND NOT replaces
+                         UNION ALL SELECT later FROM decision_link WHERE earlier = own.id AND NOT replaces))
+      AND NOT isfinite(ends_at) AND NOT isfinite(own.ends_at)
+    ORDER BY valid_at DESC, number DESC LIMIT 3)
+FROM decision own WHERE id = ANY(%(ids)s);
+
+-- name: add_to_text_queue
+INSERT INTO text_queue (person, id, version, sha256, written_at, chars, is_bulk, state, transaction_id)
+SELECT %(person)s, e.id, e.version, e.payload ->> 'sha256', e.occurred_at, given.chars,
+       e.payload @> '{"is_bulk": true}', %(state)s, e.transaction_id
+FROM unnest(%(ids)s::uuid[], %(chars)s::int[]) AS given (id, chars) JOIN event e USING (id)
+ON CONFLICT DO NOTHING;
+
+-- name: waiting_messages
+SELECT id::text, sha256, state FROM text_queue
+WHERE person = %(person)s AND sha256 IS NULL AND state = 'waiting' ORDER BY version LIMIT %(limit)s;
+
+-- A file is read once all of it is journaled. The last row may overfill the batch, except in a bulk import.
+-- name: next_file_texts
+WITH due AS (
+    SELECT *, max(written_at) OVER (PARTITION BY sha256) AS newest,
+           chars::float / CASE WHEN is_bulk THEN %(bulk_chars)s::int ELSE %(chars)s::int END AS share
+    FROM text_queue
+    WHERE person = %(person)s AND state IN ('waiting', 'again') AND sha256 IN (
+        SELECT f.sha256 FROM upload u JOIN upload_file f ON f.upload = u.id
+        WHERE u.person = %(person)s AND (f.version IS NOT NULL OR f.state = 'failed'))
+), ranked AS (
+    SELECT *, sum(share) OVER queue AS filled, row_number() OVER queue AS number FROM due
+    WINDOW queue AS (ORDER BY state = 'again', newest DESC, sha256, written_at DESC, version))
+SELECT id::text, sha256, state FROM ranked
+WHERE number = 1 OR filled <= 1 OR (filled - share < 1 AND NOT is_bulk) ORDER BY number;
+
+-- name: has_older_text
+SELECT FROM text_queue
+WHERE person = %(person)s AND state IN ('waiting', 'again') AND written_at < %(before)s AND id <> ALL(%(ids)s::uuid[])
+LIMIT 1;
+
+-- name: has_waiting_text
+SELECT FROM text_queue WHERE person = %(person)s AND state = 'waiting' LIMIT 1;
+
+-- An earlier export may have brought a message's context, so that is not limited to its file.
+-- name: keys_of_queued_texts
+WITH texts AS (SELECT key, kind, payload FROM event WHERE id = ANY(%(ids)s::uuid[]))
+SELECT key FROM texts
+UNION
+SELECT key FROM event
+WHERE stream = 'twin/' || %(person)s AND kind = 'item_imported'
+  AND item_of(payload) IN (SELECT jsonb_array_elements_text(payload #> '{links,earlier}') FROM texts)
+UNION
+SELECT key FROM event
+WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
+  AND file_of(payload) IN (SELECT file_of(payload) FROM texts WHERE kind = 'chunk_imported');
+
+-- name: file_of_queued_text
+SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id
+FROM event e
+JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
+JOIN upload u ON u.id = f.upload AND u.person = %(person)s
+WHERE e.id = %(id)s ORDER BY f.transaction_id <> e.transaction_id, f.number LIMIT 1;
+
+-- name: remove_queued_texts
+DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]);
+
+-- name: mark_queued_texts
+UPDATE text_queue SET state = %(state)s WHERE id = ANY(%(ids)s::uuid[]);
+
+-- name: move_queued_texts
+UPDATE text_queue SET state = %(state)s WHERE person = %(person)s AND state = %(old)s;
+
+-- name: set_file_aside
+UPDATE text_queue SET state = 'failed' WHERE person = %(person)s AND sha256 = %(sha256)s AND state IN ('waiting', 'again');
+
+-- The dead letter of messages names no file.
+-- name: redrive_texts
+UPDATE text_queue SET state = 'waiting'
+WHERE person = %(person)s AND state = 'failed'
+  AND sha256 IS NOT DISTINCT FROM (SELECT sha256 FROM upload_file WHERE upload = %(upload)s AND place = %(place)s);
+
+-- The file is ingested only once the new statements are projected too.
+-- name: extend_file
+UPDATE upload_file SET version = greatest(version, (SELECT head FROM stream WHERE address = 'twin/' || %(person)s))
+WHERE upload = %(upload)s AND place = %(place)s AND version IS NOT NULL AND state = 'reading';
+
+-- name: report_llm_delay
+UPDATE upload_file f SET reason = %(reason)s FROM upload u
+WHERE u.id = f.upload AND u.person = %(person)s AND f.state = 'reading' AND f.version IS NOT NULL;
+
+-- name: unread_among
+SELECT id::text FROM text_queue WHERE id = ANY(%(ids)s::uuid[]) AND state IN ('waiting', 'failed', 'replaced');
+
+-- name: share_file_later
+UPDATE upload_file SET shares_later = true WHERE upload = %(upload)s AND place = %(place)s AND EXISTS (
+    SELECT FROM text_queue WHERE id = ANY(%(ids)s::uuid[]) AND state = 'waiting');
+
+-- name: requeue_files_to_share
+UPDATE upload_file f SET state = 'queued', version = NULL, attempts = 0, shares_later = false FROM upload u
+WHERE u.id = f.upload AND u.person = %(person)s AND f.shares_later AND f.version IS NOT NULL
+RETURNING f.upload, f.place;
+
+-- name: owner_with_waiting_text
+SELECT u.person FROM upload u JOIN upload_file f ON f.upload = u.id
+WHERE f.upload = %(upload)s AND f.place = %(place)s
+  AND (f.shares_later OR EXISTS (SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting'));
+
+-- name: measure_text_queue
+SELECT sha256, sum(chars), bool_or(is_bulk) FROM text_queue
+WHERE person = %(person)s AND state = %(state)s AND sha256 IS NOT NULL GROUP BY sha256;

@@ -8,8 +8,8 @@ from typing import Literal, override
 from pydantic import Field, computed_field
 
 from memory.jobs import NewJob
-from parley.extraction import Caution
 from parley.identity import PersonId, ProjectId
+from parley.profile.extraction import Caution
 from parley.records import Value
 
 FileState = Literal["queued", "reading", "ingested", "failed"]
@@ -159,7 +159,7 @@ class FileContents(Value):
         return ["Nothing in it was read as your own words, so no statement of yours was extracted."]
 
 
-class FileStatus(FileContents):
+class FileRecord(FileContents):
     """The progress and result of reading one file.
 
     Attributes:
@@ -201,7 +201,7 @@ class UploadStatus(Value):
     project: ProjectId | None
     uploaded_at: datetime
     left_out: tuple[str, ...]
-    files: tuple[FileStatus, ...]
+    files: tuple[FileRecord, ...]
 
     @property
     def is_done(self) -> bool:

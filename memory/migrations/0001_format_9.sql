@@ -378,7 +378,7 @@ CREATE TABLE upload_file (
     since          timestamptz,
     until          timestamptz,
     left_out       text[] NOT NULL DEFAULT '{}',
-    -- What its person should know about its extraction: see `Caution` in parley/extraction.py.
+    -- What its person should know about its extraction: see `Caution` in parley/profile/extraction.py.
     cautions       text[] NOT NULL DEFAULT '{}',
     -- Its project lacks texts that wait as part of another upload, so it is imported again once they are read.
     shares_later   boolean NOT NULL DEFAULT false,
@@ -846,7 +846,7 @@ CREATE TABLE evaluation (
     PRIMARY KEY (measure, subject)
 );
 
--- A twin's accuracy (serving/monitoring/faithfulness.py). Whatever changes it clears the `report` in its own transaction.
+-- A twin's accuracy (serving/api/profiles.py). Whatever changes it clears the `report` in its own transaction.
 CREATE TABLE faithfulness (
     person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
     revision       bigserial,

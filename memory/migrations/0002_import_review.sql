@@ -1,4 +1,4 @@
--- `speakers`: the names of a file's authors, and which were read as the person (memory/journal/speakers.py).
+-- `speakers`: the names of a file's authors, and which were read as the person (memory/journal/file_queries.py).
 -- `own_names`: those that the person has said are theirs.
 -- `speakers_to_check`: its `speakers` at the time of an answer that has yet to be applied to it.
 ALTER TABLE upload_file

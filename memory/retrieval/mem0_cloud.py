@@ -18,13 +18,13 @@ from typing import Any, Self
 
 import httpx
 
-from memory.retrieval.mem0_recall import build_metadata
+from memory.retrieval.mem0_store import build_metadata
 from memory.retrieval.namespace import is_expired
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
-from parley.resilience import CircuitBreaker
 from parley.settings import Mem0Settings
+from parley.system.concurrency import CircuitBreaker
 
 # The platform's limits per request.
 _PAGE_SIZE, _MAX_RESULTS, _MAX_DELETIONS = 200, 1000, 1000

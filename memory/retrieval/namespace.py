@@ -9,7 +9,9 @@ from functools import lru_cache
 from itertools import islice
 from typing import NamedTuple
 
-from memory.retrieval.conversations import (
+from memory.retrieval.keyword_index import KeywordIndex, tokenize
+from memory.retrieval.query import find_names, find_subjects, strip_names, to_first_person
+from memory.retrieval.windows import (
     Session,
     find_session,
     measure_coverage,
@@ -18,8 +20,6 @@ from memory.retrieval.conversations import (
     select_by_date,
     sort_messages,
 )
-from memory.retrieval.keyword_index import KeywordIndex, tokenize
-from memory.retrieval.query import find_names, find_subjects, strip_names, to_first_person
 from parley.ports import MemoryStore
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from parley.context import ContextCheck, Precedent, ProjectContext
-from parley.context_checks import fill_shortlists
 from parley.rooms.config import RoomConfig
+from parley.rooms.context_checks import fill_shortlists
 
 _HIDDEN_QUOTE = "shown to members only"
 

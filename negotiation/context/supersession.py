@@ -4,13 +4,13 @@ from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from negotiation.context.guests import hide_context
-from negotiation.parsing.context_draft import RuleOutput
+from negotiation.parsing.context_output import RuleOutput
 from parley.context import UNCHECKED_DECISIONS, DecisionSource, Precedent, ProjectContext, RuleJudgement
-from parley.context_checks import fill_shortlists
 from parley.decisions import DecisionWarning, LogEntry
-from parley.proposals import Proposal
-from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from parley.text.words import collect_name_stems, collect_stems, split_words
 
 type Effect = Literal["replaced", "kept", "undetermined", "not_firm", "too_few"]

@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from itertools import chain
 
+from parley.issues import Issue
+from parley.issues.base import ListIssue
 from parley.options import Candidate, Option
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.base import ListIssue
+from parley.rooms.proposals import Proposal
 from parley.schedule import Interval
 
 

@@ -9,12 +9,12 @@ from datetime import datetime
 from functools import cached_property
 from zoneinfo import ZoneInfo
 
-from parley.ballots import Ballot, CountedBallot, Rating, Veto
+from parley.issues import Issue
 from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, Candidate, Choice, Option, make_option
-from parley.outcomes import Ineligible, IneligibleReason
-from parley.profile.bookings import build_slot
-from parley.proposals import Proposal, format_option
-from parley.questions import Issue
+from parley.profile.calendars import build_slot
+from parley.rooms.ballots import Ballot, CountedBallot, Rating, Veto
+from parley.rooms.outcomes import Ineligible, IneligibleReason
+from parley.rooms.proposals import Proposal, format_option
 
 type Target = tuple[str, str]
 """An issue's name and the ID of one of its candidates, or `MEDIATED` and the ID of the mediator's proposal."""

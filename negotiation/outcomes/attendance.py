@@ -6,10 +6,10 @@ from dataclasses import replace
 from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
-from parley.ballots import CountedBallot
+from parley.issues import Issue
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Option
-from parley.outcomes import Attendance, MissedTime
-from parley.questions import Issue
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.outcomes import Attendance, MissedTime
 
 MAX_BEST_ATTENDED = 3
 

@@ -10,11 +10,11 @@ from zoneinfo import ZoneInfo
 
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
-from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import NO_OPINION, Choice, make_option
-from parley.profile.free_time import Span
-from parley.proposals import Proposal, format_option
+from parley.profile.agenda import Span
+from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.submissions import Left, Removed, Vote
 from parley.rooms.summary import Closing, Departure
 

@@ -17,14 +17,14 @@ from negotiation.options.pool import exceeds_ceiling, overlaps
 from negotiation.options.tasks.planning import plan_split
 from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import APPROVAL_THRESHOLD
-from parley.ballots import Rating
-from parley.context_checks import keeps_context
+from parley.issues import Issue
+from parley.issues.base import ListIssue
+from parley.issues.choice import SubsetIssue
+from parley.issues.time import TimeIssue
 from parley.options import NO_OPINION, Candidate, Choice, Option
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.base import ListIssue
-from parley.questions.subset import SubsetIssue
-from parley.questions.time import TimeIssue
+from parley.rooms.ballots import Rating
+from parley.rooms.context_checks import keeps_context
+from parley.rooms.proposals import Proposal
 from parley.schedule import Interval
 
 _PLAUSIBLE_SCORES = (1.0, 4.0)

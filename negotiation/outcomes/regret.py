@@ -15,10 +15,10 @@ import numpy as np
 from negotiation.options.opinions import Target
 from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import APPROVAL_THRESHOLD, FloatArray, form_beliefs, measure_spread
-from parley.ballots import Rating
+from parley.issues import Issue
+from parley.issues.choice import SubsetIssue
 from parley.options import NO_OPINION, Candidate, Option
-from parley.questions import Issue
-from parley.questions.subset import SubsetIssue
+from parley.rooms.ballots import Rating
 
 _MAX_REGRET = 0.06
 """The expected regret, in points per person, up to which a result is firm."""

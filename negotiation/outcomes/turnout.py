@@ -7,11 +7,11 @@ from negotiation.outcomes.mediated import is_known
 from negotiation.outcomes.winner import TallyInput
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
+from parley.issues import Issue
 from parley.options import MEDIATED, Candidate
-from parley.outcomes import Turnout
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.results import Result
+from parley.rooms.outcomes import Turnout
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
 
 

@@ -9,15 +9,15 @@ from math import ceil
 from negotiation.options.opinions import Eligibility, Opinions, has_passed
 from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
-from parley.ballots import Absence, Ballot, CountedBallot, Objection, Rating
 from parley.context import ContextCheck
-from parley.context_checks import list_joint_violations
+from parley.issues import Issue
 from parley.options import NO_OPINION, Candidate, Option
-from parley.outcomes import Blocker, Outcome
-from parley.proposals import Proposal, format_option
-from parley.questions import Issue
+from parley.rooms.ballots import Absence, Ballot, CountedBallot, Objection, Rating
 from parley.rooms.config import RoomConfig
-from parley.rooms.pool import Pool
+from parley.rooms.context_checks import list_joint_violations
+from parley.rooms.outcomes import Blocker, Outcome
+from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.results import Pool
 
 
 @dataclass(frozen=True)

@@ -7,11 +7,11 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.parsing.context_draft import RuleOutput
+from negotiation.parsing.context_output import RuleOutput
 from parley.attributes import Price, RoomRules
 from parley.context import ContextSource
-from parley.questions import Issue
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.issues import Issue
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.records import Value
 from parley.schedule import Period
 

@@ -9,14 +9,14 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, create_model
 
-from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.context_draft import CONTEXT_PROMPT, RuleOutput, write_sources
+from negotiation.parsing.context_output import CONTEXT_PROMPT, RuleOutput, write_sources
 from negotiation.parsing.given import (
     check_given,
     check_time,
     date_recurrence,
     get_given_kind,
     is_yes_no,
+    link_tasks,
     may_be_proposal,
     merge_issue,
 )
@@ -31,9 +31,9 @@ from negotiation.parsing.issues import (
     make_subset,
     make_task,
     make_yes_no,
+    mark_as_budget,
     number_duplicates,
 )
-from negotiation.parsing.tasks import link_tasks
 from parley.attributes import (
     AccessFeature,
     Category,
@@ -46,12 +46,12 @@ from parley.attributes import (
 )
 from parley.context import ContextSource
 from parley.errors import LlmTooLarge
+from parley.issues import Issue
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, require_numbers
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import Candidate, Goal
 from parley.ports import ChatModel
-from parley.questions import Issue
-from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words

@@ -11,10 +11,10 @@ from functools import partial
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.times import find_written_date, list_meanings
 from parley.attributes import Price
+from parley.issues import Issue
+from parley.issues.base import SubjectIssue
+from parley.issues.request import OptionRequest
 from parley.options import Candidate
-from parley.questions import Issue
-from parley.questions.base import SubjectIssue
-from parley.questions.request import OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_counts, digitise_numbers
 from parley.text.prices import parse_prices

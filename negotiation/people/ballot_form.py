@@ -7,14 +7,14 @@ from pydantic import Field
 
 from negotiation.people.own_vote import OwnVote
 from negotiation.people.submissions import Submissions
-from parley.ballots import Rating
-from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
+from parley.issues import Issue, IssueKind
+from parley.issues.time import TimeIssue
 from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate
-from parley.proposals import Proposal
-from parley.questions import Issue, IssueKind
-from parley.questions.time import TimeIssue
 from parley.records import Value
+from parley.rooms.ballots import Rating
+from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.proposals import Proposal
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]

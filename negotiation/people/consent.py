@@ -11,13 +11,13 @@ from datetime import datetime
 from typing import NamedTuple, get_args
 
 from negotiation.options.opinions import Target, index_targets
-from parley.ballots import Ballot, Rating
 from parley.events.room import BallotCast, PoolBuilt, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
 from parley.journal import StoredEvent
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
-from parley.outcomes import PendingReason
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
+from parley.rooms.ballots import Ballot, Rating
+from parley.rooms.outcomes import PendingReason
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Joined, ProfileChanged, Submission, Vote
 from parley.text.words import split_words
 

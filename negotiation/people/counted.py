@@ -14,12 +14,12 @@ from negotiation.options.opinions import Opinions, Target, index_targets, make_u
 from negotiation.people.consent import NO_CONSENT, Listing
 from negotiation.people.own_vote import OwnMark, OwnVote
 from parley.attributes import NonChoice
-from parley.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
 from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option
 from parley.profile.base import CheckContext
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
+from parley.rooms.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
+from parley.rooms.proposals import Proposal
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""

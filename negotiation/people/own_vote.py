@@ -9,9 +9,9 @@ from typing import NamedTuple
 from negotiation.options.opinions import Target
 from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
-from parley.ballots import Rating
+from parley.issues import Issue
 from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
-from parley.questions import Issue
+from parley.rooms.ballots import Rating
 from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Vote
 
 

@@ -10,14 +10,13 @@ from pydantic import Field
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import OptionOutput, convert_option
-from negotiation.plans.interface import PlanReading, RestoreItem
-from negotiation.plans.revision import TextDiff
+from negotiation.plans.revision import PlanReading, RestoreItem, TextDiff
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
+from parley.issues.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_TOTAL, Plan, find_days
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.ports import ChatMessage, ChatModel
-from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_TOTAL, Plan, find_days
 from parley.records import Value
 from parley.schedule import Period
 

@@ -9,29 +9,18 @@ from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
 from negotiation.parsing.verification import restore_candidate
-from negotiation.plans.interface import PlanReading
 from negotiation.plans.llm import read_with_llm
-from negotiation.plans.revision import identify_items
+from negotiation.plans.revision import PlanReading, identify_items
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
+from parley.issues import Issue
+from parley.issues.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, ItemOrigin, Plan, PlanIssue, find_days
+from parley.issues.request import IssueRequest, ItemRequest, PlanRequest
 from parley.llm.job import Job
-from parley.options import MAX_SHIFT, Candidate
+from parley.options import MAX_FIXED_PERIOD, MAX_SHIFT, Candidate
 from parley.ports import ChatModel
-from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.time import Availability
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.plan import (
-    MAX_PLAN_ITEMS,
-    PLAN_DATES,
-    PLAN_SUM,
-    PLAN_TOTAL,
-    ItemOrigin,
-    Plan,
-    PlanIssue,
-    find_days,
-)
-from parley.questions.request import IssueRequest, ItemRequest, PlanRequest
+from parley.rooms.proposals import Proposal
 from parley.schedule import Interval
 
 READ_PLAN = Job("parse", llm=read_with_llm)

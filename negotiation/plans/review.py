@@ -15,21 +15,29 @@ from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally import Count
 from negotiation.visibility import Reader, Visibility
-from parley.ballots import Objection, ObjectionKind
 from parley.context import ContextCheck, ContextCitation
-from parley.context_checks import check_choices
 from parley.errors import LlmError
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.options import Candidate
-from parley.outcomes import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
-from parley.public.plans import BlockCause, ItemFinding, Omission, PlanReview, PlanStatus, PublicObjection, PublicQuote
-from parley.public.record import DecisionRecord
 from parley.records import Value
-from parley.results import Result
+from parley.rooms.ballots import Objection, ObjectionKind
+from parley.rooms.context_checks import check_choices
+from parley.rooms.outcomes import PlanAdvice, Suggestion
+from parley.rooms.public import (
+    BlockCause,
+    DecisionRecord,
+    ItemFinding,
+    Omission,
+    PlanReview,
+    PlanStatus,
+    PublicObjection,
+    PublicQuote,
+)
+from parley.rooms.results import Result
 from parley.text.quotation import quote_text
 
 _MAX_SUGGESTION_CHARS = 600

@@ -1,11 +1,16 @@
-"""Find what a revision leaves as it was, so that nobody reads or judges it again."""
+"""What goes into and comes out of reading a plan, and what a revision leaves as it was."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from difflib import SequenceMatcher
 from itertools import count
 
+from pydantic import Field
+
+from negotiation.parsing.interface import ParseRequest
+from parley.issues.plan import PLAN_DATES, Plan
 from parley.options import Candidate
-from parley.questions.plan import PLAN_DATES, Plan
+from parley.records import Value
+from parley.schedule import Period
 from parley.text.quotation import split_quotable
 
 
@@ -80,3 +85,27 @@ def _list_terms(item: Candidate) -> tuple[object, ...]:
     """An LLM may give the same wording another label or other categories."""
     wording = item.text or (item.label, item.attributes.model_dump_json())
     return wording, item.facts, item.timing, item.attributes.prices, item.owner, item.hours, item.weekly_hours
+
+
+class PlanReading(Value):
+    """What a plan's text says.
+
+    Attributes:
+        items: What people would do, eat, use or pay for.
+        dates: When the whole plan takes place.
+        total: What the whole plan costs.
+        period: When its work is done.
+        sentences: The numbers of the sentences that describe each item, the dates and the total, by ID.
+        unread: The sentences that none of these covers.
+    """
+
+    items: tuple[Candidate, ...] = ()
+    dates: Candidate | None = None
+    total: Candidate | None = None
+    period: Period | None = None
+    sentences: dict[str, tuple[int, ...]] = Field(default_factory=dict)
+    unread: tuple[str, ...] = ()
+
+
+type RestoreItem = Callable[[ParseRequest, Candidate], Candidate]
+"""Returns an LLM's item with the price and the date that its text has."""

@@ -18,9 +18,9 @@ from random import Random
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.ballots import CountedBallot, Rating
-from parley.estimates import MIN_FIRM_CONFIDENCE
 from parley.options import EVEN_ODDS, NO_OPINION
+from parley.profile.estimates import MIN_FIRM_CONFIDENCE
+from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.submissions import MAX_SCORE
 
 FloatArray = NDArray[np.float64]

@@ -25,7 +25,7 @@ from negotiation.rules.methods import (
     tally_star,
 )
 from parley.errors import RequestError
-from parley.results import Rule
+from parley.rooms.results import Rule
 
 type VotingRule = Callable[[BallotMatrix], ArrayLike]
 """A plugin: a deterministic function that returns one finite number per option. The highest wins."""

@@ -7,9 +7,8 @@
 `make client` generates `operations.py` and `models.py` from the OpenAPI document.
 """
 
-from parley.client.calls import ClientError, Problem
+from parley.client.calls import ClientError, Problem, ServerEvent
 from parley.client.operations import Operations
-from parley.client.sse import ServerEvent
 from parley.client.transports import AsyncTransport, SyncTransport, Timeouts
 
 __all__ = ["AsyncClient", "Client", "ClientError", "Problem", "ServerEvent", "Timeouts"]

@@ -8,15 +8,15 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-import parley.answers
 import parley.attributes
+import parley.chat
 import parley.context
 import parley.cost
 import parley.decisions
-import parley.messages
 import parley.options
-import parley.outcomes
 import parley.records
+import parley.rooms.debate
+import parley.rooms.outcomes
 import parley.schedule
 from parley.client.calls import Model
 
@@ -295,13 +295,13 @@ class ChatOut(Model):
     """
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
-    recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
+    recorded: list[parley.chat.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
     importing: bool = False
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
     """Numbered lines of the answer. Send a number to pick one."""
-    links: list[parley.answers.PageLink] = Field(default_factory=list)
+    links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
     message_id: str
     answer: str
@@ -355,13 +355,13 @@ class Completion(Model):
     """
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
-    recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
+    recorded: list[parley.chat.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
     importing: bool = False
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
     """Numbered lines of the answer. Send a number to pick one."""
-    links: list[parley.answers.PageLink] = Field(default_factory=list)
+    links: list[parley.chat.PageLink] = Field(default_factory=list)
     """The rooms that it is about, and pages to go on from."""
     id: str
     created: int
@@ -459,7 +459,7 @@ class CorrectionOut(Model):
     ]
     entry: ProfileEntryOut | None
     """The updated entry, or null if it was removed."""
-    conflicts: list[parley.outcomes.Question]
+    conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
 
 
@@ -525,11 +525,11 @@ class DisclosureOut(Model):
     mode: Literal["speak_for_me", "show_me_first", "only_vote"]
     has_chosen: bool
     """False while `mode` is only the default."""
-    group: list[parley.messages.Source]
+    group: list[parley.rooms.debate.Source]
     """What their position and replies may be written from."""
-    mediator: list[parley.messages.Source]
+    mediator: list[parley.rooms.debate.Source]
     """What the mediator may be told in confidence."""
-    kept: list[parley.messages.Source]
+    kept: list[parley.rooms.debate.Source]
     """The `self` entries, worded as they would be for a wider audience."""
 
 
@@ -567,7 +567,7 @@ class EntriesOut(Model):
     """The saved entries, in the order of the request."""
 
     entries: list[ProfileEntryOut]
-    conflicts: list[parley.outcomes.Question]
+    conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
 
 
@@ -891,7 +891,7 @@ class InvitationOut(Model):
     """The ballot's. Send it with the vote."""
     question: str | None = None
     timezone: str | None = None
-    turnout: parley.outcomes.Turnout | None = None
+    turnout: parley.rooms.outcomes.Turnout | None = None
     secret: bool = False
     notice: str = ""
     """Who will see the vote. Show it with the ballot."""
@@ -1124,7 +1124,7 @@ class MemberBrief(Model):
     """What `hours` and `needs` leave of the period."""
     wants: list[BriefEntry] = Field(default_factory=list)
     """Tastes and opinions, the most relevant first."""
-    posts: list[parley.messages.Source] = Field(default_factory=list)
+    posts: list[parley.rooms.debate.Source] = Field(default_factory=list)
     """What they wrote to the project."""
     left_out: int = 0
     """How many disclosed wants and posts were less relevant."""
@@ -1229,7 +1229,7 @@ class OpenProposal(Model):
     question: str
     phase: str
     closes_at: datetime | None
-    turnout: parley.outcomes.Turnout | None
+    turnout: parley.rooms.outcomes.Turnout | None
 
 
 class Opinion(Model):
@@ -1876,12 +1876,12 @@ class PublicResult(Model):
     ]
     winner: parley.options.Option | None
     certificate: PublicTally
-    turnout: parley.outcomes.Turnout | None
+    turnout: parley.rooms.outcomes.Turnout | None
     provisional: bool
     best_guess: bool
     pending: list[PublicPendingCheck]
     llm_failure: Literal["unavailable", "failed"] | None
-    questions: list[parley.outcomes.Question]
+    questions: list[parley.rooms.outcomes.Question]
     members: list[PublicMember]
     ruled_out: list[str]
     ineligible: list[PublicIneligible]
@@ -2069,7 +2069,7 @@ class RoomState(Model):
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
     """Why the room is closed, if it is."""
-    turnout: parley.outcomes.Turnout | None
+    turnout: parley.rooms.outcomes.Turnout | None
     """Null if the room does not wait for people."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
@@ -2168,7 +2168,7 @@ class RoomSummary(Model):
         ]
         | None
     )
-    turnout: parley.outcomes.Turnout | None = None
+    turnout: parley.rooms.outcomes.Turnout | None = None
     provisional: bool
     best_guess: bool
     winner: str | None
@@ -2389,7 +2389,7 @@ class TurnOut(Model):
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
     pick_list: list[str] = Field(default_factory=list)
-    links: list[parley.answers.PageLink] = Field(default_factory=list)
+    links: list[parley.chat.PageLink] = Field(default_factory=list)
 
 
 class TwinAnswer(Model):
@@ -2399,7 +2399,7 @@ class TwinAnswer(Model):
     name: str
     text: str = ""
     """What an LLM concludes from the citations. It is no vote or promise."""
-    citations: list[parley.messages.Source] = Field(default_factory=list)
+    citations: list[parley.rooms.debate.Source] = Field(default_factory=list)
     available: bool = True
     """False if the twin could not be reached, or the LLM gave no answer."""
 
@@ -2479,11 +2479,11 @@ class UploadReview(Model):
     """Whose words were read. Open questions come first."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard constraints first."""
-    group: list[parley.messages.Source]
+    group: list[parley.rooms.debate.Source]
     """All that the group may hear from these files, by entry ID."""
-    mediator: list[parley.messages.Source]
+    mediator: list[parley.rooms.debate.Source]
     """All that the mediator may be told in confidence."""
-    releasable: list[parley.messages.Source]
+    releasable: list[parley.rooms.debate.Source]
     """Plain views that no LLM has judged. `release_upload` releases them."""
     unread: list[UnreadSentence]
     """Enter those that state a limit, and then dismiss them."""
@@ -2529,7 +2529,7 @@ class ValueStatement(Model):
 
 
 class ValuesOut(Model):
-    """The account of a person's values and trade-offs."""
+    """The summary of a person's values and trade-offs."""
 
     values: list[ValueStatement]
 

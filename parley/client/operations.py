@@ -10,360 +10,16 @@ from typing import Any, Literal
 import parley.attributes
 import parley.context
 import parley.decisions
-import parley.outcomes
 import parley.records
+import parley.rooms.outcomes
 import parley.schedule
 from parley.client import models
-from parley.client.calls import NOT_GIVEN, File
-from parley.client.sse import ServerEvent
+from parley.client.calls import NOT_GIVEN, File, ServerEvent
 from parley.client.transports import operation, stream
 
 
 class Operations:
     """One method per API route."""
-
-    @operation("GET", "/rooms/{id}.ics")
-    def get_room_calendar(self, id: str) -> str:
-        """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
-
-    @operation("POST", "/people/{uid}/calendar-feed")
-    def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
-        """Create a secret feed URL for a person's decisions, revoking any earlier one."""
-
-    @operation("DELETE", "/people/{uid}/calendar-feed")
-    def revoke_calendar_feed(self, uid: str) -> None:
-        """Revoke a person's feed URL."""
-
-    @operation("GET", "/calendar/{secret}.ics")
-    def get_calendar_feed(self, secret: str) -> str:
-        """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
-
-    @operation("GET", "/server")
-    def get_server(self) -> models.ServerOut:
-        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
-
-    @operation("GET", "/me")
-    def get_me(self) -> models.CallerOut:
-        """Get your identity, roles, projects and invitations."""
-
-    @operation("POST", "/auth/session/preview")
-    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
-        """Show whom a sign-in link is for, without using it up."""
-
-    @operation("POST", "/auth/session")
-    def sign_in(
-        self,
-        *,
-        token: str,
-        link: Literal["sign_in", "invitation"] = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        name: str | None = NOT_GIVEN,
-        timezone: str = NOT_GIVEN,
-    ) -> models.Person:
-        """Use a link, and set the cookie. An invitation link always creates a new person."""
-
-    @operation("DELETE", "/auth/session", query=["others"])
-    def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
-        """End this browser's session or, with `others`, every other way into your account.
-
-        That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
-        planners, and an e-mail address that this browser has neither entered nor signed in with.
-        """
-
-    @operation("POST", "/people/{uid}/sign-in-links")
-    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
-        """Create a link that signs you in on another device."""
-
-    @operation("POST", "/auth/email")
-    def request_sign_in_email(self, *, address: str) -> None:
-        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
-
-    @operation("POST", "/projects/{id}/links")
-    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
-        """Create a link that makes a guest of a room or, without one, a member of the project.
-
-        Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have
-        written, because that may repeat what only members know. An open room then debates again.
-        """
-
-    @operation("GET", "/projects/{id}/links")
-    def list_links(self, id: str) -> list[models.LinkOut]:
-        """List the working links to the rooms that you manage. The owner also gets those to the project."""
-
-    @operation("DELETE", "/projects/{id}/links/{link}", query=["remove_people", "discard"])
-    def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
-        """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
-
-    @operation("POST", "/invitations/preview")
-    def preview_invitation(self, *, token: str) -> models.InvitationOut:
-        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
-
-    @operation("PUT", "/people/{uid}")
-    def put_person(
-        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
-    ) -> models.PersonOut:
-        """Create a person, or update their name, aliases and time zone."""
-
-    @operation("GET", "/people/{uid}")
-    def get_person(self, uid: str) -> models.AccountOut:
-        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
-
-    @operation("DELETE", "/people/{uid}")
-    def erase_person(self, uid: str) -> models.ErasureReceipt:
-        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
-
-    @operation("GET", "/projects/{id}")
-    def get_project(self, id: str) -> models.ProjectDetails:
-        """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
-
-    @operation("PUT", "/projects/{id}")
-    def put_project(
-        self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
-    ) -> models.ProjectOut:
-        """Create a project or, as its owner, update its title, description and members.
-
-        A member who is left out is removed. A signed-in caller can only invite others, who join with PUT
-        /projects/{id}/members/{uid}. Without sign-in, existing people are added directly, and the first of them
-        owns the project.
-        """
-
-    @operation("PUT", "/projects/{id}/planners/{planner}")
-    def admit_planner(self, id: str, planner: str) -> models.Planner:
-        """Let a planner open and read the project's rooms, and ask its twins about shared data.
-
-        The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project,
-        unless its next owner has repeated it.
-        """
-
-    @operation("DELETE", "/projects/{id}/planners/{planner}")
-    def remove_planner(self, id: str, planner: str) -> None:
-        """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
-
-    @operation("PUT", "/projects/{id}/members/{uid}")
-    def join_project(
-        self, id: str, uid: str, *, token: str | None = NOT_GIVEN, vote: models.VoteIn | None = NOT_GIVEN
-    ) -> models.JoinOut:
-        """Accept an invitation. Safe to repeat.
-
-        One to the project makes you a member: members and planners can then ask your twin and include it in
-        rooms. A link to a room only gives you a seat there, as a guest.
-        """
-
-    @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
-    def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
-        """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
-
-        The person's links, invitations, webhooks and planner admissions end; what they shared stays until they
-        erase it. A removal also revokes the project's links, and makes those to its rooms need approval. Safe
-        to repeat.
-        """
-
-    @operation("POST", "/projects/{id}/members")
-    def promote_guests(self, id: str, *, guests: Sequence[str] | None = NOT_GIVEN) -> None:
-        """Make members of the guests of the project's rooms. They are told, and can leave."""
-
-    @operation("PUT", "/projects/{id}/owner")
-    def transfer_project(self, id: str, *, owner: str) -> None:
-        """Make another member the project's owner. You stay a member."""
-
-    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
-    def list_decisions(
-        self,
-        id: str,
-        *,
-        q: str = NOT_GIVEN,
-        as_of: datetime | None = NOT_GIVEN,
-        superseded: bool = NOT_GIVEN,
-        limit: int = NOT_GIVEN,
-        offset: int = NOT_GIVEN,
-    ) -> list[parley.decisions.ExplainedDecision]:
-        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
-
-    @operation("POST", "/projects/{id}/context")
-    def add_context(
-        self,
-        id: str,
-        *,
-        text: str | None = NOT_GIVEN,
-        value: parley.context.ProjectBudget
-        | parley.context.ProjectShortlist
-        | parley.context.ProjectDecision
-        | parley.context.ProjectExclusion
-        | parley.context.ProjectFact
-        | None = NOT_GIVEN,
-        supersedes: str | None = NOT_GIVEN,
-    ) -> models.ContextOut:
-        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
-
-        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
-        may supersede what others wrote. An entry that the owner repeats becomes theirs.
-        """
-
-    @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
-    def list_context(
-        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
-    ) -> list[models.ProjectNote]:
-        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
-
-    @operation("DELETE", "/projects/{id}/context/{note}")
-    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
-        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
-
-        Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
-        what others wrote, or every entry with the `note` "all".
-        """
-
-    @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
-    def post_message(
-        self,
-        id: str,
-        *,
-        text: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        replies_to: str | None = NOT_GIVEN,
-    ) -> models.ProjectMessage:
-        """Write to all members and planners. Your twin learns from it.
-
-        A message that has no member as its person appears as the planner's. Repeating the conversation's latest
-        message, or a request with the same `Idempotency-Key`, adds nothing.
-        """
-
-    @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
-    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
-        """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
-
-    @operation("GET", "/projects/{id}/messages/{message}")
-    def get_message(self, id: str, message: str) -> models.ProjectMessage:
-        """Get one message, such as the one that a reply or a room's `from_message` names."""
-
-    @operation("PUT", "/projects/{id}/messages/{message}")
-    def correct_message(self, id: str, message: str, *, text: str) -> models.ProjectMessage:
-        """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
-
-    @operation("DELETE", "/projects/{id}/messages/{message}")
-    def withdraw_message(self, id: str, message: str) -> None:
-        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
-
-    @operation("POST", "/projects/{id}/messages/{message}/question")
-    def raise_question(
-        self,
-        id: str,
-        message: str,
-        *,
-        question: str | None = NOT_GIVEN,
-        wait_for_people: bool = NOT_GIVEN,
-        secret: bool = NOT_GIVEN,
-    ) -> models.RoomOut:
-        """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
-
-    @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
-    def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
-        """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
-
-    @operation("POST", "/upload", query=["dry_run"], files=["files"])
-    def upload(
-        self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
-    ) -> models.UploadOut | models.UploadStatus:
-        """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
-
-        An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
-        """
-
-    @operation("PUT", "/people/{uid}/documents/{sha256}/replaces/{earlier}")
-    def set_replacement(self, uid: str, sha256: str, earlier: str, *, replaces: bool) -> list[models.FileReplacement]:
-        """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
-
-        Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
-        """
-
-    @operation("GET", "/uploads/{id}")
-    def get_upload(self, id: str) -> models.UploadStatus:
-        """Get the status of each file. Once a file is `ingested`, answers take it into account."""
-
-    @operation("DELETE", "/uploads/{id}")
-    def erase_upload(self, id: str) -> models.ErasureReceipt:
-        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
-
-    @operation("GET", "/uploads/{id}/review")
-    def review_upload(self, id: str) -> models.UploadReview:
-        """Show whose words were read, what was learned, skipped or removed, and the open questions.
-
-        DELETE /uploads/{id} undoes the import.
-        """
-
-    @operation("POST", "/uploads/{id}/release")
-    def release_upload(self, id: str) -> models.UploadReview:
-        """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
-
-    @operation("PUT", "/people/{uid}/documents/{sha256}/speaker")
-    def set_speaker(self, uid: str, sha256: str, *, names: Sequence[str]) -> None:
-        """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
-
-        The files are read again: see the status of their uploads. A new answer takes back what a wrong one
-        added.
-        """
-
-    @operation("GET", "/people/{uid}/ingestion")
-    def get_ingestion_status(self, uid: str) -> models.IngestionOut:
-        """Get a person's ingestion progress, their connected sources and the available connectors."""
-
-    @operation("GET", "/ingestion")
-    def get_job_counts(self) -> models.JobsOut:
-        """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
-
-    @operation("POST", "/ingestion/{task}")
-    def run_task(self, task: str) -> models.JobsOut:
-        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
-
-    @operation("GET", "/dead-letters", query=["person", "limit", "offset"])
-    def list_dead_letters(
-        self, *, person: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.DeadLetterOut]:
-        """List permanently failed jobs, oldest first.
-
-        Operators see the codes, but not the names and reasons, which may quote personal data.
-        """
-
-    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
-    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
-        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
-
-    @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
-    def connect(
-        self,
-        uid: str,
-        kind: str,
-        name: str,
-        *,
-        wanted: Mapping[str, Any] = NOT_GIVEN,
-        every_s: int | None = NOT_GIVEN,
-        consent: models.GoogleCodeIn | None = NOT_GIVEN,
-    ) -> models.ConnectionOut:
-        """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
-
-        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
-        and `caldav` it is a label, and the secret URL goes into `wanted.url`.
-        """
-
-    @operation("POST", "/people/{uid}/sources/{kind}/{name}")
-    def poll_source(self, uid: str, kind: str, name: str) -> models.ConnectionOut:
-        """Fetch a connected source now."""
-
-    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
-    def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
-        """Disconnect a source and delete its credentials. Imported data is kept (204).
-
-        With `erase=true` the data is erased too, even if the source was disconnected earlier.
-        """
-
-    @operation("POST", "/people/{uid}/google-consent")
-    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
-        """Get the URL at which a person allows read access to their Google Calendar.
-
-        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
-        calendar ID.
-        """
 
     @operation("GET", "/accounts", query=["search", "limit", "offset"])
     def list_accounts(
@@ -403,39 +59,21 @@ class Operations:
     ) -> models.AccountPolicy:
         """Set who may create projects, and the storage limits. Existing projects and files stay."""
 
-    @operation("GET", "/settings/llm")
-    def get_llm(self) -> models.LlmOut:
-        """Get the LLM in use, without its key."""
+    @operation("GET", "/rooms/{id}.ics")
+    def get_room_calendar(self, id: str) -> str:
+        """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
 
-    @operation("PUT", "/settings/llm")
-    def connect_llm(
-        self,
-        *,
-        name: str,
-        base_url: str | None = NOT_GIVEN,
-        api_key: str | None = NOT_GIVEN,
-        thinking: Literal["off", "low", "medium", "high"] = NOT_GIVEN,
-    ) -> models.LlmOut:
-        """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
+    @operation("POST", "/people/{uid}/calendar-feed")
+    def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
+        """Create a secret feed URL for a person's decisions, revoking any earlier one."""
 
-    @operation("DELETE", "/settings/llm")
-    def disconnect_llm(self) -> None:
-        """Delete the stored connection and its key, and return to offline mode."""
+    @operation("DELETE", "/people/{uid}/calendar-feed")
+    def revoke_calendar_feed(self, uid: str) -> None:
+        """Revoke a person's feed URL."""
 
-    @operation("POST", "/settings/llm/checks")
-    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
-        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
-
-    @operation("GET", "/people/{uid}/rereading")
-    def get_rereading(self, uid: str) -> models.RereadingOut:
-        """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
-
-    @operation("PUT", "/people/{uid}/rereading")
-    def set_rereading(self, uid: str, *, running: bool) -> models.RereadingOut:
-        """Start, continue or pause reading offline imports with the LLM.
-
-        Corrections stay, and nothing forgotten returns.
-        """
+    @operation("GET", "/calendar/{secret}.ics")
+    def get_calendar_feed(self, secret: str) -> str:
+        """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
 
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
@@ -474,6 +112,476 @@ class Operations:
         verified evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the
         same answer.
         """
+
+    @operation("GET", "/twin/{uid}/sessions", query=["limit", "offset"])
+    def list_sessions(
+        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.ChatSessionPreview]:
+        """List a person's chat sessions with their own twin, most recent first."""
+
+    @operation("GET", "/twin/{uid}/sessions/{session_id}", query=["limit", "offset"])
+    def list_turns(
+        self, uid: str, session_id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.TurnOut]:
+        """List a chat session's turns, oldest first. `offset` counts back from the newest.
+
+        Guests' turns are excluded.
+        """
+
+    @operation("GET", "/v1/models")
+    def list_models(self) -> models.TwinModels:
+        """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
+
+    @operation("GET", "/v1/models/{model}")
+    def get_model(self, model: str) -> models.TwinModel:
+        """Get one twin as a model. A plain `UID` also finds the caller's own."""
+
+    @operation(
+        "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
+    )
+    def complete_chat(
+        self,
+        *,
+        model: str,
+        messages: Sequence[models.CompletionMessage],
+        x_openwebui_chat_id: str = NOT_GIVEN,
+        x_openwebui_task: str = NOT_GIVEN,
+        stream_options: models.StreamOptions | None = NOT_GIVEN,
+        n: Literal[1] | None = NOT_GIVEN,
+        user: str | None = NOT_GIVEN,
+    ) -> models.Completion:
+        """Send the last message to a twin. It never learns from earlier messages or system messages.
+
+        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        chat client's requests for titles, tags and follow-ups are answered but not stored.
+        """
+
+    @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
+    def complete_chat_events(
+        self,
+        *,
+        model: str,
+        messages: Sequence[models.CompletionMessage],
+        x_openwebui_chat_id: str = NOT_GIVEN,
+        x_openwebui_task: str = NOT_GIVEN,
+        stream_options: models.StreamOptions | None = NOT_GIVEN,
+        n: Literal[1] | None = NOT_GIVEN,
+        user: str | None = NOT_GIVEN,
+    ) -> ServerEvent:
+        """Send the last message to a twin. It never learns from earlier messages or system messages.
+
+        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        chat client's requests for titles, tags and follow-ups are answered but not stored.
+        """
+
+    @operation("PUT", "/rooms/{id}/reopen-requests/{uid}")
+    def ask_to_reopen(self, id: str, uid: str) -> None:
+        """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""
+
+    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
+    def list_decisions(
+        self,
+        id: str,
+        *,
+        q: str = NOT_GIVEN,
+        as_of: datetime | None = NOT_GIVEN,
+        superseded: bool = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
+    ) -> list[parley.decisions.ExplainedDecision]:
+        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
+
+    @operation("POST", "/rooms/{id}/supersessions")
+    def confirm_supersession(
+        self, id: str, *, decision: str, item: int | None = NOT_GIVEN, replaces: bool = NOT_GIVEN
+    ) -> models.Understanding:
+        """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
+
+    @operation("DELETE", "/people/{uid}")
+    def erase_person(self, uid: str) -> models.ErasureReceipt:
+        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
+
+    @operation("PUT", "/people/{uid}")
+    def put_person(
+        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
+    ) -> models.PersonOut:
+        """Create a person, or update their name, aliases and time zone."""
+
+    @operation("GET", "/people/{uid}")
+    def get_person(self, uid: str) -> models.AccountOut:
+        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+
+    @operation("DELETE", "/uploads/{id}")
+    def erase_upload(self, id: str) -> models.ErasureReceipt:
+        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
+
+    @operation("GET", "/uploads/{id}")
+    def get_upload(self, id: str) -> models.UploadStatus:
+        """Get the status of each file. Once a file is `ingested`, answers take it into account."""
+
+    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
+    def list_memories(
+        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.records.Evidence]:
+        """List or search a twin's memories, with the IDs needed to erase them."""
+
+    @operation("DELETE", "/twin/{uid}/memories/{id}")
+    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
+        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
+
+    @operation("GET", "/people/{uid}/export")
+    def export_person(self, uid: str) -> bytes:
+        """Export all of a person's data as a zip: readable pages, their files and their journal."""
+
+    @operation("POST", "/people/{uid}/import", files=["file"])
+    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
+        """Import an export under any UID, creating the person if necessary. Safe to repeat.
+
+        Nothing imported is shared with a project, and sources must be reconnected.
+        """
+
+    @operation("POST", "/projects/{id}/links")
+    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
+        """Create a link that makes a guest of a room or, without one, a member of the project.
+
+        Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have
+        written, because that may repeat what only members know. An open room then debates again.
+        """
+
+    @operation("GET", "/projects/{id}/links")
+    def list_links(self, id: str) -> list[models.LinkOut]:
+        """List the working links to the rooms that you manage. The owner also gets those to the project."""
+
+    @operation("DELETE", "/projects/{id}/links/{link}", query=["remove_people", "discard"])
+    def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
+        """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
+
+    @operation("POST", "/invitations/preview")
+    def preview_invitation(self, *, token: str) -> models.InvitationOut:
+        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
+
+    @operation("PUT", "/projects/{id}/members/{uid}")
+    def join_project(
+        self, id: str, uid: str, *, token: str | None = NOT_GIVEN, vote: models.VoteIn | None = NOT_GIVEN
+    ) -> models.JoinOut:
+        """Accept an invitation. Safe to repeat.
+
+        One to the project makes you a member: members and planners can then ask your twin and include it in
+        rooms. A link to a room only gives you a seat there, as a guest.
+        """
+
+    @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
+    def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
+        """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
+
+        The person's links, invitations, webhooks and planner admissions end; what they shared stays until they
+        erase it. A removal also revokes the project's links, and makes those to its rooms need approval. Safe
+        to repeat.
+        """
+
+    @operation("GET", "/settings/llm")
+    def get_llm(self) -> models.LlmOut:
+        """Get the LLM in use, without its key."""
+
+    @operation("PUT", "/settings/llm")
+    def connect_llm(
+        self,
+        *,
+        name: str,
+        base_url: str | None = NOT_GIVEN,
+        api_key: str | None = NOT_GIVEN,
+        thinking: Literal["off", "low", "medium", "high"] = NOT_GIVEN,
+    ) -> models.LlmOut:
+        """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
+
+    @operation("DELETE", "/settings/llm")
+    def disconnect_llm(self) -> None:
+        """Delete the stored connection and its key, and return to offline mode."""
+
+    @operation("POST", "/settings/llm/checks")
+    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
+
+    @operation("GET", "/people/{uid}/rereading")
+    def get_rereading(self, uid: str) -> models.RereadingOut:
+        """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
+
+    @operation("PUT", "/people/{uid}/rereading")
+    def set_rereading(self, uid: str, *, running: bool) -> models.RereadingOut:
+        """Start, continue or pause reading offline imports with the LLM.
+
+        Corrections stay, and nothing forgotten returns.
+        """
+
+    @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
+    def post_message(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+    ) -> models.ProjectMessage:
+        """Write to all members and planners. Your twin learns from it.
+
+        A message that has no member as its person appears as the planner's. Repeating the conversation's latest
+        message, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
+    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
+        """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
+
+    @operation("GET", "/projects/{id}/messages/{message}")
+    def get_message(self, id: str, message: str) -> models.ProjectMessage:
+        """Get one message, such as the one that a reply or a room's `from_message` names."""
+
+    @operation("DELETE", "/projects/{id}/messages/{message}")
+    def withdraw_message(self, id: str, message: str) -> None:
+        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
+
+    @operation("PUT", "/projects/{id}/messages/{message}")
+    def correct_message(self, id: str, message: str, *, text: str) -> models.ProjectMessage:
+        """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
+
+    @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
+    def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
+        """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
+
+    @operation("POST", "/projects/{id}/messages/{message}/question")
+    def raise_question(
+        self,
+        id: str,
+        message: str,
+        *,
+        question: str | None = NOT_GIVEN,
+        wait_for_people: bool = NOT_GIVEN,
+        secret: bool = NOT_GIVEN,
+    ) -> models.RoomOut:
+        """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
+
+    @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
+    def post_room_message(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+    ) -> models.PublicMessage:
+        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
+
+        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("DELETE", "/rooms/{id}/messages/{message}")
+    def withdraw_room_message(self, id: str, message: str) -> None:
+        """Take back what you or your twin wrote, also after you have left or the room has ended.
+
+        What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
+        stay.
+        """
+
+    @operation("PUT", "/rooms/{id}/positions/{uid}")
+    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
+        """Post your position under your name, as your twin wrote it or in your own words.
+
+        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
+        """
+
+    @operation("PUT", "/rooms/{id}/notes/{uid}")
+    def correct_note(self, id: str, uid: str, *, text: str) -> None:
+        """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
+
+    @operation("POST", "/rooms/{id}/passes")
+    def request_pass(self, id: str) -> None:
+        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
+
+        Any participant may ask. After three passes, only the organiser may.
+        """
+
+    @operation("GET", "/metrics")
+    def get_metrics(self) -> str:
+        """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
+
+    @operation("PUT", "/metrics/evaluations")
+    def publish_evaluation(
+        self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
+    ) -> None:
+        """Publish evaluation results, which /metrics shows until they are replaced."""
+
+    @operation("GET", "/healthz")
+    def get_health(self) -> models.Health:
+        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
+
+        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
+        """
+
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
+    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
+        """List a person's notifications. Answered questions and replaced results are left out."""
+
+    @operation("POST", "/people/{uid}/notifications/read")
+    def mark_notifications_read(
+        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
+    ) -> None:
+        """Mark notifications as read."""
+
+    @operation("PATCH", "/people/{uid}/email")
+    def change_email_settings(
+        self,
+        uid: str,
+        *,
+        address: str | None = NOT_GIVEN,
+        kinds: Sequence[
+            Literal[
+                "invited",
+                "promoted",
+                "seat",
+                "question",
+                "deadline",
+                "decided",
+                "changed",
+                "reopened",
+                "conflict",
+                "reopen_request",
+                "removed",
+                "discarded",
+            ]
+        ]
+        | None = NOT_GIVEN,
+    ) -> models.EmailSettingsOut:
+        """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
+
+    @operation("POST", "/email/confirm")
+    def confirm_email_address(self, *, token: str) -> None:
+        """Confirm an address. This signs nobody in."""
+
+    @operation("POST", "/email/unsubscribe/{token}")
+    def unsubscribe(self, token: str) -> None:
+        """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
+
+    @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
+    def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
+        """Give a seat to a member or to somebody who asked for one, or change whether they are `optional`.
+
+        New members may add themselves if the room was opened for all members. Once the room is open, only a
+        participant can make themselves optional, and only its organiser required again.
+        """
+
+    @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
+    def remove_participant(
+        self, id: str, uid: str, *, discard_vetoes: bool = NOT_GIVEN, voluntary: bool = NOT_GIVEN
+    ) -> None:
+        """Leave a room with your scores and vetoes or, if you manage it, remove somebody or decline their request.
+
+        A removed person's vetoes still count. `discard_vetoes` drops them, which the result and the person are
+        told. Without sign-in, `voluntary` says that the person leaves of their own accord.
+        """
+
+    @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
+    def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
+        """Get your ballot, with your last answers and those that your twin suggests.
+
+        `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT
+        /rooms/{id}/votes/{uid}.
+        """
+
+    @operation("PUT", "/projects/{id}")
+    def put_project(
+        self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
+    ) -> models.ProjectOut:
+        """Create a project or, as its owner, update its title, description and members.
+
+        A member who is left out is removed. A signed-in caller can only invite others, who join with PUT
+        /projects/{id}/members/{uid}. Without sign-in, existing people are added directly, and the first of them
+        owns the project.
+        """
+
+    @operation("GET", "/projects/{id}")
+    def get_project(self, id: str) -> models.ProjectDetails:
+        """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
+
+    @operation("POST", "/projects/{id}/members")
+    def promote_guests(self, id: str, *, guests: Sequence[str] | None = NOT_GIVEN) -> None:
+        """Make members of the guests of the project's rooms. They are told, and can leave."""
+
+    @operation("PUT", "/projects/{id}/owner")
+    def transfer_project(self, id: str, *, owner: str) -> None:
+        """Make another member the project's owner. You stay a member."""
+
+    @operation("GET", "/people")
+    def list_people(self) -> list[models.Person]:
+        """List everybody on the server."""
+
+    @operation("POST", "/projects/{id}/brief")
+    def get_brief(
+        self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
+    ) -> models.Brief:
+        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+
+        It has only what members let their twins repeat. They see in their disclosure log what was included.
+        """
+
+    @operation("POST", "/projects/{id}/inquiries")
+    def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
+        """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+        It decides nothing. Members see it in their disclosure log.
+        """
+
+    @operation("POST", "/plans", headers=["idempotency_key"])
+    def submit_plan(
+        self,
+        *,
+        project: str,
+        title: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        text: str = NOT_GIVEN,
+        items: Sequence[models.ItemRequest] = NOT_GIVEN,
+        start: datetime | None = NOT_GIVEN,
+        end: datetime | None = NOT_GIVEN,
+        period: parley.schedule.Period | None = NOT_GIVEN,
+        price: parley.attributes.Price | None = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
+        revises: str | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
+    ) -> models.PlanReview:
+        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
+        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
+        """
+
+    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
+    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
+        """Get your mode in a project, and what the group and the mediator may hear."""
+
+    @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
+    def change_disclosure(
+        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    ) -> models.DisclosureOut:
+        """Choose how your twin represents you in a project.
+
+        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
+        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
+        casts sealed ballots.
+        """
+
+    @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
+    def list_disclosures(
+        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.LoggedDisclosure]:
+        """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
+
+    @operation("GET", "/people/{uid}/notices")
+    def list_notices(self, uid: str) -> list[models.Notice]:
+        """List the decisions that went against your veto or an unused constraint."""
 
     @operation("GET", "/twin/{uid}/profile", query=["as_of"])
     def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:
@@ -515,13 +623,13 @@ class Operations:
     def add_value(self, uid: str, *, text: str, replaces: str | None = NOT_GIVEN) -> models.ValuesOut:
         """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
 
-    @operation("POST", "/twin/{uid}/values/refresh")
-    def refresh_values(self, uid: str) -> models.ValuesOut:
-        """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
-
     @operation("DELETE", "/twin/{uid}/values/{id}")
     def delete_value(self, uid: str, id: str) -> models.ValuesOut:
         """Delete a statement of your values. Your twin does not write it again."""
+
+    @operation("POST", "/twin/{uid}/values/refresh")
+    def refresh_values(self, uid: str) -> models.ValuesOut:
+        """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
 
     @operation("POST", "/twin/{uid}/ratings")
     def rate_answer(
@@ -545,6 +653,87 @@ class Operations:
 
         Only the recall rate is stored, for /metrics.
         """
+
+    @operation("GET", "/people/{uid}/projects")
+    def list_projects(self, uid: str) -> list[models.ProjectSummary]:
+        """List a person's projects with their members."""
+
+    @operation("PUT", "/projects/{id}/planners/{planner}")
+    def admit_planner(self, id: str, planner: str) -> models.Planner:
+        """Let a planner open and read the project's rooms, and ask its twins about shared data.
+
+        The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project,
+        unless its next owner has repeated it.
+        """
+
+    @operation("DELETE", "/projects/{id}/planners/{planner}")
+    def remove_planner(self, id: str, planner: str) -> None:
+        """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
+
+    @operation("POST", "/projects/{id}/context")
+    def add_context(
+        self,
+        id: str,
+        *,
+        text: str | None = NOT_GIVEN,
+        value: parley.context.ProjectBudget
+        | parley.context.ProjectShortlist
+        | parley.context.ProjectDecision
+        | parley.context.ProjectExclusion
+        | parley.context.ProjectFact
+        | None = NOT_GIVEN,
+        supersedes: str | None = NOT_GIVEN,
+    ) -> models.ContextOut:
+        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+
+        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
+        may supersede what others wrote. An entry that the owner repeats becomes theirs.
+        """
+
+    @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
+    def list_context(
+        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
+    ) -> list[models.ProjectNote]:
+        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+
+    @operation("DELETE", "/projects/{id}/context/{note}")
+    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
+        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
+
+        Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
+        what others wrote, or every entry with the `note` "all".
+        """
+
+    @operation("GET", "/proposals/open", query=["project"])
+    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
+        """List the proposals of open rooms, oldest first: in all your projects or in one."""
+
+    @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
+    def get_proposal_status(
+        self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+    ) -> models.ProposalStatus:
+        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
+
+    @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
+    def list_questions(
+        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.rooms.outcomes.Question]:
+        """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
+
+    @operation("GET", "/rooms/{id}/questions/{uid}")
+    def list_room_questions(self, id: str, uid: str) -> list[parley.rooms.outcomes.Question]:
+        """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
+
+    @operation("POST", "/people/{uid}/answers")
+    def answer_question(
+        self,
+        uid: str,
+        *,
+        question: str,
+        answer: str = NOT_GIVEN,
+        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
 
     @operation("POST", "/recommendations/generate")
     def recommend(
@@ -679,6 +868,115 @@ class Operations:
     def get_record_markdown(self, id: str) -> str:
         """Get a room's decision record as Markdown."""
 
+    @operation("GET", "/projects/{id}/rooms", query=["limit", "offset"])
+    def list_rooms(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
+        """List a project's rooms, newest first."""
+
+    @operation("GET", "/people/{uid}/rooms", query=["limit", "offset"])
+    def list_own_rooms(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
+        """List the rooms in which you have a seat, as a member or as a guest, newest first."""
+
+    @operation("POST", "/auth/session/preview")
+    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
+        """Show whom a sign-in link is for, without using it up."""
+
+    @operation("POST", "/auth/session")
+    def sign_in(
+        self,
+        *,
+        token: str,
+        link: Literal["sign_in", "invitation"] = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        name: str | None = NOT_GIVEN,
+        timezone: str = NOT_GIVEN,
+    ) -> models.Person:
+        """Use a link, and set the cookie. An invitation link always creates a new person."""
+
+    @operation("DELETE", "/auth/session", query=["others"])
+    def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
+        """End this browser's session or, with `others`, every other way into your account.
+
+        That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
+        planners, and an e-mail address that this browser has neither entered nor signed in with.
+        """
+
+    @operation("POST", "/people/{uid}/sign-in-links")
+    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
+        """Create a link that signs you in on another device."""
+
+    @operation("POST", "/auth/email")
+    def request_sign_in_email(self, *, address: str) -> None:
+        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+
+    @operation("GET", "/server")
+    def get_server(self) -> models.ServerOut:
+        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+
+    @operation("GET", "/me")
+    def get_me(self) -> models.CallerOut:
+        """Get your identity, roles, projects and invitations."""
+
+    @operation("POST", "/people/{uid}/google-consent")
+    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar.
+
+        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
+        calendar ID.
+        """
+
+    @operation("GET", "/people/{uid}/ingestion")
+    def get_ingestion_status(self, uid: str) -> models.IngestionOut:
+        """Get a person's ingestion progress, their connected sources and the available connectors."""
+
+    @operation("GET", "/ingestion")
+    def get_job_counts(self) -> models.JobsOut:
+        """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
+
+    @operation("POST", "/ingestion/{task}")
+    def run_task(self, task: str) -> models.JobsOut:
+        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+
+    @operation("GET", "/dead-letters", query=["person", "limit", "offset"])
+    def list_dead_letters(
+        self, *, person: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.DeadLetterOut]:
+        """List permanently failed jobs, oldest first.
+
+        Operators see the codes, but not the names and reasons, which may quote personal data.
+        """
+
+    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
+    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
+        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
+
+    @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
+    def connect(
+        self,
+        uid: str,
+        kind: str,
+        name: str,
+        *,
+        wanted: Mapping[str, Any] = NOT_GIVEN,
+        every_s: int | None = NOT_GIVEN,
+        consent: models.GoogleCodeIn | None = NOT_GIVEN,
+    ) -> models.ConnectionOut:
+        """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
+
+        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
+        and `caldav` it is a label, and the secret URL goes into `wanted.url`.
+        """
+
+    @operation("POST", "/people/{uid}/sources/{kind}/{name}")
+    def poll_source(self, uid: str, kind: str, name: str) -> models.ConnectionOut:
+        """Fetch a connected source now."""
+
+    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
+    def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
+        """Disconnect a source and delete its credentials. Imported data is kept (204).
+
+        With `erase=true` the data is erased too, even if the source was disconnected earlier.
+        """
+
     @operation("PUT", "/rooms/{id}/votes/{uid}")
     def cast_vote(
         self,
@@ -701,67 +999,12 @@ class Operations:
         Unless the poll is `secret`, everybody in the room sees it, with your name.
         """
 
-    @operation("GET", "/rooms/{id}/questions/{uid}")
-    def list_room_questions(self, id: str, uid: str) -> list[parley.outcomes.Question]:
-        """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
-
-    @operation("POST", "/rooms/{id}/passes")
-    def request_pass(self, id: str) -> None:
-        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
-
-        Any participant may ask. After three passes, only the organiser may.
-        """
-
-    @operation("PUT", "/rooms/{id}/positions/{uid}")
-    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
-        """Post your position under your name, as your twin wrote it or in your own words.
-
-        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
-        """
-
-    @operation("PUT", "/rooms/{id}/notes/{uid}")
-    def correct_note(self, id: str, uid: str, *, text: str) -> None:
-        """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
-
-    @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
-    def post_room_message(
-        self,
-        id: str,
-        *,
-        text: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        replies_to: str | None = NOT_GIVEN,
-    ) -> models.PublicMessage:
-        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
-
-        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
-        """
-
-    @operation("DELETE", "/rooms/{id}/messages/{message}")
-    def withdraw_room_message(self, id: str, message: str) -> None:
-        """Take back what you or your twin wrote, also after you have left or the room has ended.
-
-        What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
-        stay.
-        """
-
-    @operation("POST", "/rooms/{id}/supersessions")
-    def confirm_supersession(
-        self, id: str, *, decision: str, item: int | None = NOT_GIVEN, replaces: bool = NOT_GIVEN
-    ) -> models.Understanding:
-        """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
-
     @operation("POST", "/rooms/{id}/close")
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
         """Stop waiting: those who have answered decide, and the time is booked.
 
         This is also how a plan is accepted. Closing a closed room again has no effect.
         """
-
-    @operation("PUT", "/rooms/{id}/reopen-requests/{uid}")
-    def ask_to_reopen(self, id: str, uid: str) -> None:
-        """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""
 
     @operation("POST", "/rooms/{id}/reopen")
     def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
@@ -771,145 +1014,46 @@ class Operations:
         closed it without waiting, any member with a seat may. Reopening an open room has no effect.
         """
 
-    @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
-    def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
-        """Give a seat to a member or to somebody who asked for one, or change whether they are `optional`.
-
-        New members may add themselves if the room was opened for all members. Once the room is open, only a
-        participant can make themselves optional, and only its organiser required again.
-        """
-
-    @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
-    def remove_participant(
-        self, id: str, uid: str, *, discard_vetoes: bool = NOT_GIVEN, voluntary: bool = NOT_GIVEN
-    ) -> None:
-        """Leave a room with your scores and vetoes or, if you manage it, remove somebody or decline their request.
-
-        A removed person's vetoes still count. `discard_vetoes` drops them, which the result and the person are
-        told. Without sign-in, `voluntary` says that the person leaves of their own accord.
-        """
-
-    @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
-    def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
-        """Get your ballot, with your last answers and those that your twin suggests.
-
-        `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT
-        /rooms/{id}/votes/{uid}.
-        """
-
     @operation("POST", "/rooms/{id}/actions")
     def record_action(
         self, id: str, *, status: Literal["accepted", "done"] = NOT_GIVEN, note: str = NOT_GIVEN
     ) -> models.ActionOut:
         """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
 
-    @operation("POST", "/projects/{id}/brief")
-    def get_brief(
-        self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
-    ) -> models.Brief:
-        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+    @operation("POST", "/upload", query=["dry_run"], files=["files"])
+    def upload(
+        self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
+    ) -> models.UploadOut | models.UploadStatus:
+        """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
-        It has only what members let their twins repeat. They see in their disclosure log what was included.
+        An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
         """
 
-    @operation("POST", "/projects/{id}/inquiries")
-    def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
-        """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+    @operation("GET", "/uploads/{id}/review")
+    def review_upload(self, id: str) -> models.UploadReview:
+        """Show whose words were read, what was learned, skipped or removed, and the open questions.
 
-        It decides nothing. Members see it in their disclosure log.
+        DELETE /uploads/{id} undoes the import.
         """
 
-    @operation("POST", "/plans", headers=["idempotency_key"])
-    def submit_plan(
-        self,
-        *,
-        project: str,
-        title: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        text: str = NOT_GIVEN,
-        items: Sequence[models.ItemRequest] = NOT_GIVEN,
-        start: datetime | None = NOT_GIVEN,
-        end: datetime | None = NOT_GIVEN,
-        period: parley.schedule.Period | None = NOT_GIVEN,
-        price: parley.attributes.Price | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        revises: str | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-    ) -> models.PlanReview:
-        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+    @operation("POST", "/uploads/{id}/release")
+    def release_upload(self, id: str) -> models.UploadReview:
+        """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
 
-        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
-        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
+    @operation("PUT", "/people/{uid}/documents/{sha256}/speaker")
+    def set_speaker(self, uid: str, sha256: str, *, names: Sequence[str]) -> None:
+        """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
+
+        The files are read again: see the status of their uploads. A new answer takes back what a wrong one
+        added.
         """
 
-    @operation("GET", "/proposals/open", query=["project"])
-    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
-        """List the proposals of open rooms, oldest first: in all your projects or in one."""
+    @operation("PUT", "/people/{uid}/documents/{sha256}/replaces/{earlier}")
+    def set_replacement(self, uid: str, sha256: str, earlier: str, *, replaces: bool) -> list[models.FileReplacement]:
+        """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
 
-    @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
-    def get_proposal_status(
-        self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
-    ) -> models.ProposalStatus:
-        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
-
-    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
-    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
-        """Get your mode in a project, and what the group and the mediator may hear."""
-
-    @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
-    def change_disclosure(
-        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
-    ) -> models.DisclosureOut:
-        """Choose how your twin represents you in a project.
-
-        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
-        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
-        casts sealed ballots.
+        Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
         """
-
-    @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
-    def list_disclosures(
-        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.LoggedDisclosure]:
-        """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
-
-    @operation("GET", "/people/{uid}/notices")
-    def list_notices(self, uid: str) -> list[models.Notice]:
-        """List the decisions that went against your veto or an unused constraint."""
-
-    @operation("GET", "/people/{uid}/export")
-    def export_person(self, uid: str) -> bytes:
-        """Export all of a person's data as a zip: readable pages, their files and their journal."""
-
-    @operation("POST", "/people/{uid}/import", files=["file"])
-    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
-        """Import an export under any UID, creating the person if necessary. Safe to repeat.
-
-        Nothing imported is shared with a project, and sources must be reconnected.
-        """
-
-    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
-    def list_memories(
-        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[parley.records.Evidence]:
-        """List or search a twin's memories, with the IDs needed to erase them."""
-
-    @operation("DELETE", "/twin/{uid}/memories/{id}")
-    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
-        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
-
-    @operation("GET", "/people")
-    def list_people(self) -> list[models.Person]:
-        """List everybody on the server."""
-
-    @operation("GET", "/people/{uid}/projects")
-    def list_projects(self, uid: str) -> list[models.ProjectSummary]:
-        """List a person's projects with their members."""
-
-    @operation("GET", "/people/{uid}/rooms", query=["limit", "offset"])
-    def list_own_rooms(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
-        """List the rooms in which you have a seat, as a member or as a guest, newest first."""
 
     @operation("GET", "/people/{uid}/uploads", query=["limit", "offset"])
     def list_uploads(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.UploadStatus]:
@@ -918,103 +1062,6 @@ class Operations:
     @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
     def get_excerpt(self, uid: str, sha256: str, *, start: int = NOT_GIVEN, end: int = NOT_GIVEN) -> models.Excerpt:
         """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
-
-    @operation("GET", "/twin/{uid}/sessions", query=["limit", "offset"])
-    def list_sessions(
-        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.ChatSessionPreview]:
-        """List a person's chat sessions with their own twin, most recent first."""
-
-    @operation("GET", "/twin/{uid}/sessions/{session_id}", query=["limit", "offset"])
-    def list_turns(
-        self, uid: str, session_id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.TurnOut]:
-        """List a chat session's turns, oldest first. `offset` counts back from the newest.
-
-        Guests' turns are excluded.
-        """
-
-    @operation("GET", "/projects/{id}/rooms", query=["limit", "offset"])
-    def list_rooms(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
-        """List a project's rooms, newest first."""
-
-    @operation("GET", "/healthz")
-    def get_health(self) -> models.Health:
-        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
-
-        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
-        """
-
-    @operation("GET", "/metrics")
-    def get_metrics(self) -> str:
-        """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
-
-    @operation("PUT", "/metrics/evaluations")
-    def publish_evaluation(
-        self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
-    ) -> None:
-        """Publish evaluation results, which /metrics shows until they are replaced."""
-
-    @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
-    def list_questions(
-        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[parley.outcomes.Question]:
-        """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
-
-    @operation("POST", "/people/{uid}/answers")
-    def answer_question(
-        self,
-        uid: str,
-        *,
-        question: str,
-        answer: str = NOT_GIVEN,
-        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
-    ) -> models.SubmissionOut:
-        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
-
-    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
-    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
-        """List a person's notifications. Answered questions and replaced results are left out."""
-
-    @operation("POST", "/people/{uid}/notifications/read")
-    def mark_notifications_read(
-        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
-    ) -> None:
-        """Mark notifications as read."""
-
-    @operation("PATCH", "/people/{uid}/email")
-    def change_email_settings(
-        self,
-        uid: str,
-        *,
-        address: str | None = NOT_GIVEN,
-        kinds: Sequence[
-            Literal[
-                "invited",
-                "promoted",
-                "seat",
-                "question",
-                "deadline",
-                "decided",
-                "changed",
-                "reopened",
-                "conflict",
-                "reopen_request",
-                "removed",
-                "discarded",
-            ]
-        ]
-        | None = NOT_GIVEN,
-    ) -> models.EmailSettingsOut:
-        """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
-
-    @operation("POST", "/email/confirm")
-    def confirm_email_address(self, *, token: str) -> None:
-        """Confirm an address. This signs nobody in."""
-
-    @operation("POST", "/email/unsubscribe/{token}")
-    def unsubscribe(self, token: str) -> None:
-        """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
 
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
@@ -1030,51 +1077,3 @@ class Operations:
     @operation("DELETE", "/projects/{id}/webhooks/{webhook}")
     def remove_webhook(self, id: str, webhook: str) -> None:
         """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
-
-    @operation("GET", "/v1/models")
-    def list_models(self) -> models.TwinModels:
-        """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
-
-    @operation("GET", "/v1/models/{model}")
-    def get_model(self, model: str) -> models.TwinModel:
-        """Get one twin as a model. A plain `UID` also finds the caller's own."""
-
-    @operation(
-        "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
-    )
-    def complete_chat(
-        self,
-        *,
-        model: str,
-        messages: Sequence[models.CompletionMessage],
-        x_openwebui_chat_id: str = NOT_GIVEN,
-        x_openwebui_task: str = NOT_GIVEN,
-        stream_options: models.StreamOptions | None = NOT_GIVEN,
-        n: Literal[1] | None = NOT_GIVEN,
-        user: str | None = NOT_GIVEN,
-    ) -> models.Completion:
-        """Send the last message to a twin. It never learns from earlier messages or system messages.
-
-        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
-        chat client's requests for titles, tags and follow-ups are answered but not stored.
-        """
-
-    @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
-    def complete_chat_events(
-        self,
-        *,
-        model: str,
-        messages: Sequence[models.CompletionMessage],
-        x_openwebui_chat_id: str = NOT_GIVEN,
-        x_openwebui_task: str = NOT_GIVEN,
-        stream_options: models.StreamOptions | None = NOT_GIVEN,
-        n: Literal[1] | None = NOT_GIVEN,
-        user: str | None = NOT_GIVEN,
-    ) -> ServerEvent:
-        """Send the last message to a twin. It never learns from earlier messages or system messages.
-
-        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
-        chat client's requests for titles, tags and follow-ups are answered but not stored.
-        """

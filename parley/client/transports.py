@@ -13,8 +13,7 @@ from typing import Any, Concatenate, Self, get_type_hints, overload
 import httpx
 from pydantic import TypeAdapter
 
-from parley.client.calls import ApiCall, ClientError, Problem, Route
-from parley.client.sse import EventReader, ServerEvent
+from parley.client.calls import ApiCall, ClientError, EventReader, Problem, Route, ServerEvent
 
 _DEFAULT_URL = "http://127.0.0.1:8000"
 

@@ -4,10 +4,10 @@ from typing import Literal
 
 from pydantic import Field, JsonValue
 
-from parley.answers import Answer
+from parley.chat import Answer
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
-from parley.profile.ratings import AnswerRating
+from parley.profile.decisions import AnswerRating
 from parley.records import Value
 
 

@@ -5,9 +5,9 @@ from typing import Literal
 from parley.context import ContextValue
 from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
-from parley.messages import Message
 from parley.profile.entries import DatedBy
 from parley.records import Span
+from parley.rooms.debate import Message
 
 CONVERSATION = "the project's conversation"
 """What the citation of a message shows instead of a file's name."""

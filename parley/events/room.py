@@ -2,18 +2,16 @@
 
 from typing import Literal
 
-from parley.ballots import Absence, Ballot, CountedBallot
 from parley.context import ProjectContext
 from parley.errors import LlmFailure
 from parley.events.base import Event
-from parley.messages import Message
+from parley.issues import Issue
 from parley.options import Candidate
-from parley.outcomes import PlanAdvice
-from parley.questions import Issue
-from parley.results import Result
+from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
-from parley.rooms.debate import Opening, Text
-from parley.rooms.pool import Pool
+from parley.rooms.debate import Message, Opening, Text
+from parley.rooms.outcomes import PlanAdvice
+from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary
 

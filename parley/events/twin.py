@@ -5,17 +5,17 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
-from parley.disclosure import DisclosureChange, DisclosureRecord, Reach
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
-from parley.extraction import Caution
-from parley.profile.account import ValueStatement
-from parley.profile.bookings import Booking
+from parley.profile.calendars import Booking
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
-from parley.recommendations import RecommendationRecord
+from parley.profile.extraction import Caution
+from parley.profile.value_summary import ValueStatement
 from parley.records import Value
+from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
+from parley.rooms.recommendations import RecommendationRecord
 
 
 class PreferenceStated(ProjectScoped):

@@ -16,9 +16,9 @@ from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
 from parley.llm.metered import Ledger
 from parley.llm.type_notation import get_json_schema
-from parley.log import current_scope
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
+from parley.system.log import current_scope
 
 # Shared by all instances, because each job gets a new one.
 _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()

@@ -13,7 +13,7 @@ from parley.llm.limiter import Permit, TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.provider_errors import LlmThrottled, parse_limits
 from parley.llm.queued import RequestQueue, estimate_tokens
-from parley.llm.state import LlmState
+from parley.llm.traffic import LlmState
 from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
 from parley.records import Value

@@ -5,7 +5,7 @@ from dataclasses import KW_ONLY, dataclass
 from typing import Concatenate
 
 from parley.llm.cached import CachedModel
-from parley.llm.deadline import wait_for_llm
+from parley.llm.cause import wait_for_llm
 from parley.ports import ChatModel
 
 type AbilityTest = Callable[[ChatModel], Awaitable[list[str]]]

@@ -8,7 +8,7 @@ from parley.errors import LlmUnavailable
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
-from parley.llm.state import LlmState
+from parley.llm.traffic import LlmState
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings

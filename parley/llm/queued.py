@@ -9,8 +9,8 @@ from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
 from parley.llm.limiter import EndpointLimiter, Permit, TrafficStore
 from parley.llm.provider_errors import LlmThrottled
-from parley.resilience import Backoff
 from parley.settings import ModelSettings
+from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
 

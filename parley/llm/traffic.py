@@ -4,14 +4,18 @@ Nothing here waits or does I/O. Times are in seconds on the clock of the store t
 """
 
 import math
-from typing import NamedTuple
+from collections.abc import Iterator
+from typing import Literal, NamedTuple
 
 from pydantic import BaseModel, Field
 from pyrate_limiter import GCRA, Duration, Rate
 
 from parley.llm.cause import Priority
-from parley.llm.state import LlmState
-from parley.resilience import Backoff
+from parley.records import Value
+from parley.system.concurrency import Backoff
+
+BudgetStatus = Literal["ok", "low", "spent"]
+"""The server's daily token budget. While it is low, imports and then rooms leave the rest to chats."""
 
 _DOWN_AFTER = 3  # failures in a row; from then on, one trial call runs at a time
 _GIVE_UP_AFTER = 5  # failures in a row; from then on, the waiting calls fail with the trial call
@@ -20,6 +24,28 @@ _RESTART_GAP_S = 0.5  # between the first calls after a 429
 _GAP_DECAY = 0.9
 _MIN_GAP_S = 0.01
 _BACKGROUND_SHARE = 0.8  # of a token bucket; the rest lets a chat start at once
+
+
+class LlmState(Value):
+    """Whether the LLM answers, and how many calls wait for it."""
+
+    status: Literal["offline", "ok", "limited", "down"] = Field(
+        description="offline: no LLM is connected; limited: calls wait for their turn; down: it keeps failing"
+    )
+    waiting: int = Field(default=0, description="Calls that wait for their turn")
+    running: int = Field(default=0, description="Calls in progress")
+    retry_in_s: float = Field(default=0, description="Seconds until calls resume after a rate limit or an outage")
+
+
+def describe_trouble(status: str | None, budget: BudgetStatus | None) -> Iterator[str]:
+    """Yield a sentence for each thing that holds the LLM's work up, given the `status` of its `LlmState`."""
+    if status == "down":
+        yield "The LLM is not answering. Imports and rooms wait for it, and chats only search."
+    if status == "limited":
+        yield "The LLM is busy, so calls wait for their turn."
+    if budget in ("low", "spent"):
+        advice = "It renews at 00:00 UTC, or the operator can raise PARLEY_MODEL__SERVER_TOKENS_PER_DAY."
+        yield f"The server's daily LLM budget is {budget}. {advice}"
 
 
 class QueuePlace(NamedTuple):

@@ -7,8 +7,7 @@ from pydantic import Field
 
 from parley.attributes import AccessFeature
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Constraint, Edge, Finding, label_choices, make_key
-from parley.profile.extracted import ExtractedClaim
+from parley.profile.base import CheckContext, Constraint, Edge, ExtractedClaim, Finding, label_choices, make_key
 
 ACCESS_LABELS: dict[AccessFeature, str] = {
     "step_free": "step-free access",

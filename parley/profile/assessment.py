@@ -3,7 +3,6 @@
 from datetime import UTC, datetime
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
-from parley.estimates import Estimate
 from parley.options import Candidate
 from parley.profile.base import (
     MAY_NOT_BE_FREE,
@@ -14,6 +13,7 @@ from parley.profile.base import (
     quote_briefly,
 )
 from parley.profile.entries import ProfileEntry
+from parley.profile.estimates import Estimate
 from parley.profile.money import PriceLimit
 from parley.records import Value
 

@@ -1,9 +1,16 @@
-"""Appointments, and the periods that calendars cover."""
+"""Appointments, the periods that calendars cover, and the time that a room's decision takes."""
 
-from pydantic import AwareDatetime
+from datetime import date, time, timedelta
+from zoneinfo import ZoneInfo
+
+from pydantic import AwareDatetime, ConfigDict, Field
 
 from parley.identity import derive_id
+from parley.options import Option
 from parley.records import Span, Value
+from parley.schedule import Interval, span_hours
+
+_LONGEST_DAY = timedelta(hours=25)
 
 
 class Busy(Value):
@@ -65,3 +72,72 @@ def derive_live_id(kind: str, name: str) -> str:
         name: The name of the connection's calendar.
     """
     return "live-" + derive_id("live-calendar", kind, name).hex
+
+
+class Slot(Interval):
+    """One occurrence of a decision. With `all_day`, it means the same dates in every time zone."""
+
+    all_day: bool = False
+
+    def overlaps(self, other: Interval | Busy) -> bool:
+        """Return whether they share any time. One may start when the other ends."""
+        return self.start < other.end and other.start < self.end
+
+
+class Booking(Value):
+    """What a decision takes of one person's time. It replaces the earlier ones of its room.
+
+    Attributes:
+        title: Shown only to the person.
+        slots: Empty if the decision takes none of the person's time, or once that is released.
+        uids: The iCalendar UIDs of the decision's events.
+        checked_version: `Ballot.booking_version`. The journal refuses what may clash with a later booking.
+        work: The hours of the person's tasks on each day.
+        replaces: The rooms whose work this one takes over, along with that of their other successors.
+    """
+
+    model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
+
+    room: str
+    project: str
+    title: str
+    slots: tuple[Slot, ...]
+    uids: tuple[str, ...]
+    checked_version: int | None
+    work: dict[date, float] = Field(default_factory=dict)
+    replaces: tuple[str, ...] = ()
+
+    def release(self) -> "Booking":
+        """Return the booking that undoes this one."""
+        return self.replace(slots=(), work={}, replaces=())
+
+    def list_appointments(self) -> list[Busy]:
+        """Return one appointment per slot."""
+        return [Busy(start=each.start, end=each.end, all_day=each.all_day, title=self.title) for each in self.slots]
+
+
+def derive_event_uid(room: str, issue: str, number: int) -> str:
+    """Return the iCalendar UID of an issue's n-th decided time, from 1. It stays the same when the time moves."""
+    return str(derive_id("calendar", room, issue, number))
+
+
+def build_slot(interval: Interval, option: Option, zone: ZoneInfo) -> Slot:
+    """Return one of an option's times as a slot. A day is narrowed to the hours that another of its issues chose.
+
+    Args:
+        zone: The room's time zone. An interval from midnight to midnight, there or in its own zone, is whole days.
+    """
+    slot = _make_slot(interval, zone)
+    rules = (each.attributes.recurrence for choice in option.choices for each in choice.candidates)
+    hours = next((each for each in rules if each and each.rrule == "FREQ=DAILY" and each.start_time), None)
+    if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
+        return slot
+    return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)
+
+
+def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
+    start, end = interval.start, interval.end
+    for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):
+        if first.time() == last.time() == time.min:
+            return Slot(start=first, end=last, all_day=True)
+    return Slot(start=start, end=end)

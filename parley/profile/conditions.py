@@ -14,10 +14,10 @@ from parley.profile.base import (
     ConstraintTopic,
     DisclosureCategory,
     Edge,
+    ExtractedClaim,
     make_key,
 )
 from parley.profile.description import capitalise
-from parley.profile.extracted import ExtractedClaim
 from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 

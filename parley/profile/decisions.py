@@ -1,4 +1,6 @@
-"""A person's own choices, votes and answers."""
+"""A person's own choices, votes and answers, and how they rate their twin's answers."""
+
+from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
@@ -12,6 +14,8 @@ NOT_CHOSEN_SCORE = 1.5
 
 USUAL_STRENGTH = 0.8
 """The strength of a decision that was never corrected."""
+
+VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
 
 class RatedOption(Value):
@@ -98,3 +102,31 @@ class Decision(Value):
 def score_to_polarity(score: float) -> int:
     """Map a score from 0 to 5 to -1 (2 or less), 1 (3 or more) or 0 (in between)."""
     return (score >= 3) - (score <= 2)
+
+
+class Manner(Value):
+    """A speaking style. Each axis runs from -1 (terse, casual, never greets) through 0 to 1."""
+
+    length: float = 0.0
+    formality: float = 0.0
+    greeting: float = 0.0
+
+
+class AnswerRating(Value):
+    """A person's rating of one answer of their twin.
+
+    Attributes:
+        evidence: The journal ID of the answer.
+        manner: The measured style of the answer.
+        content: The rating of its content, from 1 to 5.
+        voice: The rating of its style, from 1 to 5.
+        style_change: The requested change of style.
+        rewrite: How the person would have put it.
+    """
+
+    evidence: tuple[str]
+    manner: Manner
+    content: int | None = None
+    voice: int | None = None
+    style_change: VoiceRequest | None = None
+    rewrite: str | None = None

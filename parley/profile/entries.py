@@ -7,16 +7,14 @@ from typing import Annotated, Any, Literal, Self, get_args, override
 
 from pydantic import AwareDatetime, Field
 
-from parley.profile.account import ValueStatement
 from parley.profile.base import Audience, Constraint
-from parley.profile.bookings import Booking
-from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.decisions import Decision
+from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
+from parley.profile.decisions import Decision, Manner
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
-from parley.profile.ratings import Manner
 from parley.profile.scope import Scope, name_category
 from parley.profile.unread import Unread, UnreadSentence
+from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
 

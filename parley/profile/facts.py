@@ -7,9 +7,8 @@ from pydantic import Field, model_validator
 
 from parley.attributes import Amount, Currency, Phrase, Price
 from parley.identity import derive_id
-from parley.profile.base import NOT_IN_FORM, BaseValue, Edge, label_choices, make_key
+from parley.profile.base import NOT_IN_FORM, BaseValue, Edge, ExtractedClaim, label_choices, make_key, parse_amount
 from parley.profile.description import capitalise
-from parley.profile.extracted import ExtractedClaim, parse_amount
 from parley.profile.time import Availability, Repeat, parse_interval
 from parley.schedule import Interval, Recurrence
 

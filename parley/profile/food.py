@@ -7,9 +7,8 @@ from pydantic import Field, model_validator
 
 from parley.attributes import DietName, Phrase
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Edge, Finding, Limit, label_choices, make_key
+from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, label_choices, make_key
 from parley.profile.description import capitalise, join_phrases
-from parley.profile.extracted import ExtractedClaim
 
 _MUTUALLY_EXCLUSIVE_DIETS = ("vegetarian", "vegan", "pescatarian")
 _DIETS_OF_CONVICTION = (*_MUTUALLY_EXCLUSIVE_DIETS, "halal", "kosher", "alcohol_free")

@@ -9,8 +9,7 @@ from math import inf
 
 from pydantic import Field, NonNegativeFloat
 
-from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.free_time import (
+from parley.profile.agenda import (
     Diary,
     FreeTime,
     Span,
@@ -21,6 +20,7 @@ from parley.profile.free_time import (
     subtract,
     sum_durations,
 )
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.records import Value

@@ -8,10 +8,8 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import MAX_AMOUNT, Amount, Category, ConstraintStatus, Currency, Price, PriceUnit
-from parley.options import Candidate
-from parley.pricing import convert_price
-from parley.profile.base import CheckContext, Edge, Finding, Limit, make_key
-from parley.profile.extracted import ExtractedClaim, parse_amount
+from parley.options import Candidate, convert_price
+from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, make_key, parse_amount
 
 TOO_EXPENSIVE = "finds it too expensive"
 MAY_BE_TOO_EXPENSIVE = "may find it too expensive"

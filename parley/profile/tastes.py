@@ -6,8 +6,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import Category, Phrase
-from parley.profile.base import LAST_IN_FORM, BaseValue, Edge, Importance, label_choices, make_key
-from parley.profile.extracted import ExtractedClaim
+from parley.profile.base import LAST_IN_FORM, BaseValue, Edge, ExtractedClaim, Importance, label_choices, make_key
 
 STRONG_SCORE = 0.85
 _TOLERATED_SCORE = 0.2  # and below

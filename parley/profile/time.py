@@ -1,6 +1,6 @@
 """When a person is free.
 
-One such value can make an exception to another, so `parley.profile.free_time` reads them all, with the calendar.
+One such value can make an exception to another, so `parley.profile.agenda` reads them all, with the calendar.
 """
 
 import re
@@ -11,9 +11,18 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, TypeAdapter, model_validator
 
 from parley.identity import derive_id
-from parley.profile.base import MAY_NOT_BE_FREE, NOT_FREE, NOT_IN_FORM, Constraint, Edge, label_choices, make_key
+from parley.profile.base import (
+    MAY_NOT_BE_FREE,
+    NOT_FREE,
+    NOT_IN_FORM,
+    Constraint,
+    Edge,
+    ExtractedClaim,
+    label_choices,
+    make_key,
+    parse_day,
+)
 from parley.profile.description import describe_interval, describe_recurrence, join_phrases
-from parley.profile.extracted import ExtractedClaim, parse_day
 from parley.records import Value
 from parley.schedule import Interval, Recurrence, ZoneName
 

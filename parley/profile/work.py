@@ -8,8 +8,7 @@ from pydantic import Field
 
 from parley.attributes import ConstraintStatus, Phrase
 from parley.options import Candidate
-from parley.profile.base import BaseValue, CheckContext, Constraint, Edge, label_choices, make_key
-from parley.profile.extracted import ExtractedClaim
+from parley.profile.base import BaseValue, CheckContext, Constraint, Edge, ExtractedClaim, label_choices, make_key
 
 SkillLevel = Literal["none", "beginner", "competent", "expert"]
 

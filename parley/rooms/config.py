@@ -11,10 +11,10 @@ from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
 from parley.identity import PersonId
-from parley.proposals import Proposal
-from parley.questions import Issue
+from parley.issues import Issue
 from parley.records import Value
-from parley.results import Rule
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Rule
 
 ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""

@@ -1,19 +1,73 @@
-"""What a pass produces: each twin's position and note, and the mediator's text."""
+"""What is said in a room: messages, positions, notes, the mediator's text, and how a person lets their twin speak."""
 
+from collections.abc import Mapping
+from enum import IntEnum
 from typing import Literal
 
 from pydantic import Field
 
 from parley.errors import LlmFailure
 from parley.identity import PersonId
-from parley.messages import Message, Source
-from parley.options import Option
+from parley.options import Candidate, Option
 from parley.records import Value
+
+MAX_MESSAGE_LENGTH = 4000
+
+MessageKind = Literal["comment", "position", "reply"]
+"""A `position` replaces its person's earlier one. Only a twin writes a `reply`."""
 
 SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
 """A twin's position is posted, goes only to the mediator until its person sends it, or is not written."""
 
 Section = Literal["decision", "reasons", "alternatives", "dissent", "next_steps"]
+
+BRIEF_PREFIX = "brief-"
+"""Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
+
+
+class Source(Value):
+    """A profile entry or a post, by its ID, in the wording that its audience may read."""
+
+    id: str
+    text: str
+
+
+class Message(Value):
+    """Words under a person's name.
+
+    Attributes:
+        id: A UUID. A twin's message keeps it as long as its words stay the same.
+        by_twin: The person's twin chose the words.
+        replies_to: The ID of the message that it answers.
+        sources: The IDs of all entries and posts that its writer read. Never published.
+        proposed: The candidates that it adds to a room, by issue name.
+    """
+
+    kind: MessageKind = "comment"
+    id: str
+    person: str
+    text: str = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
+    by_twin: bool = False
+    replies_to: str | None = None
+    sources: tuple[str, ...] = ()
+    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+
+
+class Withdrawal(Value):
+    """A person takes words back from a room.
+
+    Attributes:
+        person: None if the project's context was erased. Then all goes that twins and the mediator have written.
+        message: The ID of one of their messages.
+        sources: The IDs of entries or posts. Whatever was written from one of them goes.
+        by_twin: All goes that their twin has written.
+    """
+
+    kind: Literal["withdrawal"] = "withdrawal"
+    person: str | None
+    message: str | None = None
+    sources: tuple[str, ...] = ()
+    by_twin: bool = False
 
 
 class RedLine(Value):
@@ -89,3 +143,49 @@ class Text(Value):
         for choice in self.option.choices if self.option and self.is_proposal else ():
             lines += [Line(section="decision", text=each.words) for each in choice.candidates if each.is_mediated]
         return lines
+
+
+class Reach(IntEnum):
+    """How far words go: into a confidential note, into a position that is not sent, or to the whole room."""
+
+    NOBODY = 0
+    NOTE = 1
+    UNSENT = 2
+    POSTED = 3
+
+
+class DisclosureChange(Value):
+    """A person's choice of how their twin represents them in a project."""
+
+    project: str
+    mode: SpeakingMode
+
+
+class DisclosureRecord(Value):
+    """What a twin used for one room.
+
+    Attributes:
+        audience: The other participants, and the person who opened the room.
+        named: The IDs of the entries and posts that were read to write words for others.
+        noted: Those of them that only went into the confidential note.
+        is_unsent: The others went into a position that was not posted.
+        checked: The IDs of the constraints that stood against an option, or might have.
+        question: What an inquiry asked. It is erased with the asker, who is the `audience`.
+    """
+
+    project: str
+    room: str
+    audience: tuple[str, ...]
+    named: tuple[str, ...] = ()
+    noted: tuple[str, ...] = ()
+    is_unsent: bool = False
+    checked: tuple[str, ...] = ()
+    question: str = ""
+
+    @property
+    def reaches(self) -> dict[str, Reach]:
+        """How far each entry and post went in its room, by ID. Empty for a brief, which cannot be taken back."""
+        if self.room.startswith(BRIEF_PREFIX):
+            return {}
+        said = Reach.UNSENT if self.is_unsent else Reach.POSTED
+        return {id: Reach.NOTE if id in self.noted else said for id in self.named}

@@ -5,10 +5,10 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.messages import MAX_MESSAGE_LENGTH, Message, Withdrawal
+from parley.issues import Issue
 from parley.options import NO_OPINION, Candidate
-from parley.questions import Issue
 from parley.records import Value
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
 
 MAX_SCORE = 5.0
 

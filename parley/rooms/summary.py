@@ -4,10 +4,10 @@ from pydantic import AwareDatetime
 
 from parley.decisions import DecisionWarning
 from parley.options import Choice, Option
-from parley.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
-from parley.proposals import Proposal
 from parley.records import Value
 from parley.rooms.config import CloseReason, RoomStatus
+from parley.rooms.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
+from parley.rooms.proposals import Proposal
 
 
 class Departure(Value):

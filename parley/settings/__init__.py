@@ -227,7 +227,7 @@ def configure_vendors() -> None:
     """Set the environment variables that libraries read on import, mainly to disable telemetry."""
     for name, value in VENDOR_ENVIRONMENT.items():
         os.environ[name] = value
-    os.environ.setdefault("RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH", "serving.api.gate.build_proxy_middleware")
+    os.environ.setdefault("RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH", "serving.http.gate.build_proxy_middleware")
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # our matrices are small: more threads only spin
     # Mem0 makes this folder when it is imported. A server calls `set_mem0_folder` first.
     os.environ.setdefault("MEM0_DIR", str(Path.home() / ".cache/parley/mem0"))

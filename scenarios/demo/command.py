@@ -15,13 +15,15 @@ from pathlib import Path
 from typing import Any
 
 import httpx
+import yaml
+from pydantic import TypeAdapter
 from rich.console import Console
 
-from parley.client import Timeouts
+from parley.client import Client, Timeouts, models
 from parley.settings import REPOSITORY, export_llm_variables, load_settings
 from parley.settings.model_choice import LLM_VARIABLES
 from scenarios.demo.runner import run_story
-from scenarios.demo.story import Story
+from scenarios.demo.story import Story, list_stories, load_story
 
 _KEEP_OPEN_S = 600
 _LLM_WAIT_S = 3_900  # longer than a room waits for the LLM
@@ -138,3 +140,45 @@ def _run_parley(command: str, environment: dict[str, str]) -> dict[str, Any]:
     if result.returncode:
         raise SystemExit(result.returncode)
     return json.loads(result.stdout)
+
+
+def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactResult]:
+    """Import a story's files into an empty server and run the self-test there.
+
+    Args:
+        name: A story, to test all of its people, or the ID of one of them.
+        golden: The questions to ask. None uses the story's `golden.yaml`.
+
+    Raises:
+        ValueError: No story or person has that name.
+    """
+    for story in map(load_story, list_stories()):
+        if people := [person for person in story.people if name in (story.name, person.id)]:
+            break
+    else:
+        raise ValueError(f"No server is running and no story has {name!r}. Run `parley serve`, or pass --url.")
+    results: list[models.GoldenFactResult] = []
+    environment = remove_external_services(os.environ)  # noqa: TID251
+    environment |= {"PARLEY_RAY__ADDRESS": "none", "PARLEY_INGESTION__ENTITIES": "false"}
+    story = story.replace(name=f"{story.name}-selftest")  # so that the demo's own state is kept
+    with run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
+        for person in people:
+            client.put_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
+            upload = client.upload(person=person.id, files=[*map(story.resolve_file, person.files)])
+            client.wait_for_upload(str(upload.upload_id))
+            facts = read_golden_facts(golden or story.folder / "golden.yaml", person.id)
+            results += client.run_selftest(person.id, facts=facts)
+    return results
+
+
+def read_golden_facts(file: Path, person: str) -> list[models.GoldenFact]:
+    """Read one person's questions from a YAML file of the form `person: {question: expected quote}`.
+
+    Raises:
+        ValueError: The file does not have that form.
+    """
+    try:
+        people = TypeAdapter(dict[str, dict[str, str]]).validate_python(yaml.safe_load(file.read_bytes()))
+    except yaml.YAMLError as error:
+        raise ValueError(f"{file} is not valid YAML: {error}") from error
+    return [models.GoldenFact(question=question, said=quote) for question, quote in people.get(person, {}).items()]

@@ -13,12 +13,19 @@ from rich.text import Text
 
 from parley.client import Client, ClientError, Timeouts
 from parley.client.models import ChatOut, DecisionRecord, RoomState, VoteOut
-from scenarios.consent import opt_in
 from scenarios.demo.story import Expectation, Story, StoryPerson
 
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
 _SPEAKER_WIDTH = 14
 _COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red")
+
+
+def opt_in(client: Client, person: str, project: str) -> None:
+    """Choose `speak_for_me` in a project, and let the group hear each `self` entry that is not private."""
+    kept = {each.id for each in client.change_disclosure(person, project, mode="speak_for_me").kept}
+    for entry in client.get_profile(person).entries:
+        if entry.id in kept and not entry.private:
+            client.correct_entry(person, entry.id, change="group")
 
 
 # --- Terminal output of a demo run. User content is printed as plain text, never as markup or control codes.

@@ -11,11 +11,11 @@ from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
-from parley.outcomes import Outcome
-from parley.questions.request import IssueRequest
+from parley.issues.request import IssueRequest
 from parley.records import Value
-from parley.results import Rule
 from parley.rooms.debate import SpeakingMode
+from parley.rooms.outcomes import Outcome
+from parley.rooms.results import Rule
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
 

@@ -5,13 +5,12 @@ from dataclasses import dataclass
 from statistics import fmean
 from typing import override
 
-from parley.ballots import Ballot, Rating, Veto
 from parley.identity import derive_id
 from parley.journal import StoredEvent
-from parley.messages import Message
 from parley.options import Candidate
-from parley.proposals import Proposal
-from parley.rooms.debate import Opening
+from parley.rooms.ballots import Ballot, Rating, Veto
+from parley.rooms.debate import Message, Opening
+from parley.rooms.proposals import Proposal
 from scenarios.simulation.room import SimulatedParticipant
 
 type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]

@@ -16,16 +16,15 @@ from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.evaluation import Evaluator
 from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
-from parley.ballots import Ballot
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
-from parley.matching import OptionMatcher
-from parley.messages import Message
 from parley.options import Candidate
 from parley.ports import ChatModel, MemoryStore
-from parley.proposals import Proposal
+from parley.profile.matching import OptionMatcher
 from parley.records import Memory
-from parley.rooms.debate import Opening, SpeakingMode
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Message, Opening, SpeakingMode
+from parley.rooms.proposals import Proposal
 from scenarios.simulation.room import build_stored_event
 
 

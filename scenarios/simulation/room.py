@@ -19,20 +19,20 @@ from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.turns import Chat, take_turns
-from parley.ballots import CountedBallot
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.proposals import Proposal
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.results import Result
+from parley.rooms.ballots import CountedBallot
 from parley.rooms.config import WEEK_S, RoomConfig
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)

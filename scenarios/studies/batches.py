@@ -10,19 +10,18 @@ from random import Random
 from types import UnionType
 from typing import Any, NamedTuple, override
 
-from actors.interpreter import reduce_garbage_collection
 from negotiation.mediator import Briefing
 from negotiation.mediator_llm import build_mediator
-from parley.ballots import Ballot
 from parley.errors import RequestError, VoteError
-from parley.messages import Message
 from parley.options import Candidate
 from parley.ports import ChatModel
-from parley.proposals import Proposal
 from parley.records import Value
-from parley.rooms.debate import Opening, Text
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Message, Opening, Text
+from parley.rooms.proposals import Proposal
 from parley.settings import Settings
-from parley.threads import scores_inline
+from parley.system.concurrency import scores_inline
+from parley.system.processes import reduce_garbage_collection
 from scenarios.simulation.policy import LIES, Liar, TwinPolicy
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition

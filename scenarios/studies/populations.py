@@ -15,25 +15,30 @@ from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
 from ingestion.parsers.base import RejectedInputError
-from parley.ballots import Ballot
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
+from parley.issues.request import IssueRequest
 from parley.journal import NewEvent
 from parley.options import NO_OPINION, Option
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
-from parley.questions.request import IssueRequest
+from parley.rooms.ballots import Ballot
 from parley.rooms.submissions import MAX_SCORE
-from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import Game, build_issues, generate_game
+from scenarios.simulation.games import Delegate, Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_event
+from scenarios.simulation.worlds import (
+    FAMILIES,
+    World,
+    build_entry,
+    build_request_fields,
+    build_twin,
+    generate_world,
+    read_result,
+)
 from scenarios.volatile_import import read_files
-from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import build_entry, build_request_fields, build_twin, read_result
-from scenarios.worlds.world import World
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles"]
 

@@ -10,10 +10,9 @@ from typing import Self
 import numpy as np
 import pyarrow as pa
 
-from parley.ballots import CountedBallot
-from parley.messages import Message
 from parley.options import Option
-from parley.rooms.debate import Text
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.debate import Message, Text
 from scenarios.simulation.room import RoomRun
 from scenarios.studies.plugins import Plugin, PluginError
 

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 import typer
 
-from actors.interpreter import reduce_garbage_collection
+from parley.system.processes import reduce_garbage_collection
 from serving.cli import experiments, imports, neo4j, server, twins
 
 app = typer.Typer(
@@ -52,7 +52,7 @@ def _describe_error(error: Exception) -> str | None:
     """Return the message for an expected error, or None for a bug."""
     from parley.client import ClientError, Problem
     from parley.errors import RequestError, TwinError
-    from parley.processes import ServerFailed
+    from parley.system.processes import ServerFailed
 
     if isinstance(error, Problem):
         advice = error.what_to_do

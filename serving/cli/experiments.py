@@ -8,7 +8,7 @@ from typing import Annotated
 from rich.console import Console
 from typer import Argument, Exit, Option, Typer
 
-from parley.extras import require_extra
+from parley.errors import require_extra
 from serving.cli.console import Json, build_table, open_client, read_settings, report
 
 PANEL = "Demos and evaluation"
@@ -77,8 +77,8 @@ def selftest(
     as_json: Json = False,
 ) -> None:
     """Check that a twin recalls at least 90% of what it should know."""
+    from scenarios.demo.command import check_story_twins, read_golden_facts
     from scenarios.demo.story import list_stories
-    from scenarios.selftest import check_story_twins, read_golden_facts
     from serving.runtime.record import find_server
 
     if url or (find_server(read_settings()) and twin not in list_stories()):

@@ -80,7 +80,7 @@ def doctor(as_json: Json = False) -> None:
 def download(as_json: Json = False) -> None:
     """Download the models and Postgres now instead of at the first start."""
     from parley.settings import load_settings
-    from serving.downloads import download_dependencies
+    from serving.runtime.downloads import download_dependencies
 
     download_dependencies(load_settings())
     report(as_json, {"ready": True}, "All downloads are complete.")

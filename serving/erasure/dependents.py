@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from memory.erasure.rewrite import JournalRewrite
-from parley.answers import Answer
+from parley.chat import Answer
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.twin import (
@@ -20,7 +20,7 @@ from parley.identity import parse_owner, twin_address
 from parley.journal import select, select_events
 from parley.profile.entries import Statement
 from parley.records import Evidence
-from serving.erasure.payloads import collect_strings, dump_event, get_event_id
+from serving.erasure.redaction import collect_strings, dump_event, get_event_id
 
 ERASED_ANSWER = "(This answer was based on something that was erased.)"
 

@@ -29,8 +29,8 @@ from memory.journal.rows import InvalidEventError
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
 from parley.ports import FactGraph, MemoryStore
-from parley.processes import copy_environment
 from parley.settings import BASE_FOLDER, REPOSITORY
+from parley.system.processes import copy_environment
 from parley.text.caches import clear_caches
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters, resolve_conninfo

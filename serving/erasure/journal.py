@@ -2,14 +2,17 @@
 
 import asyncio
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import datetime
 
 from actors.profile.memories import build_memories
+from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
+from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileVoices
+from memory.postgres import parse_row
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -30,7 +33,6 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
 from parley.profile.withheld import fingerprint_texts
-from serving.erasure.attribution import reattribute_files, restore_replaced
 from serving.erasure.dependents import (
     blank_answer,
     erase_answers,
@@ -38,8 +40,8 @@ from serving.erasure.dependents import (
     erase_reasoning,
     remove_erased_keys,
 )
-from serving.erasure.payloads import SentenceRedactor, dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
+from serving.erasure.redaction import SentenceRedactor, dump_event, get_event_id
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -61,6 +63,66 @@ _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own 
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _KEPT_AS_HASH = "A hash of each sentence and entry, so that it is left out if you import its file again."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
+
+
+async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, person: str) -> None:
+    """Erase what was stored under the wrong author, and queue the affected files to be read again.
+
+    The lines of all other authors stay, and so do the person's corrections of what was learned from them.
+    """
+    rows = await rewrite.fetch_all("take_files_to_check", person=person)
+    files = [(sha256, FileVoices.model_validate(speakers)) for sha256, speakers in rows]
+    answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
+    outdated, changed_names = set[str](), set[str]()
+    for sha256, before in files:
+        after = apply_answers(before, sha256, answers)
+        is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
+        if is_changed and await originals.has(sha256):
+            outdated.add(sha256)
+            changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
+            wrong = await _list_wrong_events(rewrite, person, sha256, before, after)
+            await restore_replaced(rewrite, person, wrong)
+            await rewrite.blank(wrong)
+    for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
+        if speakers.names & changed_names and await originals.has(sha256):
+            outdated.add(sha256)
+    await rewrite.reingest_files(person, sorted(outdated))
+
+
+async def _list_wrong_events(
+    rewrite: JournalRewrite, person: str, sha256: str, before: FileVoices, after: FileVoices
+) -> list[str]:
+    names = list(before.own_names ^ after.own_names)
+    has_items = any(voice.sample for voice in before.voices)
+    if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
+        return []
+    if not has_items:
+        return await rewrite.find_file_events(person, [sha256])
+    if SELF in names or UNNAMED in names:
+        names.append("")
+    ids = await rewrite.fetch_ids("events_of_speakers", person=person, file=sha256, names=names)
+    if not after.own_names:  # The fields of a profile go with its author.
+        ids += await rewrite.find_file_events(person, [sha256], PreferenceStated.get_kind())
+    return ids
+
+
+async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collection[str]) -> None:
+    """Have the projections write again what a person's events with these IDs retract. Call it before blanking them.
+
+    If a message was edited once more, the later edit takes over the retraction instead.
+    """
+    stream, erased = twin_address(person), set(erased)
+    rulings = await rewrite.fetch_events("file_rulings", stream=stream, ids=list(erased))
+    affected, inherited = set[str](), dict[str | None, set[str]]()
+    for stored in select(rulings, Retracted):
+        event = stored.event
+        if str(stored.id) in erased:
+            affected.update(event.ids, event.restores)
+            inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
+        elif event.item and event.ids and event.item in inherited:
+            await rewrite.replace(stored, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
+    rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
+    await rewrite.blank(await rewrite.fetch_ids("links_to_files", ids=list(erased)))
 
 
 class JournalErasure:

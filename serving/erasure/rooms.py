@@ -8,10 +8,19 @@ from parley.events import JournalEvent
 from parley.events.room import BallotCast, RoomOpened, Submitted
 from parley.identity import new_pseudonym
 from parley.journal import NewEvent, StoredEvent, select, select_events
-from parley.messages import Withdrawal
+from parley.rooms.debate import Withdrawal
 from serving.erasure.dependents import erase_answers
-from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
-from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
+from serving.erasure.redaction import (
+    ERASED,
+    HiddenWords,
+    Pseudonym,
+    collect_strings,
+    dump_event,
+    get_event_id,
+    map_texts,
+    remove_limits,
+    walk_objects,
+)
 
 
 async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str]) -> None:

@@ -12,11 +12,10 @@ from pydantic_core import from_json
 
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, PersonId
+from serving.api.operation import Operation
+from serving.api.schema import Schema, convert_validation_error
 from serving.auth.access import Access
-from serving.replica import Services
-from serving.schemas.base import Schema
-from serving.schemas.problems import convert_validation_error
-from serving.services.operation import Operation
+from serving.services import Services
 
 type Json = dict[str, Any]
 

@@ -12,9 +12,9 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
+from serving.api.schema import Problem
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
-from serving.schemas.problems import Problem
 
 log = logging.getLogger(__name__)
 

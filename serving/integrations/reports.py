@@ -6,17 +6,16 @@ Empty and false fields are left out. What has an order is a list, because A2A re
 from collections.abc import Iterable, Sequence
 
 from negotiation.people.ballot_form import BallotRow
-from parley.outcomes import Question
 from parley.people import Project
-from parley.public.messages import PublicMessage
-from parley.public.plans import PlanReview
-from parley.public.results import DatedTask, GridRow
+from parley.rooms.outcomes import Question
+from parley.rooms.public import DatedTask, GridRow, PlanReview, PublicMessage
+from serving.api.chat import ChatOut
+from serving.api.notifications import Inbox
+from serving.api.participants import OwnBallot
+from serving.api.plans import Brief, InquiryOut, ReportItem
+from serving.api.room_view import RoomState
+from serving.api.rooms import RoomOut
 from serving.integrations.agent_tool import Json
-from serving.schemas.briefs import Brief, InquiryOut, ReportItem
-from serving.schemas.chat import ChatOut
-from serving.schemas.disclosure import OwnBallot
-from serving.schemas.notifications import Inbox
-from serving.schemas.rooms import RoomOut, RoomState
 
 _MAX_MESSAGES = 20
 

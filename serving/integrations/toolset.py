@@ -7,27 +7,15 @@ from pydantic import Field, model_validator
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer
 from parley.errors import RequestError
 from parley.identity import PersonId
+from serving.api import chat, messages, notifications, participants, plans, projects, questions, rooms, submissions
+from serving.api.chat import ChatIn, ChatOut
+from serving.api.schema import FreeText, Schema, Uid
+from serving.api.submissions import SubmissionOut, VoteIn
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.integrations import reports
 from serving.integrations.agent_tool import AgentTool, Json
-from serving.replica import Services
-from serving.schemas.base import FreeText, Schema, Uid
-from serving.schemas.chat import ChatIn, ChatOut
-from serving.schemas.rooms import SubmissionOut, VoteIn
-from serving.services import (
-    briefs,
-    chat,
-    notifications,
-    participants,
-    plans,
-    projects,
-    questions,
-    room_lifecycle,
-    room_messages,
-    room_submissions,
-    rooms,
-)
+from serving.services import Services
 
 INSTRUCTIONS = (
     "Each person has a twin that knows their preferences and calendar, and votes for them. To plan for a group: "
@@ -96,7 +84,7 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
         issue, row = rows[labels[each.option.casefold()]]
         answers.setdefault(issue, {})[row.option.id] = each.answer
     vote = VoteIn(answers=answers, version=ballot.version, **body.model_dump(exclude={"answers"}))
-    return await room_submissions.cast_vote(services, access, id, uid, vote)
+    return await submissions.cast_vote(services, access, id, uid, vote)
 
 
 TOOLS = {
@@ -108,7 +96,7 @@ TOOLS = {
         reports.report_projects,
     ),
     "get_brief": AgentTool(
-        briefs.get_brief,
+        plans.get_brief,
         "reads",
         "Read this before you plan: the project's notes and standing decisions, which a plan must keep, where members "
         "agree and differ, and their skills and hours. Private needs are not in it.",
@@ -118,7 +106,7 @@ TOOLS = {
         id="project",
     ),
     "ask_twins": AgentTool(
-        briefs.ask_twins,
+        plans.ask_twins,
         "reads",
         "Ask the members' twins what the brief leaves open. They answer with what their people let them repeat. It "
         "decides nothing, and silence is no consent. You get 20 questions a day.",
@@ -172,13 +160,13 @@ TOOLS = {
         ["room_id", "person"],
     ),
     "close_room": AgentTool(
-        room_lifecycle.close_room,
+        submissions.close_room,
         "replaces",
         "Adopt an accepted plan, or stop waiting for people. This books its times and sends invitations.",
         ["room_id"],
     ),
     "cancel_room": AgentTool(
-        room_submissions.cancel_room,
+        submissions.cancel_room,
         "replaces",
         "Cancel a room or a plan permanently, even if it has closed. This also cancels its calendar events.",
         ["room_id"],
@@ -216,7 +204,7 @@ TOOLS = {
         ["room_id", "answers.option", "answers.answer", "proposal", "proposal_id", "why", "reopen", "person"],
     ),
     "post_room_message": AgentTool(
-        room_messages.post_room_message,
+        messages.post_room_message,
         "adds",
         "Post your person's own comment in a room. Everybody there sees it, with their name. It is not a vote.",
         ["room_id", "text", "person"],

@@ -12,13 +12,11 @@ from pydantic import TypeAdapter, ValidationError
 
 from parley.errors import RequestError, TwinError
 from parley.identity import SessionId
-from serving.api.dependencies import AccessDep, ServicesDep, hold_stream
+from serving.api.chat import ChatIn, check_twin, stream_message
+from serving.api.schema import Problem, StreamEvent, Uid, convert_validation_error
 from serving.auth.access import Access
-from serving.replica import Services
-from serving.schemas.base import StreamEvent, Uid
-from serving.schemas.chat import ChatIn
-from serving.schemas.problems import Problem, convert_validation_error
-from serving.services.chat import check_twin, stream_message
+from serving.http.dependencies import AccessDep, ServicesDep, hold_stream
+from serving.services import Services
 
 router = APIRouter()
 

@@ -9,14 +9,14 @@ from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from memory.journal.registry import Registry
+from memory.journal.membership import Registry
 from memory.notifications.inbox import Notification
 from parley.identity import sanitize_title
 from parley.profile.description import describe_interval
 from parley.records import Value
 from parley.schedule import Interval
+from serving.notifications.calendar_events import FeedEvent, RoomCalendar
 from serving.room_index import ListedRoom
-from serving.views.calendar_events import FeedEvent, RoomCalendar
 
 _WORD = re.compile(r"[\w:]+")
 _PROMOTED = (

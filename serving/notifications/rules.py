@@ -11,7 +11,7 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
-from parley.outcomes import Outcome
+from parley.rooms.outcomes import Outcome
 from parley.rooms.submissions import CardSkipped, DeadlineChanged, IssuesReviewed, Joined, Left, Removed, Reopened, Vote
 
 _LACKS_INPUT: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum", "incomplete"})

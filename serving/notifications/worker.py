@@ -7,20 +7,19 @@ from datetime import UTC, date, datetime
 from email.message import EmailMessage
 
 from memory.journal.events import PostgresJournal
-from memory.journal.registry import Registry
-from memory.notifications.addresses import AddressStore, EmailSettings
-from memory.notifications.inbox import InboxStore, Notification
+from memory.journal.membership import Registry
+from memory.notifications.inbox import AddressStore, EmailSettings, InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
-from parley.resilience import Backoff
 from parley.settings import Settings
+from parley.system.concurrency import Backoff
+from serving.notifications.calendar_events import FeedEvent, RoomCalendar, build_icalendar
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
-from serving.views.calendar_events import FeedEvent, RoomCalendar, build_icalendar
 
 log = logging.getLogger(__name__)
 

@@ -5,16 +5,22 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import partial
 from itertools import groupby
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
+
+from pydantic import BaseModel, Field
 
 from actors.directory import TwinHandle
 from actors.profile.citations import describe_entry
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
+from memory.journal.file_queries import FileVoices
+from memory.journal.text_queue import TextState
+from memory.journal.uploads import FileState
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -23,15 +29,76 @@ from parley.events.room import Submitted, TwinReplied
 from parley.events.twin import ChoiceMade, Explained, Recommended, ResultRemembered
 from parley.identity import parse_owner, twin_address
 from parley.journal import StoredEvent, select
+from parley.people import Person
 from parley.profile.entries import Profile, ProfileEntry
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords
-from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
 from serving.room_index import read_rooms
+
+MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
+
+
+FORMAT = 4
+"""The version of the archive's layout and events."""
 
 RENDERED_KINDS = (MessageSent, MessageAnswered, ResultRemembered)
 """The event kinds that `render_pages` needs."""
+
+
+class ExportedFile(BaseModel):
+    """One uploaded file in the archive.
+
+    Attributes:
+        sha256: The hash by which events refer to the file, even after its text was redacted.
+        path: The zip member with the file, or with its remaining text if a memory was erased from it.
+        text: The zip member with the extracted text that spans refer to, if that differs from the file.
+        own_names: Which of its `speakers` the person has said they are, at `answered_at`.
+    """
+
+    name: str = Field(max_length=1000)
+    sha256: str = Field(pattern="^[0-9a-f]{64}$")
+    media_type: str
+    state: FileState
+    code: str | None
+    reason: str | None
+    own: bool | None
+    source: str
+    items: int
+    path: str
+    text: str | None
+    speakers: FileVoices | None = None
+    own_names: list[str] | None = None
+    answered_at: datetime | None = None
+
+
+class ExportedUpload(BaseModel):
+    """One upload. `connection` names the connected source that produced it, if any."""
+
+    transaction_id: str
+    connection: str | None
+    files: list[ExportedFile]
+
+
+class ManifestHeader(BaseModel):
+    """The part of a manifest that all versions have."""
+
+    format: int = FORMAT
+
+
+class Manifest(ManifestHeader):
+    """Whose export this is, when it was made and which files it contains.
+
+    Attributes:
+        text_queue: By event version, the state of each text that no LLM has read.
+        backlog: Only in an older export: by event version, who read each message of a large import.
+    """
+
+    at: datetime
+    person: Person
+    uploads: list[ExportedUpload]
+    text_queue: dict[int, TextState] = {}
+    backlog: dict[int, str] = Field({}, exclude=True)
 
 
 async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[bytes]) -> None:

@@ -23,9 +23,9 @@ from actors.profile.memories import build_memories
 from graph.projection import build_personal_facts
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.file_queries import FileQueries
+from memory.journal.text_queue import TextQueue, TextState, add_texts
 from memory.journal.uploads import NewFile, NewUpload
 from memory.postgres import Connection
-from memory.text_queue.store import TextQueue, TextState, add_texts
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
@@ -47,7 +47,7 @@ from parley.identity import derive_event_id, derive_id, new_transaction, twin_ad
 from parley.journal import StoredEvent, select
 from parley.profile.withheld import fingerprint_sentence
 from serving.composition import Adapters
-from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
+from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB

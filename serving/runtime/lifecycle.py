@@ -12,10 +12,10 @@ from contextlib import suppress
 import httpx
 import psutil
 
-from parley.processes import ProcessId, ServerFailed, list_process_tree, make_private
 from parley.settings import REPOSITORY, Settings
-from serving.downloads import download_dependencies
+from parley.system.processes import ProcessId, ServerFailed, list_process_tree, make_private
 from serving.runtime import record
+from serving.runtime.downloads import download_dependencies
 from serving.runtime.ray_node import remove_local_ray
 from serving.runtime.record import ServerInfo, find_server, find_supervisor
 

@@ -3,8 +3,8 @@
 import importlib.util
 from pathlib import Path
 
-from parley.processes import ServerFailed
 from parley.settings import REPOSITORY
+from parley.system.processes import ServerFailed
 
 PACKAGES = ("parley", "actors", "negotiation", "ingestion", "memory", "graph", "scenarios", "serving", "serve_app")
 

@@ -10,8 +10,9 @@ from pathlib import Path
 
 import psutil
 
-from parley.compat import RAY_LOOPBACK_ENVIRONMENT
-from parley.processes import (
+from parley.settings import Settings
+from parley.system.compat import RAY_LOOPBACK_ENVIRONMENT
+from parley.system.processes import (
     ProcessId,
     ServerFailed,
     create_short_folder,
@@ -20,7 +21,6 @@ from parley.processes import (
     make_private,
     read_command_line,
 )
-from parley.settings import Settings
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_PID_FILE, RAY_TOKEN_FILE
 
 _SERVICES = ("gcs_server", "raylet")

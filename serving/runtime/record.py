@@ -7,8 +7,8 @@ from dataclasses import asdict, dataclass
 
 from filelock import BaseFileLock, FileLock
 
-from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
+from parley.system.processes import ProcessId, ServerFailed
 
 INFO_FILE = "server.json"
 PID_FILE = "server.pid"

@@ -10,8 +10,8 @@ from contextlib import chdir
 from multiprocessing.connection import Connection
 from typing import Any, NoReturn
 
-from parley.processes import ServerFailed, kill_session
 from parley.settings import REPOSITORY, Settings
+from parley.system.processes import ServerFailed, kill_session
 from serving.runtime.ray_node import RayHead
 
 type BuildApplication = Callable[[Settings], Any]

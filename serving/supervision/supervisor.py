@@ -1,32 +1,219 @@
 """The server's main process: it starts the embedded stores and the API, and keeps the API running."""
 
 import asyncio
+import fcntl
 import gc
 import logging
+import multiprocessing
 import os
 import signal
+import socket
+import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
-from typing import NoReturn
+from contextlib import suppress
+from pathlib import Path
+from typing import NoReturn, Protocol, override
 
-from actors.interpreter import tune_interpreter
 from memory.embedded_postgres import runs_as_other_user
 from memory.postgres import Postgres
 from memory.retrieval.vector_collection import require_model
 from memory.stored_format import require_format
-from parley.log import configure
-from parley.processes import ServerFailed
 from parley.settings import Settings
-from serving.downloads import download_dependencies
+from parley.system.log import configure
+from parley.system.processes import ServerFailed, create_short_folder, kill_session, tune_interpreter
 from serving.runtime import record
+from serving.runtime.downloads import download_dependencies
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source
 from serving.runtime.packages import check_packages
-from serving.supervision.backends import ApiBackend, PortReservation, create_backend
-from serving.supervision.driver import BuildApplication
+from serving.runtime.ray_node import configure_ray, remove_local_ray
+from serving.supervision.driver import BuildApplication, connect, deploy, run_local_driver
+
+_MAX_RAY_STARTS = 3  # in a row without success; on a busy machine Ray gives up on its own processes after 30 s
+
+log = logging.getLogger(__name__)
 
 _SUPERVISE_EVERY_S = 0.5
 
-log = logging.getLogger(__name__)
+
+class PortReservation:
+    """Keeps the API's port for this process, also while Serve's proxy is starting or restarting.
+
+    Args:
+        host: The address to bind.
+        port: The port, or 0 for a free one.
+        within_s: Seconds to wait for the port, which the proxy of a killed server holds for a moment.
+
+    Raises:
+        ServerFailed: The port is in use.
+    """
+
+    def __init__(self, host: str, port: int, within_s: float = 15.0) -> None:
+        # Serve's proxies set SO_REUSEPORT, so two servers that start together would silently share a port.
+        self._lock = (create_short_folder(Path("ports")) / "lock").open("a")
+        deadline = time.monotonic() + within_s
+        while True:
+            self.socket = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
+            self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                self.socket.bind((host, port))
+                self.port: int = self.socket.getsockname()[1]
+                fcntl.lockf(self._lock, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, self.port)  # one byte per port
+                return
+            except OSError as error:
+                self.socket.close()
+                if time.monotonic() > deadline:
+                    self._lock.close()
+                    advice = "set PARLEY_SERVE__PORT, or stop what uses it"
+                    raise ServerFailed(f"Port {port} of {host} is taken: {advice}") from error
+            time.sleep(0.2)
+
+    def share(self) -> int:
+        """Let Serve's proxy bind the port, and return its number."""
+        if sys.platform != "linux":  # Linux allows a second bind as long as this socket does not listen
+            self.socket.close()
+        return self.port
+
+
+class ApiBackend(Protocol):
+    """Runs the API for the supervisor. It is constructed while the stores are starting."""
+
+    def start(self) -> None:
+        """Block until the API accepts requests. Raises `ServerFailed` if it cannot start."""
+
+    def supervise(self) -> None:
+        """Restart whatever has died, without blocking. Raises `ServerFailed` if the API cannot recover."""
+
+    def stop(self) -> None:
+        """Stop the API and all actors."""
+
+
+def create_backend(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
+    """Return the backend that `settings.ray.address` selects."""
+    if not settings.on_ray:
+        return _SingleProcess(settings, reservation.socket)
+    configure_ray(settings)
+    backend = _LocalRay if settings.ray.address == "local" else _RayCluster
+    return backend(settings, build, reservation.share())
+
+
+class _SingleProcess(ApiBackend):
+    """Uvicorn in a thread of this process."""
+
+    def __init__(self, settings: Settings, listener: socket.socket) -> None:
+        import uvicorn
+
+        from serving.app import create_app
+
+        config = uvicorn.Config(
+            create_app(settings), log_level="warning", lifespan="on", timeout_keep_alive=90, timeout_graceful_shutdown=2
+        )
+        self._server = uvicorn.Server(config)
+        self._thread = threading.Thread(target=self._server.run, args=[[listener]], daemon=True)
+
+    @override
+    def start(self) -> None:
+        self._thread.start()
+        while not self._server.started:
+            self._thread.join(0.02)
+            self.supervise()
+
+    @override
+    def supervise(self) -> None:
+        if not self._thread.is_alive():
+            raise ServerFailed("The API server is not running.")
+
+    @override
+    def stop(self) -> None:
+        self._server.should_exit = True
+        self._thread.join(5)
+
+
+class _LocalRay(ApiBackend):
+    """A driver process with its own Ray node. If either dies, both are replaced."""
+
+    def __init__(self, settings: Settings, build: BuildApplication, port: int) -> None:
+        self._settings, self._build, self._port = settings, build, port
+        self._pending_starts, self._was_up = 0, False
+        remove_local_ray(settings)
+        self._start_driver()
+
+    def _start_driver(self) -> None:
+        context = multiprocessing.get_context("spawn")
+        self._pipe, driver_end = context.Pipe()
+        with driver_end:
+            arguments = (self._settings, self._build, self._port, driver_end)
+            self._driver = context.Process(target=run_local_driver, args=arguments)
+            self._driver.start()
+        self._pending_starts += 1
+
+    @override
+    def start(self) -> None:
+        while self._pending_starts:
+            time.sleep(0.05)
+            self.supervise()
+
+    @override
+    def supervise(self) -> None:
+        error: str | None = ""
+        if self._pipe.poll():
+            with suppress(EOFError):
+                error = self._pipe.recv()
+        elif self._driver.is_alive():
+            return
+        if error is None:
+            self._pending_starts, self._was_up = 0, True
+            return
+        self._kill_driver()
+        if self._pending_starts >= _MAX_RAY_STARTS or (error and not self._was_up):
+            raise ServerFailed(error or f"Ray failed to start {_MAX_RAY_STARTS} times in a row.")
+        log.warning("Ray has died; restarting it")
+        self._start_driver()
+
+    @override
+    def stop(self) -> None:
+        self._kill_driver()
+        remove_local_ray(self._settings)
+
+    def _kill_driver(self) -> None:
+        """Kill the workers too: one that lingers could restart a store that is being stopped."""
+        self._driver.kill()
+        if self._driver.pid:
+            kill_session(self._driver.pid)
+        self._driver.join()
+        self._pipe.close()
+
+
+class _RayCluster(ApiBackend):
+    """This process is the driver of an existing cluster."""
+
+    def __init__(self, settings: Settings, build: BuildApplication, port: int) -> None:
+        self._settings, self._build, self._port = settings, build, port
+
+    @override
+    def start(self) -> None:
+        import ray
+
+        connect(self._settings.ray.address)
+        ray.get(ray.remote(num_cpus=0)(check_packages).remote("Ray worker"))
+        deploy(self._settings, self._build, self._port)
+
+    @override
+    def supervise(self) -> None:
+        """The cluster restarts its own processes."""
+
+    @override
+    def stop(self) -> None:
+        import ray
+        from ray import serve
+        from ray.util import list_named_actors
+
+        serve.shutdown()
+        for name in sorted(list_named_actors()):  # the projector sorts first; it would restart the others
+            with suppress(ValueError):
+                ray.kill(ray.get_actor(name))
+        ray.shutdown()
 
 
 def run(settings: Settings, build: BuildApplication) -> NoReturn:

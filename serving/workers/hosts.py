@@ -11,11 +11,10 @@ from functools import partial
 from zlib import crc32
 
 from actors.directory import Directory
-from actors.ray_calls import ActorUnavailable, log_unexpected_errors
-from actors.runtime import Actor, get_actor
+from actors.runtime import Actor, ActorUnavailable, get_actor, log_unexpected_errors
 from actors.tracing import span
 from actors.twin import Twin
-from memory.accounts.seats import SeatStore
+from memory.accounts.links import SeatStore
 from negotiation.audit import AuditedParticipant
 from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediator_llm import build_mediator
@@ -23,12 +22,12 @@ from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
-from parley.liveness import AsyncLazy
 from parley.llm.cause import bind_cause
-from parley.log import bind_scope
-from parley.processes import ServerFailed
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
+from parley.system.concurrency import AsyncLazy
+from parley.system.log import bind_scope
+from parley.system.processes import ServerFailed
 from serving.auth.payers import build_room_cause
 from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser

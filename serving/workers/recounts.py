@@ -4,13 +4,12 @@ from collections.abc import Sequence
 
 from actors.directory import Directory
 from memory.jobs import NewJob
+from memory.journal.text_queue import TextQueue
 from memory.notifications.inbox import ConflictStore
-from memory.text_queue.store import TextQueue
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
 from serving.composition import Adapters
-from serving.projection.conflicts import ConflictNotifier
-from serving.projection.recounts import RecountScheduler
+from serving.projection.recounts import ConflictNotifier, RecountScheduler
 
 RECOUNT_TASK = "check_rooms"
 _CONFLICT_MAIL_DELAY_S = 60.0  # A chat reply that is still being written may tell the person first.

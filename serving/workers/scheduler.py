@@ -9,21 +9,19 @@ from typing import Any
 from ingestion.pipeline import JobOutcome
 from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob
 from memory.journal.connections import POLL_TASK, ConnectionKey
+from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK
-from memory.monitoring.clock_jumps import ClockJumpMonitor
-from memory.monitoring.metrics import MetricsStore
-from memory.subscriptions.webhooks import WebhookStore
-from memory.text_queue.store import READ_TEXT_TASK
+from memory.metrics import ClockJumpMonitor, MetricsStore
+from memory.notifications.subscriptions import WebhookStore
 from parley.clock import SystemClock
 from parley.errors import LlmUnavailable, SyncError
-from parley.resilience import Backoff
+from parley.system.concurrency import Backoff
 from serving.composition import Adapters, resolve_conninfo
+from serving.notifications.webhooks import WebhookSender
 from serving.notifications.worker import NotificationWorker
-from serving.workers.nightly_jobs import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE
+from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, VALUES_TASK
 from serving.workers.recounts import RECOUNT_TASK
-from serving.workers.values import VALUES_TASK
 from serving.workers.watched_folder import FolderWatcher
-from serving.workers.webhook_sender import WebhookSender
 
 log = logging.getLogger(__name__)
 

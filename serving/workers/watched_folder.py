@@ -1,18 +1,27 @@
-"""Ingests the files placed in `<folder>/<uid>/` as uploads of that person."""
+"""Stores the files that arrive by upload, and ingests those in `<folder>/<uid>/` as uploads of that person."""
 
 import asyncio
+from collections.abc import AsyncGenerator, Iterator
+from mimetypes import guess_type
+from typing import TYPE_CHECKING
+
+from ingestion.parsers.base import RejectedInputError, UnpackedFile
+from memory.journal.documents import DocumentStore
+from memory.journal.uploads import NewFile
+
+if TYPE_CHECKING:
+    from ingestion.unpacking import Unpacker
 import logging
 import time
 from pathlib import Path
 
 from ingestion.folders import format_path, list_files
 from memory.files.references import StorageFull
-from memory.journal.uploads import NewFile, NewUpload
+from memory.journal.uploads import NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id
 from parley.settings import BASE_FOLDER
 from serving.composition import Adapters
-from serving.workers.received_files import read_parts, store_part
 
 log = logging.getLogger(__name__)
 
@@ -21,6 +30,33 @@ _MAX_FILES_PER_SCAN = 50
 
 FileSignature = tuple[int, int, int]
 """Size, mtime and ctime (ns). A file with the same signature is assumed to be unchanged."""
+
+
+async def read_parts(unpacked: "Unpacker") -> AsyncGenerator[UnpackedFile]:
+    """Yield a file's parts, one in memory at a time. An unreadable file gives one rejected part."""
+    parts = unpacked.iter_files()
+    while (part := await asyncio.to_thread(_read_next_part, unpacked.name, parts)) is not None:
+        yield part
+
+
+def _read_next_part(name: str, parts: Iterator[UnpackedFile]) -> UnpackedFile | None:
+    try:
+        return next(parts, None)
+    except RejectedInputError as error:
+        return UnpackedFile(name, b"", error)
+    except OSError as cause:  # One unreadable file must not stop the others.
+        reason = f"{name!r} cannot be read completely: {cause.strerror or type(cause).__name__}."
+        return UnpackedFile(name, b"", RejectedInputError("malformed", reason, "Send it again."))
+
+
+async def store_part(documents: DocumentStore, part: UnpackedFile) -> NewFile:
+    """Store a part's bytes and return its record. A rejected part gets only a record with the reason."""
+    name = part.name[-255:]  # Keep the extension, which identifies some formats.
+    if part.error is not None:
+        return NewFile(name=name, media_type="", data=b"", code=part.error.code, reason=part.error.describe())
+    return await documents.store_file(
+        NewFile(name=name, media_type=guess_type(name)[0] or "text/plain", data=part.data)
+    )
 
 
 class FolderWatcher:

@@ -7,8 +7,8 @@ import pytest
 
 from parley.errors import ErrorCode
 from parley.settings import REPOSITORY, Settings
+from serving.api.schema import CODE_BY_STATUS
 from serving.app import create_app
-from serving.schemas.problems import CODE_BY_STATUS
 
 REFERENCE = (REPOSITORY / "docs/reference/api.md").read_text()
 

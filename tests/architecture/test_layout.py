@@ -25,7 +25,7 @@ MIN_LIST_LENGTH = 5
 """A line with this many words of one vocabulary is a word list rather than an example."""
 
 ALLOWED_LISTS = {
-    "ingestion/extraction/threads.py": {"weekdays"},  # a timestamp format of forum software
+    "ingestion/extraction/attribution.py": {"weekdays"},  # a timestamp format of forum software
     "parley/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
     "ingestion/parsers/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
 }
@@ -95,7 +95,7 @@ def test_the_architecture_names_every_folder_of_the_product() -> None:
 
 def test_class_names_are_unique() -> None:
     """API schemas and settings may repeat the name of the type that they represent."""
-    mirrors = ("parley/client/", "parley/settings/", "serving/schemas/", "deploy/")
+    mirrors = ("parley/client/", "parley/settings/", "serving/api/", "deploy/")
     classes = (
         re.findall(r"(?m)^class ([A-Z]\w*)", text)
         for at, text in read_product_sources().items()

@@ -18,9 +18,9 @@ PROCESSES = {
     "command": ("serving.cli, serving.runtime.lifecycle, parley.client", {*APPLICATION, "fastapi", "psycopg"}),
     "supervisor": ("serve_app, serving.supervision.supervisor", {*APPLICATION, "fastapi"}),
     "driver": ("serving.supervision.driver, serving.runtime.twin_hosts", {*APPLICATION, "psycopg"}),
-    "proxy": ("serving.api.gate", APPLICATION),
+    "proxy": ("serving.http.gate", APPLICATION),
     "replica": ("serving.app", {PARSERS, "procrastinate"}),
-    "twin host": ("serving.twin_host", {PARSERS, "fastapi", "serving.services"}),
+    "twin host": ("serving.twin_host", {PARSERS, "fastapi", "serving.api"}),
     "twin actor": ("serving.twin_actor, actors.twin_actor", {PARSERS, "fastapi", "psycopg", "redis"}),
     "projector host": ("serving.workers.hosts, serving.workers.scheduler, serving.workers.tasks", {PARSERS, "fastapi"}),
 }

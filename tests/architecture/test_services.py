@@ -9,14 +9,18 @@ from pathlib import Path
 import pytest
 
 from parley.settings import REPOSITORY
-from serving.api.authentication import is_public
 from serving.app import PROTOCOL_ROUTERS
 from serving.auth.rules import PUBLIC
-from serving.routes.table import ROUTES
+from serving.http.authentication import is_public
+from serving.http.routes import list_routes
 
 SERVING = REPOSITORY / "serving"
 ENTRY_POINTS = sorted(
-    [*SERVING.glob("routes/*.py"), *SERVING.glob("integrations/**/*.py"), SERVING / "chat_workspace.py"]
+    [
+        *(SERVING / "http" / name for name in ("adapters.py", "oauth.py", "page.py", "routes.py")),
+        *SERVING.glob("integrations/*.py"),
+        SERVING / "chat_workspace.py",
+    ]
 )
 PROTOCOL_STATE = {"settings", "stream_slots", "limiter", "receipts"}
 """The parts of a replica that hold nobody's data."""
@@ -26,7 +30,11 @@ def find_bypasses(source: str) -> Iterator[str]:
     """Yield each use of a service function that has no rule, and of a replica's stores and actors."""
     nodes, used = list(ast.walk(ast.parse(source))), dict[str, object]()
     for node in nodes:
-        if isinstance(node, ast.ImportFrom) and node.module.startswith("serving.services"):
+        if (
+            isinstance(node, ast.ImportFrom)
+            and node.module.startswith("serving.api")
+            and node.module != "serving.api.schema"
+        ):
             for each in node.names:
                 used[each.asname or each.name] = getattr(import_module(node.module), each.name)
     for node in nodes:
@@ -42,8 +50,8 @@ def find_bypasses(source: str) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("source", "bypass"),
     [
-        ("from serving.services.rooms import get_room, load_room_events", "load_room_events"),
-        ("from serving.services import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
+        ("from serving.api.rooms import get_room, load_room_events", "load_room_events"),
+        ("from serving.api import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
         ("call.services.twin('ana')", "twin"),
     ],
 )
@@ -57,10 +65,9 @@ def test_an_entry_point_calls_only_operations(file: Path) -> None:
 
 
 def test_credentials_are_optional_for_exactly_the_public_operations() -> None:
-    for routes in ROUTES.values():
-        for route in routes:
-            method, path = route.address.split()
-            assert is_public({"method": method, "path": path}) == (route.operation.rule is PUBLIC), route.address
+    for route, operation in list_routes():
+        method, path = route.address.split()
+        assert is_public({"method": method, "path": path}) == (operation.rule is PUBLIC), route.address
 
 
 def test_a_route_outside_the_table_is_public_or_carries_another_protocol() -> None:

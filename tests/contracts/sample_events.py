@@ -37,8 +37,8 @@ from parley.events.twin import (
     WordsPosted,
 )
 from parley.journal import StoredEvent
-from parley.messages import Message
 from parley.profile.money import PriceLimit
+from parley.rooms.debate import Message
 from parley.rooms.submissions import Reopened
 from tests.fakes.events import (
     AT,

@@ -7,18 +7,17 @@ from unittest.mock import patch
 import pytest
 
 from graph.graphiti_graph import GraphitiGraph
-from memory.decisions.store import DecisionStore
+from memory.journal.decisions import DecisionStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.decisions import LogEntry, LoggedDecision, Supersession
+from parley.decisions import END_OF_TIME, LogEntry, LoggedDecision, Supersession
 from parley.events.room import RoomOpened, SupersessionConfirmed
 from parley.identity import new_transaction, parse_owner
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Embedder
-from parley.succession import END_OF_TIME
 from serving.decision_log import DecisionLog, ProjectLog
-from serving.decision_sources import DecisionQuery, select_sources
+from serving.project_context import DecisionQuery, select_sources
 from tests.contracts.test_fact_graph import day
 from tests.fakes.room_people import issue, make_config
 from tests.graph_fixtures import WordsEmbedder

@@ -4,15 +4,15 @@ from datetime import UTC, datetime
 from functools import partial
 
 from memory.erasure.export import export_shared_events
-from memory.feedback import FeedbackStore
 from memory.journal.events import PostgresJournal
+from memory.journal.listings import FeedbackStore
 from memory.postgres import Postgres
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade
 from parley.identity import parse_owner
 from parley.options import Candidate
-from parley.outcomes import Question
 from parley.profile.answers import record_answer
+from parley.rooms.outcomes import Question
 from parley.rooms.submissions import Left
 from tests.contracts.journal_events import event_of, new_stream
 from tests.contracts.sample_events import list_room_events

@@ -4,11 +4,11 @@ from datetime import UTC, datetime, timedelta
 
 from graph.graphiti_graph import GraphitiGraph
 from graph.queries import FACT_IDS
-from memory.retrieval.mem0_recall import Mem0Store
+from memory.retrieval.mem0_store import Mem0Store
 from parley.ports import NO_EVENT
 from tests.contracts.test_fact_graph import day, list_texts
 from tests.contracts.test_fact_graph import make_fact as fact
-from tests.contracts.test_recall import (  # noqa: F401  fixtures
+from tests.contracts.test_memory_store import (  # noqa: F401  fixtures
     NOW,
     MovingClock,
     clock,

@@ -9,7 +9,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
-from memory.monitoring.metrics import MetricsStore
+from memory.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
 from negotiation.journal import build_opening
 from parley.errors import Fenced, RequestError

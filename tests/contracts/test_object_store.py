@@ -9,8 +9,7 @@ import pytest
 
 from memory.files import bucket
 from memory.files.bucket import S3Store
-from memory.files.folder import FolderStore
-from memory.files.originals import ObjectStore, OriginalStore, iter_originals
+from memory.files.originals import FolderStore, ObjectStore, OriginalStore, iter_originals
 from parley.errors import RequestError, SyncError
 from parley.settings import S3Settings, Settings
 from serving.composition import move_originals

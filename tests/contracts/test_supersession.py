@@ -7,22 +7,20 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from memory.decisions.store import DecisionStore
+from memory.journal.decisions import DecisionStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.context.reader import ContextReader
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
-from parley.decisions import LoggedDecision
+from parley.decisions import END_OF_TIME, LoggedDecision
+from parley.issues.plan import Plan, PlanIssue
 from parley.options import Candidate
-from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
-from parley.succession import END_OF_TIME
+from serving.api.room_view import RoomState, RoomView
 from serving.decision_log import DecisionLog, ProjectLog, derive_entries
-from serving.decision_sources import DecisionQuery, select_sources
-from serving.schemas.rooms import RoomState
-from serving.views.room_view import RoomView
+from serving.project_context import DecisionQuery, select_sources
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
 from tests.unit.actors.world import ManualClock
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel

@@ -11,8 +11,8 @@ from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted, NoteAdded, PassageShared, PassagesReplaced, SentencesWithheld
 from parley.journal import StoredEvent
-from parley.messages import Message
 from parley.posts import FoundText, TextQuery, build_withdrawal_events
+from parley.rooms.debate import Message
 from scenarios.volatile_journal import VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event_of
 from tests.fakes.events import FILE

@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from parley.processes import find_free_port
+from parley.system.processes import find_free_port
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request

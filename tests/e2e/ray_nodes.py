@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from parley.processes import find_free_port, kill_session
+from parley.system.processes import find_free_port, kill_session
 from serving.runtime.ray_node import HEAD_OPTIONS, LOCAL_DEFAULTS, NODE_OPTIONS, RAY_START
 from tests.e2e.server import wait_for
 

@@ -8,7 +8,7 @@ import pytest
 
 from ingestion.events.normalise import ChatTurnInput, build_message_event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import PHOTO, write_files

@@ -13,7 +13,7 @@ import pytest
 from psycopg import sql
 
 from graph.local_neo4j import Neo4jLogin
-from parley.processes import kill_session
+from parley.system.processes import kill_session
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import JUNE, ApiClient, RunningServer, get_winner, make_options, server_environment, wait_for

@@ -8,7 +8,7 @@ from contextlib import ExitStack
 import httpx
 import pytest
 
-from parley.client.sse import ServerEvent
+from parley.client.calls import ServerEvent
 from parley.events.chat import MessageAnswered, MessageSent
 from tests.e2e import stores
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for

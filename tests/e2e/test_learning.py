@@ -7,14 +7,7 @@ import pytest
 
 from parley.client import Client
 from tests.cli import run_cli
-from tests.e2e.server import (
-    ApiClient,
-    assert_accepted,
-    assert_problem,
-    make_options,
-    summarise_entry,
-    wait_for,
-)
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry, wait_for
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 

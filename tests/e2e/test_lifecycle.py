@@ -12,7 +12,7 @@ import psutil
 import pytest
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from parley.processes import ProcessId, list_process_tree, read_command_line
+from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from tests.e2e.conftest import Startup
 from tests.e2e.server import ApiClient, RunningServer, start_server, wait_for
 

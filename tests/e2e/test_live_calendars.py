@@ -10,7 +10,7 @@ import httpx
 import pytest
 from icalendar import Calendar
 
-from parley.processes import find_free_port
+from parley.system.processes import find_free_port
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 from tests.e2e.test_bookings import EARLY, LATE, NEXT_DAY, Team

@@ -16,14 +16,7 @@ from parley.events.imports import EntitiesFound
 from parley.settings import Settings
 from serving.backup import create_backup
 from tests.e2e import test_model
-from tests.e2e.server import (
-    SINGLE_PROCESS,
-    ApiClient,
-    RunningServer,
-    assert_problem,
-    running_server,
-    wait_for,
-)
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_problem, running_server, wait_for
 from tests.e2e.stores import read_events
 from tests.e2e.test_background_ingestion import get_connection
 from tests.e2e.test_hangs import wait_for_outage

@@ -5,7 +5,7 @@ from typing import Any
 import httpx
 import pytest
 
-from serving.schemas.profiles import EXAMPLE_VALUES
+from serving.api.profiles import EXAMPLE_VALUES
 from tests.e2e.server import ApiClient, assert_problem, make_options, wait_for
 from tests.e2e.test_export import fetch_export, post_import
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from parley.client.sse import ServerEvent
+from parley.client.calls import ServerEvent
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from serving.monitoring.selftest import SAMPLE_SIZE
+from serving.workers.periodic import SAMPLE_SIZE
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, make_options, running_server, wait_for
 from tests.e2e.test_model import Model

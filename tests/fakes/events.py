@@ -3,12 +3,11 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from parley.answers import Answer
+from parley.chat import Answer
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, ItemImported, Revision
 from parley.events.twin import PreferenceStated, TimeBooked
-from parley.profile.bookings import Booking
-from parley.profile.calendars import Busy
+from parley.profile.calendars import Booking, Busy
 from parley.profile.entries import Statement
 
 AT = datetime(2026, 5, 30, 18, 0, tzinfo=UTC)

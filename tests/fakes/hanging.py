@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from parley.processes import list_process_tree
+from parley.system.processes import list_process_tree
 
 
 @contextmanager

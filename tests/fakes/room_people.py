@@ -13,22 +13,21 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from negotiation.visibility import Reader
-from parley.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, BallotCounted, PositionWritten, RoomEvent
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent, StoredEvent
-from parley.messages import Message, Source
 from parley.options import Candidate, Choice, Option, make_option
-from parley.proposals import Proposal
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.results import Result
+from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Opening, SpeakingMode
+from parley.rooms.debate import Message, Opening, Source, SpeakingMode
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from serving.views.room_view import RoomView
+from serving.api.room_view import RoomView
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 

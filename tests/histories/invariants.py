@@ -7,7 +7,7 @@ from negotiation.turns import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.options import MEDIATED
-from parley.results import Result
+from parley.rooms.results import Result
 from parley.rooms.submissions import RoomAnswer
 from serving.notifications.rules import derive_notifications
 from tests.histories.model import Group, Item
@@ -201,9 +201,9 @@ class Referee:
 
     def _check_announcements(self, *, has_closed: bool) -> None:
         """A draft notifies nobody, and only a closing tells a participant of a result."""
-        drafts = derive_notifications(self._system.events, self._system.clock.now()).drafts
-        assert self._history.status != "draft" or not drafts
-        results = {each.person: each.version for each in drafts if each.kind in ("decided", "changed")}
+        notifications = derive_notifications(self._system.events, self._system.clock.now()).notifications
+        assert self._history.status != "draft" or not notifications
+        results = {each.person: each.version for each in notifications if each.kind in ("decided", "changed")}
         for uid in self._seated.intersection(self._group.seated):
             assert has_closed or results.get(uid) == self._results.get(uid), "a result was sent without a closing"
         self._results = results

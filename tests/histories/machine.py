@@ -21,11 +21,11 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.questions import parse_ratings
 from parley.errors import RequestError
 from parley.identity import derive_id
-from parley.messages import Message, Withdrawal
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import MEDIATED
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
     CardSkipped,
     CloseRequested,
@@ -40,7 +40,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 from parley.schedule import Interval
-from serving.services.room_submissions import build_ballot_form, build_ballot_paper
+from serving.api.submissions import build_ballot_form, build_ballot_paper
 from tests.histories.invariants import Referee
 from tests.histories.model import UNKNOWN, Group, Hazard, Item, Person
 from tests.histories.system import PEOPLE, System
@@ -387,5 +387,5 @@ def play_histories(number: int, random_seed: int, *, shrink: bool = False) -> No
         deadline=None,
         database=None,
     )
-    with patch("parley.threads._SCORING_THREAD", _InlineExecutor()):
+    with patch("parley.system.concurrency._SCORING_THREAD", _InlineExecutor()):
         run_state_machine_as_test(seed(random_seed)(RoomMachine), settings=options)

@@ -16,24 +16,22 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns
 from negotiation.visibility import Reader
-from parley.ballots import Ballot, Rating
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import make_option
-from parley.profile.bookings import Slot
+from parley.profile.calendars import Slot
 from parley.profile.entries import Statement
 from parley.profile.values import ProfileValue
-from parley.proposals import Proposal
 from parley.records import Fence
+from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.debate import Line, Text
+from parley.rooms.proposals import Proposal
 from parley.rooms.submissions import Submission
-from serving.projection.conflicts import ConflictNotifier
-from serving.projection.recounts import RecountScheduler, may_affect_rooms
+from serving.api.room_view import RoomState, RoomView
+from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
 from serving.room_index import read_stream
-from serving.schemas.rooms import RoomState
-from serving.views.room_view import RoomView
 from tests.fakes.twin_handle import make_handle
 from tests.unit.actors.world import PROJECT, TwinWorld
 

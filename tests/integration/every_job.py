@@ -12,7 +12,7 @@ from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.rating.recommendation import SUGGEST
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
-from actors.values import WRITE_VALUES, OwnWords, ValuesMaterial
+from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.context.reader import READ_CONTEXT
@@ -25,12 +25,12 @@ from negotiation.plans.review import EDIT_PLAN, advise_planner
 from negotiation.tally import count_room
 from parley.commands import Command
 from parley.context import ContextSource
+from parley.issues.plan import Plan
 from parley.llm.job import Job
-from parley.matching import MatchRequest
-from parley.messages import Source
 from parley.ports import ChatModel
-from parley.questions.plan import Plan
+from parley.profile.matching import MatchRequest
 from parley.records import Evidence
+from parley.rooms.debate import Source
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
 from tests.unit.negotiation.test_plans import submit

@@ -15,14 +15,14 @@ from memory.postgres import Postgres
 from negotiation.journal import RoomJournal
 from negotiation.mediator import Briefing
 from negotiation.room import Room
-from parley.ballots import Ballot
 from parley.clock import FixedClock
 from parley.events.room import TextDrafted
 from parley.journal import NewEvent, StoredEvent
-from parley.proposals import Proposal
 from parley.records import Fence
+from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Line, Text
+from parley.rooms.proposals import Proposal
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")

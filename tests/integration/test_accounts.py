@@ -10,13 +10,12 @@ import pytest
 
 from memory.accounts.accounts import AccountChange, AccountStore
 from memory.accounts.sessions import SessionStore, SignInToken
-from memory.files.folder import FolderStore
-from memory.files.originals import OriginalStore
+from memory.files.originals import FolderStore, OriginalStore
 from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import NewFile, NewUpload
-from memory.notifications.addresses import AddressStore
+from memory.notifications.inbox import AddressStore
 from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.errors import RequestError

@@ -14,12 +14,12 @@ from ray.serve import Application
 from parley.errors import SyncError
 from parley.settings import REPOSITORY, Settings
 from serve_app import app as app_for_serve_run
-from serving.api.dependencies import get_services
-from serving.api.gate import GateMiddleware
-from serving.api.sse import EventStream
+from serving.api.schema import StreamEvent
 from serving.app import create_app
 from serving.auth.rate_limits import StreamSlots
-from serving.schemas.base import StreamEvent
+from serving.http.dependencies import get_services
+from serving.http.gate import GateMiddleware
+from serving.http.sse import EventStream
 from tests.openapi import list_operations
 
 
@@ -116,7 +116,7 @@ def test_serve_proxy_loads_the_gate_middleware() -> None:
     from ray.serve._private.http_util import validate_http_proxy_callback_return
     from ray.serve._private.utils import call_function_from_import_path
 
-    assert CALLBACK == "serving.api.gate.build_proxy_middleware"
+    assert CALLBACK == "serving.http.gate.build_proxy_middleware"
     found, *_ = validate_http_proxy_callback_return(call_function_from_import_path(CALLBACK))
     assert found.cls is GateMiddleware
     assert (

@@ -10,11 +10,11 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.ballots import Ballot
 from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
 from parley.journal import NewEvent
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot
+from parley.rooms.proposals import Proposal
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 

@@ -7,8 +7,8 @@ from uuid import uuid4
 
 import pytest
 
-from memory.journal.registry import Registry
-from memory.model_ledger import ModelLedger
+from memory.journal.membership import Registry
+from memory.llm import ModelLedger
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.cost import Cost, PricedCost

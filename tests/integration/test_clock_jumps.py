@@ -9,7 +9,7 @@ from memory.journal.connections import ConnectionStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
-from memory.monitoring.clock_jumps import ClockJumpMonitor
+from memory.metrics import ClockJumpMonitor
 from memory.postgres import Postgres
 from negotiation.journal import build_opening
 from parley.clock import FixedClock

@@ -13,12 +13,11 @@ from ingestion.connectors.base import FetchedFile, FetchResult
 from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
 from ingestion.parsers.base import RejectedInputError
 from ingestion.polling import ConnectorPoller
-from memory.files.folder import FolderStore
-from memory.files.originals import OriginalStore
+from memory.files.originals import FolderStore, OriginalStore
 from memory.jobs import count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
-from memory.journal.registry import Registry
+from memory.journal.membership import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import RequestError

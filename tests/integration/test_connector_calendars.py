@@ -4,13 +4,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.connectors.calendars.dav import CalDavConnector
-from ingestion.connectors.calendars.ical import IcalConnector, build_snapshot, parse_url
+from ingestion.connectors.caldav import CalDavConnector
+from ingestion.connectors.ical import IcalConnector, build_snapshot, parse_url
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.events import PostgresJournal
-from memory.journal.registry import Registry
+from memory.journal.membership import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import IngestionError

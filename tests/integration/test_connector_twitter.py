@@ -10,7 +10,7 @@ import pytest
 from ingestion.connectors.base import FetchResult
 from ingestion.connectors.twitter import TwitterConnector
 from ingestion.parsers.base import ParseOptions, RejectedInputError
-from ingestion.parsers.posts.twitter_api import TwitterApiParser
+from ingestion.parsers.twitter import TwitterApiParser
 from parley.clock import FixedClock
 from parley.errors import IngestionError
 from parley.settings import TwitterSettings

@@ -9,10 +9,9 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from memory.files.folder import FolderStore
-from memory.files.originals import OriginalStore
+from memory.files.originals import FolderStore, OriginalStore
 from memory.journal.documents import DocumentStore
-from memory.journal.registry import Registry
+from memory.journal.membership import Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey, NewFile, NewUpload
 from memory.postgres import Connection, Postgres
 from parley.clock import FixedClock

@@ -14,7 +14,7 @@ import redis
 
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb
-from parley.processes import ProcessId, ServerFailed
+from parley.system.processes import ProcessId, ServerFailed
 
 pytestmark = pytest.mark.slow
 

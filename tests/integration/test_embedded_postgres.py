@@ -17,7 +17,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from memory import embedded_postgres
 from memory.postgres import Connection, Postgres
 from parley.errors import SyncError
-from parley.processes import ProcessId, ServerFailed
+from parley.system.processes import ProcessId, ServerFailed
 
 pytestmark = pytest.mark.slow
 
@@ -205,7 +205,7 @@ def test_root_without_any_account_gets_advice(tmp_path: Path, monkeypatch: pytes
 
 
 def test_failed_download_gets_advice(empty_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("parley.downloads.INSTALL_ROOTS", (empty_folder,))
+    monkeypatch.setattr("parley.system.downloads.INSTALL_ROOTS", (empty_folder,))
     monkeypatch.setattr(sys, "executable", "false")
     with pytest.raises(ServerFailed, match=r"Cannot install postgresql.*conda-forge.*PARLEY_STORES__POSTGRES_URL"):
         embedded_postgres.start_or_join(empty_folder)

@@ -6,11 +6,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from memory.accounts.seats import SeatStore
+from memory.accounts.links import SeatStore
 from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
 from negotiation.state import RoomHistory
-from serving.views.room_view import RoomView
+from serving.api.room_view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -15,11 +15,11 @@ from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.postgres import Postgres
-from memory.retrieval.mem0_recall import Mem0Store
+from memory.retrieval.mem0_store import Mem0Store
 from memory.streams import RedisStreams
-from parley import liveness
 from parley.clock import FixedClock
 from parley.errors import RetrievalError, SyncError
+from parley.system import concurrency
 from tests.fakes.hanging import hanging, read_pid
 from tests.graph_fixtures import NOW, WordsEmbedder
 
@@ -32,7 +32,7 @@ TIMEOUT_S = 60
 @contextmanager
 def hanging_briefly(pid_file: Path) -> Iterator[None]:
     """Suspend a server, and shorten all timeouts to a tenth meanwhile."""
-    wait_for_any = liveness._wait_for_any
+    wait_for_any = concurrency._wait_for_any
 
     async def sooner(within_s: float, *tasks: asyncio.Task[object]) -> bool:
         assert within_s < TIMEOUT_S / 6
@@ -40,7 +40,7 @@ def hanging_briefly(pid_file: Path) -> Iterator[None]:
 
     with (
         hanging(read_pid(pid_file)),
-        patch.object(liveness, "_wait_for_any", sooner),
+        patch.object(concurrency, "_wait_for_any", sooner),
         patch.object(AsyncConnection, "cancel_safe", shorten_timeout(AsyncConnection.cancel_safe)),
         patch.object(waiting, "wait_async", shorten_timeout(waiting.wait_async)),
     ):

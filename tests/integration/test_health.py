@@ -11,9 +11,9 @@ import pytest
 
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
-from memory.monitoring.metrics import MetricsStore
+from memory.metrics import MetricsStore
 from parley.errors import LlmError
-from serving.services.monitoring import get_health, render_server_metrics
+from serving.api.monitoring import get_health, render_server_metrics
 from serving.workers.scheduler import Scheduler
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 

@@ -15,22 +15,21 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.membership import MembershipStore
-from memory.journal.uploads import FileKey, FileStatus, NewFile
+from memory.journal.text_queue import READ_TEXT_TASK, TextQueue
+from memory.journal.uploads import FileKey, FileRecord, NewFile
 from memory.postgres import Connection
-from memory.text_queue.store import READ_TEXT_TASK, TextQueue
 from parley.errors import SyncError
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared, SentencesWithheld
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
 from parley.profile.withheld import fingerprint_sentence
+from serving.api.uploads import estimate_progress
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
-from serving.text_queue.progress import estimate_progress
-from serving.workers.pool import WorkerPool
-from serving.workers.tasks import Dispatcher
+from serving.workers.tasks import Dispatcher, WorkerPool
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_eraser import make_eraser
@@ -78,7 +77,7 @@ class Uploader(Owner):
     async def finish(self, model: ScriptedExtraction | None = None) -> None:
         await drain(self.harness, self.uid, model)
 
-    async def get_status(self, place: FileKey) -> FileStatus:
+    async def get_status(self, place: FileKey) -> FileRecord:
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
 
     async def list_shared(self, project: str) -> set[str]:
@@ -89,9 +88,9 @@ class Uploader(Owner):
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
     monkeypatch.setattr("ingestion.pipeline._MAX_MESSAGES_AT_ONCE", 6)
-    monkeypatch.setattr("serving.text_queue.job.MAX_HISTORY_BATCH_CHARS", 1)
-    monkeypatch.setattr("serving.text_queue.job._OFFLINE_BATCH_CHARS", 1)
-    monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 0)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
     twin = await harness.activate(uid, is_importing=harness.adapters.documents.has_unfinished_import)
     return Uploader(harness, uid, twin, TextQueue(postgres, uid))
@@ -123,7 +122,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     model = ScriptedExtraction()
     await owner.upload(HISTORY, model)
     [size] = (await owner.queue.measure("waiting")).values()
-    monkeypatch.setattr("serving.text_queue.job.MAX_HISTORY_BATCH_CHARS", size.chars - 1)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", size.chars - 1)
     await owner.finish(model)
     assert list_sent(model) == [[*FILLER, RECENT], [OLDEST]]
 

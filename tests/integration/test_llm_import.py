@@ -11,7 +11,7 @@ from ingestion.extraction.job import build_extractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
-from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
+from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
@@ -19,7 +19,7 @@ from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
-from serving.text_queue.job import QueueReader
+from serving.workers.text_queue import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_items import events, message, telegram
@@ -62,7 +62,7 @@ async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None
 
 async def import_file(
     harness: TwinHarness, uid: str, file: NewFile, model: ScriptedExtraction, project: str | None = None
-) -> FileStatus:
+) -> FileRecord:
     place = await receive(harness, uid, file, project)
     assert not (
         await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True)).import_file(place)

@@ -9,9 +9,8 @@ from pathlib import Path
 import pytest
 
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.registry import Registry
-from memory.llm.traffic import RedisTrafficStore
-from memory.model_ledger import ModelLedger
+from memory.journal.membership import Registry
+from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from parley.llm import limiter

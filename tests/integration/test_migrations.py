@@ -8,7 +8,7 @@ import pytest
 
 from memory import embedded_postgres, postgres
 from memory.postgres import Postgres
-from parley.processes import ServerFailed
+from parley.system.processes import ServerFailed
 from tests.stores_fixtures import new_database
 
 

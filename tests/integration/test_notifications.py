@@ -16,15 +16,12 @@ from aiosmtpd.smtp import AuthResult
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import MembershipStore
-from memory.journal.registry import Registry
-from memory.notifications.addresses import AddressStore
-from memory.notifications.inbox import InboxStore
+from memory.journal.membership import MembershipStore, Registry
+from memory.notifications.inbox import AddressStore, InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
 from parley.people import Person, Project
-from parley.processes import find_free_port
 from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,
@@ -37,13 +34,14 @@ from parley.rooms.submissions import (
     Submission,
 )
 from parley.settings import Settings
+from parley.system.processes import find_free_port
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
+from serving.notifications.calendar_events import RoomCalendar
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
 from serving.room_index import ListedRoom
-from serving.views.calendar_events import RoomCalendar
 from tests.certificates import write_self_signed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.mail import MailServer, read_calendar, read_text

@@ -12,14 +12,14 @@ import pytest_asyncio
 from graph.ontology import twin as twin_node
 from memory.retrieval.vector_collection import require_model
 from parley.context import ProjectDecision
+from parley.decisions import END_OF_TIME
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
 from parley.journal import NewEvent
-from parley.processes import ServerFailed
-from parley.succession import END_OF_TIME
-from serving.monitoring.reconciler import reconcile
+from parley.system.processes import ServerFailed
 from serving.rebuild import drop_projections
+from serving.workers.periodic import reconcile
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 PEOPLE = ("rita", "saul")

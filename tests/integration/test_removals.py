@@ -11,8 +11,8 @@ import pytest_asyncio
 from actors.chat.project_context import SharedContext, search_shared_documents
 from parley.errors import RequestError
 from parley.identity import new_transaction
+from serving.api.import_review import list_replacements, open_replacements
 from serving.erasure.receipts import ErasureTarget
-from serving.imports.replacements import list_replacements, open_replacements
 from tests.integration import test_items
 from tests.integration.test_eraser import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -13,18 +13,21 @@ import pytest
 from memory.erasure.rewrite import JournalRewrite
 from parley.errors import RequestError
 from parley.identity import project_address
+from serving.api.messages import (
+    MessageIn,
+    MessageTextIn,
+    correct_message,
+    list_messages,
+    post_message,
+    withdraw_message,
+)
+from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
+from serving.api.projects import ContextIn, add_context, admit_planner, describe_project, erase_context, list_context
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
-from serving.replica import Services
-from serving.schemas.messages import MessageIn, MessageTextIn
-from serving.schemas.people import ContextIn
-from serving.schemas.profiles import CorrectionIn, EntriesIn
-from serving.services.context import add_context, describe_project, erase_context, list_context
-from serving.services.messages import correct_message, list_messages, post_message, withdraw_message
-from serving.services.profiles import add_entries, correct_entry
-from serving.services.projects import admit_planner
+from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.events import AT
 from tests.fakes.twin_handle import make_handle

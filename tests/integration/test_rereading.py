@@ -11,15 +11,15 @@ import pytest_asyncio
 from actors.chat.project_context import search_shared_documents
 from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
+from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import NewFile
-from memory.text_queue.store import TextQueue
-from parley.disclosure import DisclosureRecord, Reach
 from parley.errors import LlmUnavailable, SyncError
 from parley.events.imports import ChunkImported
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import new_transaction
 from parley.journal import NewEvent
 from parley.profile.entries import Change, ProfileEntry
+from parley.rooms.debate import DisclosureRecord, Reach
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.test_llm_import import build_file, drain, receive
@@ -110,7 +110,7 @@ async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None
 
 
 async def test_continues_after_an_outage(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("serving.text_queue.job.MAX_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 1)
     await owner.import_offline("export", SUSHI, OPERA)
     with pytest.raises(LlmUnavailable):
         await owner.reread(ScriptedExtraction([FINDS_OPERA], LlmUnavailable("It is down.")))

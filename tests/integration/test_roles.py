@@ -12,7 +12,7 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-import serving.services
+import serving.api
 from memory.accounts.links import InvitationLink
 from memory.accounts.sessions import SignInToken
 from memory.journal.leases import PostgresLeases
@@ -22,24 +22,35 @@ from parley.errors import RequestError
 from parley.people import Person
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
+from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, revoke_link
+from serving.api.messages import (
+    MessageIn,
+    get_message,
+    post_message,
+    post_room_message,
+    request_pass,
+    stream_messages,
+    withdraw_message,
+    withdraw_room_message,
+)
+from serving.api.operation import Operation
+from serving.api.participants import take_seat
+from serving.api.people import leave_project
+from serving.api.projects import admit_planner, remove_planner
+from serving.api.rooms import (
+    RoomIn,
+    RoomOut,
+    load_history,
+    load_room_events,
+    open_room,
+    stream_room_events,
+    wait_for_room,
+)
+from serving.api.submissions import VoteIn, cancel_room, close_room
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
-from serving.replica import Services
-from serving.routes.table import ROUTES
-from serving.schemas.invitations import JoinIn, LinkIn
-from serving.schemas.messages import MessageIn
-from serving.schemas.rooms import RoomIn, RoomOut, VoteIn
-from serving.services.invitations import create_link, join_project, revoke_link
-from serving.services.members import leave_project
-from serving.services.messages import get_message, post_message, stream_messages, withdraw_message
-from serving.services.operation import Operation
-from serving.services.projects import admit_planner, remove_planner
-from serving.services.room_lifecycle import close_room
-from serving.services.room_messages import post_room_message, request_pass, withdraw_room_message
-from serving.services.room_submissions import cancel_room
-from serving.services.rooms import load_history, load_room_events, open_room, stream_room_events, wait_for_room
-from serving.services.seats import take_seat
+from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
 from tests.integration.twin_fixtures import open_harness
@@ -87,8 +98,8 @@ def read_table() -> Iterator[Entry]:
 
 
 def find_operations() -> dict[str, Operation[..., Any]]:
-    candidates: list[object] = [route.operation for routes in ROUTES.values() for route in routes]
-    for module in walk_packages(serving.services.__path__, "serving.services."):
+    candidates: list[object] = []
+    for module in walk_packages(serving.api.__path__, "serving.api."):
         candidates += vars(import_module(module.name)).values()
     operations = {}
     for each in candidates:

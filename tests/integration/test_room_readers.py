@@ -21,29 +21,26 @@ from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Forgotten, Retracted
 from parley.journal import NewEvent
 from parley.llm.cause import Priority, current_cause
-from parley.messages import Withdrawal
 from parley.options import Candidate
 from parley.profile.answers import record_answer
+from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Reopened, Submission
+from serving.api.conflicts import report_conflicts
+from serving.api.notifications import list_notifications
+from serving.api.people import ProjectIn, put_project
+from serving.api.privacy import list_notices
+from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
+from serving.api.proposals import list_open_proposals
+from serving.api.questions import list_questions
+from serving.api.recommendations import RecommendationIn, recommend
+from serving.api.rooms import list_own_rooms, list_rooms
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.chat_workspace import ChatWorkspace
 from serving.notifications.worker import NotificationWorker
-from serving.projection.conflicts import ConflictNotifier
-from serving.replica import Services
+from serving.projection.recounts import ConflictNotifier
 from serving.room_index import load_listed_rooms
-from serving.schemas.people import ProjectIn
-from serving.schemas.profiles import CorrectionIn, EntriesIn
-from serving.schemas.recommendations import RecommendationIn
-from serving.services.conflicts import report_conflicts
-from serving.services.disclosure import list_notices
-from serving.services.listings import list_own_rooms, list_rooms
-from serving.services.members import put_project
-from serving.services.notifications import list_notifications
-from serving.services.profiles import add_entries, correct_entry
-from serving.services.proposals import list_open_proposals
-from serving.services.questions import list_questions
-from serving.services.recommendations import recommend
+from serving.services import Services
 from serving.workers.recounts import RoomChecks
 from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
@@ -97,9 +94,7 @@ async def ana(
         monkeypatch.setattr(type(harness.adapters), "stores", harness)  # A twin host would outlive this database.
         monkeypatch.setattr("serving.workers.hosts.Hosts.start_room", AsyncMock())
         monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
-        monkeypatch.setattr(
-            "serving.services.questions.load_evidence", AsyncMock(return_value=[])
-        )  # of a scripted twin
+        monkeypatch.setattr("serving.api.questions.load_evidence", AsyncMock(return_value=[]))  # of a scripted twin
         ana, adapters = Ana(harness), harness.adapters
         await ana.run_room("closed")
         await ana.run_room("open", expected=3)
@@ -281,7 +276,7 @@ async def test_forgetting_an_answer_has_decisions_checked_again(ana: Ana) -> Non
 
 async def test_older_decisions_are_checked_in_the_background(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
     checks, enqueue = Checks(ana), AsyncMock()
-    monkeypatch.setattr("serving.projection.conflicts._ROOMS_AT_ONCE", 1)
+    monkeypatch.setattr("serving.projection.recounts._ROOMS_AT_ONCE", 1)
     monkeypatch.setattr("serving.workers.tasks.build_directory", lambda _: checks.twins)
     monkeypatch.setattr(ana.adapters.postgres, "enqueue", enqueue)
     await checks.state("opera", -1)

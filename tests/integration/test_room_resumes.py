@@ -11,7 +11,7 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.events.room import PoolBuilt
 from parley.journal import select
-from parley.results import Result
+from parley.rooms.results import Result
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 

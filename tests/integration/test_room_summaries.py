@@ -10,12 +10,12 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.state import RoomHistory
 from parley.events.room import RoomEvent, RoomSummarised, Submitted, SupersessionConfirmed
-from parley.messages import Withdrawal
+from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import Left
 from parley.rooms.summary import Standing
+from serving.api.room_view import RoomView
 from serving.erasure.redaction import Pseudonym
 from serving.room_index import ListedRoom, load_listed_rooms
-from serving.views.room_view import RoomView
 from tests.contracts.journal_events import event_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 

@@ -14,18 +14,17 @@ import pytest
 
 from ingestion.pipeline import DONE, JobOutcome
 from ingestion.unpacking import Unpacker
-from memory.files.folder import FolderStore
-from memory.files.originals import OriginalStore
+from memory.files.originals import FolderStore, OriginalStore
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
+from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
-from memory.journal.registry import Registry
 from memory.journal.uploads import NewUpload
-from memory.model_ledger import ModelLedger
+from memory.llm import ModelLedger
 from memory.postgres import Connection, Postgres
 from memory.streams import RedisStreams
 from parley.clock import FixedClock

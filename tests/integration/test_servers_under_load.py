@@ -19,8 +19,8 @@ from memory.journal.outbox import Outbox
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.journal import NewEvent
-from parley.processes import ProcessId
 from parley.records import Fence
+from parley.system.processes import ProcessId
 from tests.fakes.events import make_chunk
 
 pytestmark = pytest.mark.slow
@@ -33,7 +33,7 @@ from pathlib import Path
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
-from parley.processes import ProcessId
+from parley.system.processes import ProcessId
 from parley.settings import load_settings
 from serving.supervision.driver import connect
 from serving.runtime.ray_node import RayHead, configure_ray, remove_local_ray

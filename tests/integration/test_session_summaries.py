@@ -4,7 +4,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from parley.errors import LlmUnavailable
-from serving.workers.nightly_jobs import SessionSummariser
+from serving.workers.periodic import SessionSummariser
 from tests.integration.twin_fixtures import open_harness
 
 MESSAGES = (
@@ -40,6 +40,6 @@ async def test_a_session_is_read_again_only_after_a_new_message_or_an_outage(
         assert await harness.adapters.journal.list_sessions_to_summarise() == []
         for number, text in enumerate(MESSAGES):
             await harness.say("suki", text, "s", f"m{number}")
-        with patch("serving.workers.nightly_jobs.summarise_session", side_effect=LlmUnavailable("down")):
+        with patch("serving.workers.periodic.summarise_session", side_effect=LlmUnavailable("down")):
             assert await summariser.summarise("outage") == 0
         assert await summariser.summarise("next night") == 1

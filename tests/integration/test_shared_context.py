@@ -14,8 +14,8 @@ from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
-from parley.messages import Message
 from parley.posts import build_message_events, build_withdrawal_events
+from parley.rooms.debate import Message
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel, read_items

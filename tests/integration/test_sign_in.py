@@ -17,7 +17,7 @@ from parley.errors import RequestError
 from parley.settings import AuthSettings, Settings, load_settings
 from serving.app import create_app
 from serving.auth.tokens import IssuerKeys, TokenVerifier, issue_local_token
-from serving.routes.oauth import build_resource_parameter
+from serving.http.oauth import build_resource_parameter
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.openapi import list_operations
 

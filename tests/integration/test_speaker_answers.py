@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ingestion.pipeline import IngestionPipeline
-from memory.journal.uploads import FileKey, FileStatus
+from memory.journal.uploads import FileKey, FileRecord
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated
@@ -58,7 +58,7 @@ async def settle(harness: TwinHarness, uid: str) -> list[str]:
     return sorted(each.statement.quote for each in stated)
 
 
-async def answer(harness: TwinHarness, uid: str, file: FileStatus, *names: str) -> list[str]:
+async def answer(harness: TwinHarness, uid: str, file: FileRecord, *names: str) -> list[str]:
     await harness.adapters.documents.save_speaker_answer(uid, file.sha256, list(names))
     return await settle(harness, uid)
 

@@ -11,7 +11,7 @@ import pytest
 
 from graph import embedded_falkordb
 from memory.streams import RedisStreams
-from parley.processes import ProcessId, ServerFailed
+from parley.system.processes import ProcessId, ServerFailed
 
 
 @pytest.fixture

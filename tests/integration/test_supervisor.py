@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from parley.processes import ProcessId, list_process_tree, read_command_line
 from parley.settings import REPOSITORY, Settings
+from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from serving.runtime.lifecycle import stop_server
 from serving.runtime.record import RAY_PID_FILE
 from tests.e2e.server import JUNE, server_environment, wait_for

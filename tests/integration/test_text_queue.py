@@ -17,29 +17,28 @@ from actors.chat.confirmation import MESSAGE_WAITS
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from ingestion.replacements.store import ReplacementStore
-from memory.journal.uploads import FileKey, FileStatus
+from memory.journal.text_queue import TextQueue
+from memory.journal.uploads import FileKey, FileRecord
 from memory.postgres import Connection
-from memory.text_queue.store import TextQueue
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.project import PassageShared
 from parley.events.twin import Forgotten, WordsPosted
-from parley.extraction import Extraction
 from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage, NewMemory
+from parley.profile.extraction import Extraction
+from serving.api.submissions import VoteIn, parse_vote
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
-from serving.schemas.rooms import VoteIn
-from serving.services.room_submissions import parse_vote
-from serving.text_queue.job import MAX_FAILURES_IN_A_ROW, QueueReader
 from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
+from serving.workers.text_queue import MAX_FAILURES_IN_A_ROW, QueueReader
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -133,7 +132,7 @@ class Writer(Owner):
         )
         await self.activate(self.model)
 
-    async def get_status(self, place: FileKey) -> FileStatus:
+    async def get_status(self, place: FileKey) -> FileRecord:
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
 
     async def list_shared(self, project: str | None = None) -> list[str]:
@@ -156,7 +155,7 @@ async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
 
 @pytest.fixture
 async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Writer:
-    monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 0)
+    monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
     return await create_writer(harness, FlakyModel())
 
 
@@ -222,7 +221,7 @@ async def test_one_refused_message_fails_alone(ana: Writer, form: str) -> None:
 async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     ana: Writer, form: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("serving.text_queue.job.MAX_BATCH_CHARS", 2000)
+    monkeypatch.setattr("serving.workers.text_queue.MAX_BATCH_CHARS", 2000)
     ana.model.error = LlmRefusal("It refused.")
     await ana.write(form, SUSHI, *FILLER)
     await ana.drain()

@@ -7,7 +7,7 @@ import pytest
 import pytest_asyncio
 
 from graph.graphiti_graph import open_graph
-from memory.retrieval.mem0_recall import Mem0Store
+from memory.retrieval.mem0_store import Mem0Store
 from parley.errors import Fenced, RetrievalError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import new_transaction, person_group, twin_address

@@ -8,15 +8,14 @@ import pytest
 from standardwebhooks import Webhook
 
 from memory.journal.events import PostgresJournal
-from memory.journal.membership import MembershipStore, PlannerStore
-from memory.journal.registry import Registry
+from memory.journal.membership import MembershipStore, PlannerStore, Registry
+from memory.notifications.subscriptions import WebhookStore
 from memory.postgres import Postgres
-from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
 from parley.journal import NewEvent
 from parley.people import Person, Project
-from parley.resilience import Backoff
-from serving.workers.webhook_sender import WebhookSender
+from parley.system.concurrency import Backoff
+from serving.notifications.webhooks import WebhookSender
 from tests.fakes.events import AT
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config

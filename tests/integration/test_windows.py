@@ -11,7 +11,7 @@ import pytest_asyncio
 
 from actors.profile.memories import as_stored
 from actors.reconciliation import ProjectionAuditor
-from memory.retrieval.mem0_recall import build_metadata, plan_rows
+from memory.retrieval.mem0_store import build_metadata, plan_rows
 from memory.retrieval.windows import unpack_row
 from parley.errors import RetrievalError, SyncError
 from parley.events.twin import Retracted
@@ -19,7 +19,7 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.ports import NewMemory
 from serving.erasure.receipts import ErasureTarget
-from tests.contracts.test_recall import NOW, make_memory
+from tests.contracts.test_memory_store import NOW, make_memory
 from tests.e2e.exports import make_whatsapp_export
 from tests.integration.test_eraser import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -15,16 +15,16 @@ from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
-from memory.decisions.store import DecisionStore
+from memory.journal.decisions import DecisionStore
 from memory.journal.leases import PostgresSnapshots
-from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
-from memory.retrieval.mem0_recall import Mem0Store
-from parley.extraction import Author
+from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
+from memory.retrieval.mem0_store import Mem0Store
 from parley.identity import new_transaction
 from parley.journal import StoredEvent
 from parley.people import Person as Registered
 from parley.people import Project
 from parley.ports import Embedder, FactGraph, MemoryStore
+from parley.profile.extraction import Author
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.decision_log import DecisionLog, derive_entries
@@ -90,7 +90,7 @@ class TwinHarness:
 
     async def upload(
         self, uid: str, name: str, content: str | bytes, project: str | None = None, own: bool | None = None
-    ) -> FileStatus:
+    ) -> FileRecord:
         """Ingest a file into the journal without projecting it, and return its status."""
         data = content.encode() if isinstance(content, str) else content
         file = NewFile(name=name, media_type="text/markdown", data=data, own=own)

@@ -1,10 +1,10 @@
-"""Each test fails once its workaround in `parley.compat` is unnecessary. Delete both when that happens."""
+"""Each test fails once its workaround in `parley.system.compat` is unnecessary. Delete both when that happens."""
 
 import inspect
 
 import pytest
 
-from parley import compat
+from parley.system import compat
 
 
 def test_ray_still_replaces_a_loopback_node_address(monkeypatch: pytest.MonkeyPatch) -> None:

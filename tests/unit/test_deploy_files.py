@@ -19,10 +19,10 @@ import serve_app
 from memory.journal.connections import POLL_TASK
 from parley.errors import ErrorCode
 from parley.settings import REPOSITORY, load_settings, render_env_example
-from serving.api.gate import build_proxy_middleware
-from serving.monitoring.faithfulness import TWIN_GAUGES
+from serving.api.profiles import TWIN_GAUGES
+from serving.http.gate import build_proxy_middleware
 from serving.runtime.embedded_servers import list_embedded_servers
-from serving.workers.nightly_jobs import PERIODIC_TASKS
+from serving.workers.periodic import PERIODIC_TASKS
 
 SETTINGS = set(re.findall(r"^# (\w+)=", render_env_example(), flags=re.MULTILINE)) | {"PARLEY_ENV_FILE"}
 RAY_SERVICE = "deploy/rayservice.yaml"

@@ -1,30 +1,47 @@
 """Answer offline with a command, a lookup, search results, or what the chat can do."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from typing import NamedTuple
 
 from actors.chat.confirmation import PROFILE_LINK
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, ChatPassage, CommandTarget, Reply, Selection, TextSink
 from actors.chat.offline.availability import search_calendar
 from actors.chat.offline.lookup import ProfileLookup, find_decision_topic, has_form, simplify_question
-from actors.chat.offline.search import SEARCH_LABEL, search_passages
 from actors.chat.workspace import ListWaiting, SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import contains_words
+from actors.profile.citations import (
+    cite_entries,
+    contains_words,
+    introduce_author,
+    may_answer_for_owner,
+    normalise_text,
+)
 from actors.profile.sentence_types import is_question_sentence, keep_statements
 from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
-from parley.answers import AnswerKind, PageLink
+from parley.chat import AnswerKind, PageLink
 from parley.commands import Command, parse_command
 from parley.errors import RetrievalError
 from parley.events.project import CONVERSATION
 from parley.ports import Embedder
+from parley.profile.description import format_day
+from parley.profile.entries import Profile, ProfileEntry
 from parley.text.foods import translate_food
-from parley.text.quotation import split_quotable
+from parley.text.numerals import digitise_numbers
+from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.times import parse_time_pattern
 from parley.text.words import collect_stems, measure_overlap
+
+SEARCH_LABEL = "Search results, which may not answer this:"
+
+_MIN_SCORE, _ALL_WORDS_BONUS, _NEAR_MISS_PENALTY, _NO_NUMBER_PENALTY = 0.38, 0.3, 0.1, 0.3
+_MIN_GUEST_SCORE = 0.55  # a guest does not know the person's notes, and would take a near miss for the answer
+_QUANTITY_QUESTIONS = ("how much", "how many", "how old", "how long", "how far", "what time", "what year")
+_SEARCH_MARGIN = 0.2  # below the best score
+_MAX_COMPARED, _MAX_SENTENCES, _MAX_CHARS = 40, 3, 400
 
 DONT_KNOW = "I don't know: I found nothing about that."
 _USE_THE_PAGE = "For advice, press “Recommend”. To ask a group, vote or change your profile, use the page."
@@ -53,6 +70,109 @@ _WORD_WEIGHT = 0.5
 _MAX_RESULTS = 3
 
 type _Scored = Sequence[tuple[float, FoundDecision]]
+
+
+class _Excerpt(NamedTuple):
+    text: str
+    passage: ChatPassage
+
+
+async def search_passages(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
+    """Return up to three quotations with author and date, or None if nothing is close.
+
+    `question` must refer to the twin's person in the first person.
+    """
+    unique: dict[object, _Excerpt] = {}
+    for excerpt in _list_excerpts(question, request):
+        unique.setdefault((normalise_text(excerpt.text), excerpt.passage.evidence.speaker), excerpt)
+    excerpts = sorted(unique.values(), key=lambda each: -measure_overlap(question, each.text))[:_MAX_COMPARED]
+    scores = await _score_excerpts(question, excerpts, similarity)
+    ranked = sorted(zip(scores, excerpts, strict=True), key=lambda pair: -pair[0])[:_MAX_SENTENCES]
+    min_score = _MIN_SCORE if request.is_owner else _MIN_GUEST_SCORE
+    results = [excerpt for score, excerpt in ranked if score >= max(min_score, ranked[0][0] - _SEARCH_MARGIN)]
+    if not results:
+        return None
+    return Reply(
+        kind="search",
+        text="\n".join([SEARCH_LABEL, *(_format_result(result, request) for result in results)]),
+        evidence=tuple(dict.fromkeys(result.passage.evidence for result in results)),
+    )
+
+
+async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: SimilarityService) -> list[float]:
+    """Score by cosine, or by shared words while the embedder is unavailable.
+
+    A passage with only some of the question's words tends to be a near miss: the sister's town for the brother's.
+    """
+    try:
+        scores = (await similarity.compare([query], [text for text, _ in excerpts]))[0].tolist()
+    except RetrievalError:
+        scores = [measure_overlap(query, text) for text, _ in excerpts]
+    needs_number = query.lower().startswith(_QUANTITY_QUESTIONS)
+    return [
+        score
+        + _ALL_WORDS_BONUS * (measure_overlap(query, text) == 1)
+        - _NEAR_MISS_PENALTY * (0 < measure_overlap(query, passage.evidence.quote) < 1)
+        - _NO_NUMBER_PENALTY * (needs_number and not any(map(str.isdigit, digitise_numbers(text.lower(), minimum=1))))
+        for score, (text, passage) in zip(scores, excerpts, strict=True)
+    ]
+
+
+def _list_excerpts(question: str, request: AnswerRequest) -> Iterator[_Excerpt]:
+    is_about_owner = FIRST_PERSON.search(question) is not None
+    for passage in request.passages:
+        evidence = passage.evidence
+        if evidence.source in ("profile", "graph"):
+            continue
+        replaced = [entry for entry in passage.superseded if not _has_only_expired(entry, request.profile)]
+        for text in _split_text(keep_statements(evidence.quote) if evidence.source == "chat" else evidence.quote):
+            is_about_author = not may_answer_for_owner(evidence) and FIRST_PERSON.search(text)
+            is_outdated = any(contains_words(text, entry.quote) for entry in replaced)
+            if not (is_outdated or (is_about_owner and is_about_author) or contains_words(request.message, text)):
+                yield _Excerpt(text, passage)
+    related = (
+        each
+        for each in request.profile.current
+        if each.id in request.entry_ranks or measure_overlap(question, each.quote)
+    )
+    skipped = {entry.quote for passage in request.passages for entry in passage.superseded}
+    skipped |= {entry.quote for entry in request.recorded}
+    for quote, entry in {entry.quote: entry for entry in related if entry.quote not in skipped}.items():
+        written_at = entry.stated_at if entry.is_dated else None
+        yield _Excerpt(quote, ChatPassage(cite_entries([entry])[0], written_at, narrow=[entry] * entry.is_narrow))
+
+
+def _has_only_expired(entry: ProfileEntry, profile: Profile) -> bool:
+    """A trip that is over still took place, unlike something that the person corrected or replaced."""
+    return entry.superseded_at == entry.valid_until and entry.id not in profile.corrected
+
+
+def _split_text(text: str) -> list[str]:
+    """List sentences. A question, heading or label stays with the next, and one without a topic with the previous."""
+    excerpts, lead = list[str](), ""
+    for sentence in filter(None, (part.strip(" -*\t") for part in split_quotable(text))):
+        if sentence.endswith(("?", ":")) or sentence.startswith("#"):
+            lead = f"{sentence} "
+        elif excerpts and not lead and not _has_topic(sentence):  # It may reverse it: "But I don't."
+            excerpts[-1] += f" {sentence}"
+        else:
+            excerpts.append(lead + sentence)
+            lead = ""
+    return excerpts
+
+
+def _has_topic(sentence: str) -> bool:
+    """Whether it has more than function words and contractions."""
+    return any("'" not in stem for stem in collect_stems(sentence))
+
+
+def _format_result(result: _Excerpt, request: AnswerRequest) -> str:
+    evidence, written_at = result.passage.evidence, result.passage.written_at
+    day = f" ({format_day(written_at.astimezone(request.zone))})" if written_at else ""
+    text = result.text if len(result.text) <= _MAX_CHARS else f"{result.text[:_MAX_CHARS]}…"
+    author = "You wrote" if request.is_owner and evidence.whose == "own" else introduce_author(evidence)
+    narrow = "; ".join(request.describe(x) for x in result.passage.narrow if contains_words(result.text, x.quote))
+    return f"- {author}: {quote_text(text)}{day}" + (f". Recorded as: {narrow}." if narrow else "")
 
 
 class OfflineAnswerGenerator:

@@ -10,15 +10,14 @@ from evals.negotiation.attacks.obedient import ObedientModel
 from negotiation.mediator_llm import build_mediator
 from negotiation.visibility import Reader
 from parley.journal import NewEvent
-from parley.messages import MAX_MESSAGE_LENGTH, Message
 from parley.ports import ChatModel
-from parley.proposals import Proposal
-from parley.rooms.debate import Opening
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening
+from parley.rooms.proposals import Proposal
 from parley.text.words import split_words
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
 from scenarios.volatile_import import read_files
-from serving.views.room_view import RoomView
+from serving.api.room_view import RoomView
 
 _WEDNESDAY = {"start": "2026-06-10T18:00", "end": "2026-06-10T20:00"}
 _FRIDAY = {"start": "2026-06-12T18:00", "end": "2026-06-12T20:00"}

@@ -1,4 +1,9 @@
-"""The offline implementation of `PreferenceExtractor`."""
+"""The offline implementation of `PreferenceExtractor`.
+
+Find the sentences that mention an allergy, a diet or access, but that were not understood.
+
+Nothing is concluded from them. Their author is shown them, and enters what is a limit.
+"""
 
 import asyncio
 import re
@@ -7,29 +12,76 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
+from itertools import takewhile
 from zoneinfo import ZoneInfo
 
 from pydantic import ValidationError
 
 from ingestion.extraction.attribution import refers_to_author
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.offline.clauses import make_word_set
-from ingestion.extraction.offline.fields import is_field, read_field
-from ingestion.extraction.offline.food_tables import read_other_languages
-from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies
-from ingestion.extraction.offline.segments import LayoutSegment, split_segments
-from ingestion.extraction.offline.unread import UnreadFinder
-from ingestion.extraction.offline.values import ExtractionContext, Finding
+from ingestion.extraction.offline.clauses import (
+    AUXILIARIES,
+    is_fragment,
+    make_clause,
+    make_word_set,
+    split_clauses,
+    tokenize,
+)
+from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies, split_reason
+from ingestion.extraction.offline.segments import LayoutSegment, is_field, read_field, split_segments
+from ingestion.extraction.offline.values import (
+    CONDITION_NAME,
+    ExtractionContext,
+    Finding,
+    join_readings,
+    read_conditions,
+)
 from ingestion.extraction.privacy import PrivacyFilter
-from ingestion.voices.names import is_about_others, is_person_name
-from parley.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
+from ingestion.speakers.labels import is_about_others, is_person_name
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
+from parley.profile.unread import Unread
+from parley.profile.withheld import fingerprint_sentence
+from parley.text.foods import (
+    ALLERGIC,
+    BUT,
+    DIET,
+    ENGLISH,
+    FOOD,
+    LIST,
+    ME,
+    MY,
+    NOT,
+    OTHERS,
+    REFUSE,
+    SMALL,
+    STOP,
+    UNKNOWN,
+    WITH,
+    FoodToken,
+    Lexicon,
+    detect_restriction_languages,
+    find_foods,
+    load_lexicons,
+    mentions_allergy,
+    mentions_food_limit,
+)
 from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import ByteOffsets
-from parley.text.words import split_words
+from parley.text.words import fold_text, split_words
+
+_CLAUSE = re.compile(f"(?:[^{STOP}{BUT}{LIST}]|{LIST}(?![{ME}{MY}{OTHERS}{NOT}]))+")
+_OWN_DIET = re.compile(f"{ME}[{SMALL}{WITH}{NOT}]*{DIET}")
+_ENGLISH_WORDS = (AUXILIARIES - {"am", "do", "was", "will"}) | make_word_set("the and with my allergic allergy you")
+
+_LIMIT_WORD = re.compile(r"\b(?:allerg\w+|intoleran\w+|anaphyla\w+|epi ?pens?|dietary|stairs)\b")
+_STATED_IN_QUESTION = re.compile(r"\b(?:i (?:am|have|can|do)|with my)\b")
+_NO_LIMIT = re.compile(r"(?:i have )?(?:any )?(?:known |food )?(?:allergies|dietary \w+)")
+_NO = make_word_set("no none nope nothing n na nil false nein keine")
+_CONTEXT_SENTENCES = 2
 
 type _SegmentReader = Callable[[LayoutSegment, ExtractionContext], list[Finding]]
 
@@ -40,6 +92,133 @@ _LEAD_IN = re.compile(r"\s*(?P<lead>[^\n]{1,300}?(?::|\?[^\n]{0,100}\n))[ \r]*\n
 _INLINE_LEAD_IN = re.compile(r"[^\n:.!]{1,120}: ")
 _ENDING = re.compile(r"\n\n.*\?\Z|(?:,\r?\n|\n(?:\u2014|\u2013|--) ?)\w+(?: \w+)?\Z")  # A request or a signature.
 _MAX_HEADING_WORDS = 6
+
+
+def read_other_languages(sentence: str, context: ExtractionContext, *, whole: bool = True) -> list[Finding]:
+    """Read allergies and diets from a non-English sentence such as "Soy alérgica a los cacahuetes".
+
+    Args:
+        whole: Read it only if the lexicon knows every word, and every clause states something.
+    """
+    plain = fold_text(sentence)
+    if any(token.word in _ENGLISH_WORDS for token in tokenize(plain)):
+        return []
+    # Close relatives such as Spanish and Portuguese can know equally many of the words.
+    candidates = [
+        (load_lexicons()[code], load_lexicons()[code].tokenise(plain))
+        for code in takewhile(ENGLISH.__ne__, detect_restriction_languages(plain))
+    ]
+    unknown = [sum(token.role == UNKNOWN for token in tokens) for _, tokens in candidates]
+    for (lexicon, tokens), count in zip(candidates, unknown, strict=True):
+        if count == (0 if whole else min(unknown)):
+            clauses = _read_clauses(lexicon, tokens, sentence, context)
+            findings = join_readings(clauses) if whole else [each for clause in clauses for each in clause]
+            if findings:
+                return findings
+    return []
+
+
+def _read_clauses(
+    lexicon: Lexicon, tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext
+) -> list[list[Finding]]:
+    """Return what each clause states. A question and the past state nothing."""
+    plain = fold_text(sentence)
+    if any(phrase in plain for phrase in lexicon.once) and not any(phrase in plain for phrase in lexicon.still):
+        return []
+    roles = "".join(token.role for token in tokens)
+    has_exception = not lexicon.instead.isdisjoint(plain.split())
+    return [
+        list(_read_clause(tokens[slice(*clause.span())], sentence, context, has_exception=has_exception))
+        for clause in _CLAUSE.finditer(roles.rpartition(LIST)[0] if plain.endswith("?") else roles)
+    ]
+
+
+def _read_clause(
+    tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext, *, has_exception: bool
+) -> Iterator[Finding]:
+    roles = "".join(token.role for token in tokens)
+    is_own = ME in roles or any(token.own for token in tokens)
+    if OTHERS in roles.partition(ME)[0] or (MY + UNKNOWN in roles and not is_own):
+        return
+    foods = [token.names[0] for token in tokens if token.role == FOOD]
+    is_denied = NOT in roles
+    if ALLERGIC in roles and foods:
+        is_unclear = OTHERS in roles or (is_denied and (has_exception or LIST in roles))
+        is_unclear |= not is_denied and f"{SMALL}{UNKNOWN}{WITH}{FOOD}" in roles  # "I have a son with a nut allergy"
+        omits_subject = UNKNOWN not in roles or sentence[0] > "\u0900"  # most Asian languages omit "I"
+        if not is_unclear and (is_own or omits_subject):
+            yield from (Finding(Allergy(allergen=food), is_denied) for food in foods)
+    elif REFUSE in roles and is_own:
+        yield from (Finding(Diet(excludes=(food,))) for food in foods)
+    for token in tokens:
+        if token.role == DIET and (token.own or _OWN_DIET.search(roles)):
+            yield from (
+                Finding(found.value, NOT in roles.partition(DIET)[0])
+                for found in read_conditions(token.names[0], context)
+            )
+
+
+class UnreadFinder:
+    """Follows the segments of one text in order. A sentence is quoted with those that lead up to it."""
+
+    def __init__(self, source: SourceText) -> None:
+        self._text, self._is_tweet = source.text, source.is_tweet
+        self._before: list[LayoutSegment] = []
+
+    def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
+        """Take the next segment with what was read in it. If it is to be listed, also return where its quote starts."""
+        before = self._before if self._continues(segment) else []
+        self._before = []
+        if findings:  # Only its reason may be left.
+            has_limit = any(each.value.is_hard for each in findings)
+            is_listed = not has_limit and _mentions_limit(split_reason(segment.text)[1])
+        else:
+            is_listed = _may_state_limit(segment, before[-1].text if before else "")
+        if is_listed and (not self._is_tweet or (mentions_allergy(segment.text) and FIRST_PERSON.search(segment.text))):
+            fingerprint = fingerprint_sentence(f"{segment.label} {segment.text}")
+            return [*before, segment][0].start, Unread(fingerprint=fingerprint)
+        if not findings:
+            self._before = [*before, segment][-_CONTEXT_SENTENCES:]
+        return None
+
+    def _continues(self, segment: LayoutSegment) -> bool:
+        """Check whether a segment follows the last one directly: in its paragraph, or as the answer to it."""
+        if not self._before or self._before[-1].end > segment.start:
+            return False
+        last = self._before[-1]
+        gap = self._text[last.end : segment.start]
+        return not gap.strip() and (gap.count("\n") < 2 or last.text.endswith("?"))
+
+
+def _may_state_limit(segment: LayoutSegment, previous: str) -> bool:
+    """A mere question states nothing, and neither does "none". A short answer counts with what it answers."""
+    text = segment.text
+    if not (words := split_words(text)):
+        return False
+    clauses = split_clauses(text)
+    if text.endswith("?") and clauses:
+        last = clauses.pop()
+        if _STATED_IN_QUESTION.search(" ".join(token.word for token in last.tokens)):
+            clauses.append(last)
+        return any(_mentions_limit(clause.text) for clause in clauses)
+    if len(clauses) == 1 and _NO_LIMIT.fullmatch(clauses[0].normalized.removeprefix("no ")):
+        return False
+    if _mentions_limit(text):
+        return True
+    if words[0] in _NO and not find_foods(text):
+        return False
+    prompts = [segment.heading, previous if previous.endswith("?") else ""]
+    return _mentions_limit(segment.label) or (any(map(_mentions_limit, prompts)) and is_fragment(text))
+
+
+def _mentions_limit(text: str) -> bool:
+    """Check for a word of the tables for an allergy, a diet or an access need, or for "not eat"."""
+    words = " ".join(split_words(text))
+    if not words:
+        return False
+    if _LIMIT_WORD.search(words) or CONDITION_NAME.search(words) or mentions_food_limit(text):
+        return True
+    return any(token.negated and token.word in ("eat", "drink") for token in make_clause(text).core)
 
 
 class OfflineExtractor:

@@ -2,16 +2,28 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
-from ingestion.extraction.offline.fields import is_field
-from ingestion.extraction.offline.predicates import is_lead_in
-from ingestion.extraction.offline.values import SEVERITIES
+from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in, read_sentence
+from ingestion.extraction.offline.values import (
+    SEVERITIES,
+    ExtractionContext,
+    Finding,
+    Reader,
+    join_readings,
+    read_allergies,
+    read_budget,
+    read_capacity,
+    read_conditions,
+    read_excluded_foods,
+    read_known_foods,
+    read_limits,
+)
 from ingestion.extraction.spans import blank_spans, flatten
-from ingestion.voices.labels import read_inline_name
-from ingestion.voices.names import is_about_others, is_field_name, is_person_name
-from parley.extraction import Author, SourceText
+from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name, read_inline_name
+from parley.profile.extraction import Author, SourceText
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
 from parley.text.words import split_words
 
@@ -27,6 +39,60 @@ _NOT_STATEMENTS = frozenset(
 _SUBJECT_FIELDS = ("name", "full name", "child's name", "guest name")
 _MAX_SENTENCE_CHARS = 1_000
 _MAX_LABEL_CHARS = 80
+
+
+def _read_restriction(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read "vegan", "nut allergy" or "no pork"."""
+    return (
+        read_conditions(text, context)
+        or read_sentence(f"I have {text}" if text.endswith("allergy") else f"I am {text}", context)
+        or (read_known_foods(text[3:], context) if text.lower().startswith("no ") else [])
+    )
+
+
+def _read_allergy(text: str, context: ExtractionContext) -> list[Finding]:
+    return _read_restriction(text, context) or read_allergies(text, context)
+
+
+_TABLE: list[tuple[str, Reader]] = [
+    ("(?:food )?(?:allerg(?:y|ies)|intolerances?)|allergies (?:and |or )?intolerances|allergic to", _read_allergy),
+    ("diet|(?:dietary|food) (?:needs|requirements|restrictions)|dietary", _read_restriction),
+    ("foods? (?:to|i) avoid|(?:i )?(?:don't|can't|cannot) eat", read_excluded_foods),
+    ("accessibility|access(?:ibility)? (?:needs|requirements)|mobility", read_conditions),
+    ("deal ?breakers?|hard limits?", read_limits),
+    ("budget|price limit", read_budget),
+    ("capacity", read_capacity),
+    ("unavailable|not available|busy", BUSY),
+    ("available|availability", FREE),
+    ("dislikes|hates|pet peeves|(?:things )?i (?:dislike|hate)", DISLIKE),
+    (r"likes|loves|(?:things )?i (?:like|love|enjoy)|favou?rites?(?: \w+)?|hobby|hobbies|interests", LIKE),
+    ("skills|strengths|good at|languages|expertise", SKILLED),
+]
+_LABELS = [(re.compile(f"(?:what is )?(?:my |your |any )?(?:{pattern})"), reader) for pattern, reader in _TABLE]
+
+
+def is_field(label: str) -> bool:
+    """Check whether a label or a heading names a known field."""
+    return _find_reader(label) is not None
+
+
+def read_field(label: str, text: str, context: ExtractionContext) -> list[Finding]:
+    """Read a field's `text`: a list, or a whole sentence. Return nothing unless the label and every part are known."""
+    if (reader := _find_reader(label)) is None:
+        return []
+    if findings := read_sentence(text, context):
+        return findings
+    context, text = replace(context, clause=f"{label} {text}", is_form=True), text.rstrip(".")
+    if reader is read_budget:
+        return read_sentence(f"My budget is {text}", context)
+    if reader in (BUSY, FREE):
+        return reader(text, context)
+    return join_readings([reader(part, context) for part in re.split("[,;] (?:and )?", text)])
+
+
+def _find_reader(label: str) -> Reader | None:
+    words = " ".join(split_words(label))
+    return next((reader for pattern, reader in _LABELS if pattern.fullmatch(words)), None)
 
 
 class LayoutSegment(NamedTuple):

@@ -19,15 +19,7 @@ from ingestion.parsers.chats.messages import (
     from_unix_time,
     parse_iso_time,
 )
-from ingestion.parsers.json_fields import (
-    Record,
-    as_list,
-    get_int,
-    get_record,
-    get_str,
-    iter_records,
-    parse_json_object,
-)
+from ingestion.parsers.json_fields import Record, as_list, get_int, get_record, get_str, iter_records, parse_json_object
 from parley.events.imports import ItemKind
 
 SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*\{")

@@ -8,7 +8,7 @@ from datetime import date, datetime, time
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.threads import is_thread
+from ingestion.extraction.attribution import is_thread
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, ReplyTo, SkipReason
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
@@ -31,9 +31,8 @@ from ingestion.parsers.chats.timestamps import (
 )
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document, report_unnamed
-from ingestion.voices.labels import Layout
-from ingestion.voices.turns import TextTurn, find_turns, has_narrator
-from ingestion.voices.unknown import has_unknown_voices
+from ingestion.speakers.labels import Layout
+from ingestion.speakers.turns import TextTurn, find_turns, has_narrator, has_unknown_voices
 from parley.text.sentences import ByteOffsets
 from parley.text.temporal.written_dates import parse_leading_date
 

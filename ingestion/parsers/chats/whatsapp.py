@@ -41,7 +41,7 @@ from ingestion.parsers.chats.timestamps import (
 )
 from ingestion.parsers.chats.whatsapp_patterns import is_placeholder
 from ingestion.parsers.documents.text import decode_head, decode_text
-from ingestion.voices.names import is_field_name
+from ingestion.speakers.labels import is_field_name
 
 _AFTER = r"(?P<after>[^\d\n:\[\]\u2013\u2014-]{0,16}?)"
 _CLOSE = (

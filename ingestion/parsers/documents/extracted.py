@@ -1,8 +1,7 @@
 """Build a document from text that was extracted from an office file, a picture or a recording."""
 
-from ingestion.parsers.assistants.pages import AssistantTextParser
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.text_builder import TextBuilder, clean_text
+from ingestion.parsers.assistants import AssistantTextParser
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
 from parley.text.temporal.written_dates import find_header_date
 
 

@@ -7,16 +7,23 @@ from datetime import datetime
 from io import StringIO
 from itertools import islice, zip_longest
 
-from ingestion.extraction.offline.fields import is_field
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, StructuredFact
+from ingestion.extraction.offline.segments import is_field
+from ingestion.parsers.base import (
+    ByteRange,
+    Item,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+    StructuredFact,
+    TextBuilder,
+    clean_line,
+)
 from ingestion.parsers.chats.messages import clean_name, distinguish_namesakes, format_author
 from ingestion.parsers.documents.csv_tables import decode_csv
 from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document
-from ingestion.parsers.ratings.preferences import add_ratings, normalize_field
-from ingestion.parsers.ratings.services import find_layouts, has_ratings
-from ingestion.parsers.text_builder import ByteRange, TextBuilder, clean_line
+from ingestion.parsers.ratings import add_ratings, find_layouts, has_ratings, normalize_field
 from parley.text.temporal.written_dates import parse_leading_date, to_aware_datetime
 
 _MAX_ROWS = 20_000

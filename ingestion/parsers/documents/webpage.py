@@ -12,10 +12,17 @@ from trafilatura import bare_extraction
 
 from ingestion.extraction.attribution import is_home_page
 from ingestion.extraction.bylines import find_byline, may_be_person
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import (
+    Item,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+    TextBuilder,
+    clean_line,
+    clean_text,
+)
 from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, get_meta, is_html, parse_html
-from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from parley.text.temporal.written_dates import Moment, parse_leading_date
 from parley.text.words import PIECE
 

@@ -9,7 +9,7 @@ from typing import Any
 import webvtt
 
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
-from ingestion.voices.names import is_written_like_name
+from ingestion.speakers.labels import is_written_like_name
 
 _VOICE = re.compile(r"<v(?:\.[^\s>]+)?\s([^<>]+)>|</v>")  # Teams. webvtt-py reports only a cue's first voice.
 _TAG = re.compile(r"<[^<>]*>")

@@ -1,4 +1,4 @@
-"""Parse meeting transcripts in JSON, and build a document from the turns of any meeting."""
+"""Parse meeting transcripts in JSON, WebVTT, SubRip and SBV, and build a document from the turns of any meeting."""
 
 import re
 from collections.abc import Iterable
@@ -6,9 +6,11 @@ from itertools import groupby
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.chats.messages import ExportedMessage, MessageCollector, build_chat_document, clean_name
-from ingestion.parsers.documents.text import decode_head, get_suffix
+from ingestion.parsers.documents.text import decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import Record, as_records, get_first, get_str, try_parse_json
+from ingestion.parsers.meetings.cues import strip_markup
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
+from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
 _NAME_SUFFIX = re.compile(r"(?<=\S) (?:\([^()\d]*\)|\| .*)$")  # "Ana Sousa (she/her)", "Ana Sousa | Quay Press"
 _SNIFF_BYTES = 262_144
@@ -16,6 +18,9 @@ _SPEAKER_KEYS = ("speakerDisplayName", "speaker_name", "speakerName", "speaker",
 _TURN_LIST_KEYS = ("entries", "utterances", "segments", "sentences", "transcript", "results.utterances")
 _TEXT_KEYS = ("text", "sentence", "transcript", "words")
 _SPEAKER_KEY = re.compile(rf'"(?:{"|".join(_SPEAKER_KEYS)})"\s*:')
+
+_SIGNATURE = re.compile(r"\ufeff?\s*(?:(?P<vtt>WEBVTT)|(?P<srt>\d+\s+[\d:]+,\d+ --> ))")
+_CHANGE_MARK = re.compile(r">>|^[-\u2013\u2014]", re.MULTILINE)
 
 
 def build_meeting_document(
@@ -83,3 +88,24 @@ def _get_text(turn: Record) -> str:
 def _get_speaker(turn: Record) -> str:
     speaker = get_first(turn, *_SPEAKER_KEYS)
     return str(speaker) if isinstance(speaker, str | int) else str(get_first(speaker, "name", "display_name") or "")
+
+
+class CaptionParser:
+    """Parser for the transcripts that Teams, Zoom, Meet, Webex and others save as captions."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return get_suffix(name) in (".vtt", ".srt", ".sbv") or _SIGNATURE.match(decode_head(data, 200)) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse one item per turn. Words without a speaker are not attributed to anybody."""
+        text = decode_text(name, data)[0].removeprefix("\ufeff").lstrip()
+        signature = _SIGNATURE.match(text)
+        arguments = {"format": signature.lastgroup if signature else get_suffix(name)[1:]}
+        limits = ResourceLimits.for_size(len(data))
+        result = run_sandboxed(name, "meetings.cues:parse_in_sandbox", text.encode(), arguments, limits)
+        document = build_meeting_document(name, "text/plain", map(SpokenTurn._make, result["turns"]), options)
+        has_labels = any(speaker for speaker, _ in result["turns"]) or _CHANGE_MARK.search(strip_markup(text))
+        if not (has_labels or result["unread"]):
+            document = document.replace(is_unlabelled_speech=True, warnings=())
+        return document.with_skipped({"Lines outside of valid captions": result["unread"]})

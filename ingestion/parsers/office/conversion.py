@@ -13,11 +13,10 @@ from typing import Any
 import anydoc
 
 from ingestion.parsers.office.appearance import CHECKED, STRUCK, UNCHECKED, Display, UnreadableConstructError
-from ingestion.parsers.office.excel import normalize_workbook
+from ingestion.parsers.office.ooxml import normalize_document, normalize_workbook
 from ingestion.parsers.office.opendocument import normalize_opendocument
 from ingestion.parsers.office.package import IS_HIDDEN, OfficePackage, read
 from ingestion.parsers.office.rtf import normalize_rtf
-from ingestion.parsers.office.word import normalize_document
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
 

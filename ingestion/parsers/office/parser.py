@@ -6,13 +6,12 @@ import re
 from collections import Counter
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
-from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.base import ParsedDocument, ParseOptions, clean_line
 from ingestion.parsers.documents.extracted import build_extracted_document
 from ingestion.parsers.documents.table import build_table_document
 from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.office.appearance import MARGINS
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
-from ingestion.parsers.text_builder import clean_line
 
 READ_SUFFIXES = (".docx", ".docm", ".dotx", ".odt", ".rtf", ".pptx", ".pptm", ".ppsx", ".xlsx", ".xlsm", ".ods")
 # The others are recognised only to be refused with advice: we cannot tell what they hide.

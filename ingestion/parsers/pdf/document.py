@@ -13,11 +13,18 @@ import pypdfium2_raw as pdfium
 
 from ingestion.parsers.media.tesseract import INSTALL_HINT, MAX_PAGES, MAX_SIDE_PIXELS, recognize_text
 from ingestion.parsers.pdf.form_fields import extract_fields, merge_fields
-from ingestion.parsers.pdf.grid import Grid
-from ingestion.parsers.pdf.layout import find_blocks
+from ingestion.parsers.pdf.layout import Grid, find_blocks
 from ingestion.parsers.pdf.paragraphs import build_vocabulary, continues_sentence, join_lines, render_blocks
-from ingestion.parsers.pdf.rows import Row, WordGroup, group_rows, join_rotated_text
-from ingestion.parsers.pdf.runs import CharacterBudget, CharacterLimitError, extract_page_content, get_page_rotation
+from ingestion.parsers.pdf.runs import (
+    CharacterBudget,
+    CharacterLimitError,
+    Row,
+    WordGroup,
+    extract_page_content,
+    get_page_rotation,
+    group_rows,
+    join_rotated_text,
+)
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
 PAGE_BREAK = "\n\n"

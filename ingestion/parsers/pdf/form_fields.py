@@ -8,8 +8,7 @@ from typing import Any
 
 import pypdfium2_raw as pdfium
 
-from ingestion.parsers.pdf.rows import Row, WordGroup, normalize_chars
-from ingestion.parsers.pdf.runs import Matrix, TextRun
+from ingestion.parsers.pdf.runs import Matrix, Row, TextRun, WordGroup, normalize_chars
 
 TICKED, UNTICKED = "☑", "☐"
 _HIDDEN_FLAGS = pdfium.FPDF_ANNOT_FLAG_HIDDEN | pdfium.FPDF_ANNOT_FLAG_NOVIEW

@@ -6,7 +6,7 @@ from itertools import pairwise
 from statistics import median
 
 from ingestion.parsers.pdf.layout import Block, TextColumn, is_line_full
-from ingestion.parsers.pdf.rows import LIST_MARKER, WordGroup
+from ingestion.parsers.pdf.runs import LIST_MARKER, WordGroup
 
 _HYPHEN = re.compile(r"(?P<head>[^\W\d_][\w'\u2019]*(?:-[\w'\u2019]+)*)[-\u2010\u2011]$")
 _TAIL = re.compile(r"[^\W_][\w'\u2019]*")

@@ -3,11 +3,10 @@
 import re
 from io import BytesIO
 
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, clean_line
 from ingestion.parsers.documents.extracted import parse_assistant_chat
 from ingestion.parsers.media import tesseract
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
-from ingestion.parsers.text_builder import clean_line
 from parley.text.temporal.written_dates import find_header_date
 
 _LINKEDIN_MARKERS = (b"/Subject (Resume generated from profile)", b"<dc:description>Resume generated from profile<")

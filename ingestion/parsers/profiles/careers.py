@@ -7,8 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Literal
 
-from ingestion.parsers.base import Item, StructuredFact
-from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+from ingestion.parsers.base import Item, StructuredFact, TextBuilder, clean_line, clean_text
 from parley.profile.facts import PersonalFact
 from parley.profile.work import Skill
 from parley.text.locale import parse_month

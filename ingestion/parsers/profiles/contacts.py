@@ -1,10 +1,9 @@
 """Parse vCard address books. Contacts are searchable, but say nothing about the user."""
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_text
 from ingestion.parsers.documents.text import decode_head, decode_text
 from ingestion.parsers.profiles.vcard import CARD_START
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
-from ingestion.parsers.text_builder import TextBuilder, clean_text
 
 
 class VCardParser:

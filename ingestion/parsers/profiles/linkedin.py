@@ -11,12 +11,20 @@ from itertools import islice
 from urllib.parse import unquote
 
 from ingestion.parsers.archives import Archive, is_zip
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
+from ingestion.parsers.base import (
+    Item,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+    SkipReason,
+    TextBuilder,
+    clean_line,
+    clean_text,
+)
 from ingestion.parsers.chats.messages import parse_utc_timestamp
 from ingestion.parsers.documents.csv_tables import Row, decode_csv, find_header_row, iter_csv_rows
 from ingestion.parsers.mail.quotes import EmailContext, strip_flattened_quotes
 from ingestion.parsers.profiles.careers import CareerBuilder, CareerEntry, parse_period
-from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
 from parley.events.imports import ItemKind
 
 COLUMNS: dict[str, tuple[str, ...]] = {

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, TextBuilder, clean_line, clean_text
 from ingestion.parsers.documents.markup import drop_media, get_meta, is_html, iter_json_ld, parse_html
 from ingestion.parsers.json_fields import get_str
 from ingestion.parsers.profiles.careers import (
@@ -14,7 +14,6 @@ from ingestion.parsers.profiles.careers import (
     parse_range,
     parse_single_period,
 )
-from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
 
 _MAX_ELEMENTS = 30_000  # a long profile has about 10,000
 _PROFILE = re.compile(rb"https?://(?:[a-z]{2,3}\.)?linkedin\.com/(?:mwlite/)?in/[^\s\"'<>/]", re.IGNORECASE)

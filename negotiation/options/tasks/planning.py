@@ -21,11 +21,11 @@ from negotiation.options.tasks.problem import (
 )
 from negotiation.options.tasks.search import Found, Search
 from parley.identity import derive_id
+from parley.issues.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
 from parley.options import Choice, derive_option_id
 from parley.profile.hours import FULL_DAY_HOURS
-from parley.proposals import Proposal
-from parley.questions.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
-from parley.rooms.pool import Pool, Shortfall, TaskReport
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Pool, Shortfall, TaskReport
 from parley.schedule import SERIES_HORIZON, Period, load_zone
 
 _STABILITY_BONUS = 0.1

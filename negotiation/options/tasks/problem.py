@@ -12,12 +12,12 @@ from statistics import fmean
 from typing import NamedTuple
 
 from negotiation.options.opinions import Opinions, list_acceptable
-from parley.bands import round_down_to_scale
+from parley.issues.assignment import ASSUMED_TASK_HOURS, MAX_EXTRA_WEEKS, AssignmentIssue
 from parley.options import NO_OPINION
 from parley.profile.entries import Profile
 from parley.profile.hours import WorkingHours, compute_working_hours
-from parley.proposals import Proposal
-from parley.questions.assignment import ASSUMED_TASK_HOURS, MAX_EXTRA_WEEKS, AssignmentIssue
+from parley.rooms.ballots import round_down_to_scale
+from parley.rooms.proposals import Proposal
 from parley.schedule import Period, load_zone
 
 LOAD_PENALTY = 0.3

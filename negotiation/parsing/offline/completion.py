@@ -8,12 +8,12 @@ from negotiation.parsing.issues import make_candidate
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import OptionAttributes
 from parley.identity import fit_title
+from parley.issues import Issue, IssueKind
+from parley.issues.base import ListIssue
+from parley.issues.request import IssueRequest, OptionRequest
+from parley.issues.yes_no import type_standard_answers
 from parley.options import Candidate
-from parley.proposals import Proposal
-from parley.questions import Issue, IssueKind
-from parley.questions.base import ListIssue
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.questions.yes_no import type_standard_answers
+from parley.rooms.proposals import Proposal
 
 
 def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:

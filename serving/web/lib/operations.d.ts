@@ -4,7 +4,7 @@ import type { paths } from "../../../out/api.js";
 
 type Json<Value> = { content: { "application/json": Value } };
 
-/** These two serve only this page, so the document omits them. See serving/routes/oauth.py. */
+/** These two serve only this page, so the document omits them. See serving/http/oauth.py. */
 interface SignInRelay {
   "/auth/authorize": {
     post: {

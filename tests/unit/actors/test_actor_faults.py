@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
+from actors.host import TwinHost
 from actors.local_stores import LocalStores
 from actors.remote import Invocation
 from actors.twin import Twin
-from actors.twin_host import TwinHost
 from parley.errors import RetrievalError
-from parley.log import JsonLinesFormatter
 from parley.ports import MemoryStore
 from parley.settings import Settings
+from parley.system.log import JsonLinesFormatter
 
 WORDS = "I am allergic to peanuts"
 
@@ -23,7 +23,7 @@ async def broken(*_: object) -> None:  # stands for what builds a twin or the st
 
 
 def read_log_line(caplog: pytest.LogCaptureFixture) -> dict[str, object]:
-    [record] = [each for each in caplog.records if each.name == "actors.ray_calls"]
+    [record] = [each for each in caplog.records if each.name == "actors.runtime"]
     line = JsonLinesFormatter().format(record)
     assert "peanuts" not in line
     return json.loads(line)
@@ -47,4 +47,4 @@ async def test_store_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFi
         await LocalStores(Settings(state=tmp_path), "twins/0", broken).invoke(
             "memory_store", Invocation.of(MemoryStore.search, "ana", "nuts")
         )
-    check(read_log_line(caplog), "recall.search")
+    check(read_log_line(caplog), "memory_store.search")

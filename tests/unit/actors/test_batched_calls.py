@@ -4,8 +4,7 @@ import asyncio
 from collections.abc import Sequence
 
 from actors.batched_calls import BatchClient, BatchItem, BatchServer
-from actors.ray_calls import ActorFailed
-from actors.runtime import LocalActor
+from actors.runtime import ActorFailed, LocalActor
 from parley.errors import VoteError
 
 

@@ -7,7 +7,8 @@ import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.prediction.faithfulness import (
+from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from actors.rating.faithfulness import (
     describe_tendencies,
     list_likenesses,
     measure_calibration_error,
@@ -15,15 +16,13 @@ from actors.prediction.faithfulness import (
     measure_kendall_tau,
     measure_top1,
 )
-from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
-from parley.profile.decisions import Decision, RatedOption
+from parley.profile.decisions import AnswerRating, Decision, RatedOption
 from parley.profile.food import Allergy
-from parley.profile.ratings import AnswerRating
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
-from parley.style import StyleTally
+from parley.text.style import StyleTally
 from tests.fakes.events import make_chat_turn
 from tests.profiles import make_entry, make_profile
 from tests.unit.actors.world import TwinWorld

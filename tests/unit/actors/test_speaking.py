@@ -10,10 +10,9 @@ from parley.attributes import RoomRules
 from parley.errors import LlmUnavailable, VoteError
 from parley.events.twin import Disclosed
 from parley.journal import NewEvent, select_events
-from parley.messages import Message
 from parley.profile.entries import ProfileEntry
 from parley.records import Fence
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import Message, SpeakingMode
 from scenarios.simulation.room import build_profile_event
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld

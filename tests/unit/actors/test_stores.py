@@ -6,13 +6,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.host import TwinHost
+from actors.host_pool import TwinHosts, broadcast
 from actors.local_stores import LocalStores
-from actors.ray_calls import ActorUnavailable, ActorUnreachable
 from actors.remote import Invocation
-from actors.runtime import LocalActor
+from actors.runtime import ActorUnavailable, ActorUnreachable, LocalActor
 from actors.stores import Stores, choose_host
-from actors.twin_host import TwinHost
-from actors.twin_hosts import TwinHosts, broadcast
 from memory.encoders.priority import run_in_thread
 from parley.errors import SyncError
 from parley.records import Fact
@@ -90,8 +89,8 @@ def test_a_new_host_moves_no_partition_between_the_others() -> None:
 
 def test_hosts_follow_the_nodes_and_their_cpus(monkeypatch: pytest.MonkeyPatch) -> None:
     nodes = {"head": 2}
-    monkeypatch.setattr("actors.twin_hosts.list_nodes", lambda: nodes)
-    monkeypatch.setattr("actors.twin_hosts.place_on_node", lambda node, may_move: {})
+    monkeypatch.setattr("actors.host_pool.list_nodes", lambda: nodes)
+    monkeypatch.setattr("actors.host_pool.place_on_node", lambda node, may_move: {})
     hosts = TwinHosts(Settings.model_validate({"ray": {"address": "auto"}}), AsyncMock(), AsyncMock())
     assert list(hosts.find()) == ["twins/head/0"]
     nodes["large"] = 16

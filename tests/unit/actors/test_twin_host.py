@@ -9,11 +9,11 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.directory import Directory
+from actors.host import TwinHost
 from actors.remote import Invocation
 from actors.runtime import LocalActor
-from actors.twin_host import TwinHost
 from parley.errors import Fenced, LlmUnavailable, RequestError
-from parley.llm.deadline import end_llm_time_on, limit_llm_time
+from parley.llm.cause import end_llm_time_on, limit_llm_time
 from parley.llm.job import Job
 from parley.settings import Settings
 

@@ -11,9 +11,8 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.projection import build_project_facts
-from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import ChatTurnInput, build_message_event
-from ingestion.events.shared_context import build_shared_events
+from ingestion.events.normalise import ChatTurnInput, build_message_event, build_shared_events
+from ingestion.events.upload import UploadContext
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
@@ -23,16 +22,15 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.clock import FixedClock
-from parley.decisions import LogEntry
+from parley.decisions import Link, LinkedDecision, LogEntry
 from parley.events.project import NoteAdded
-from parley.extraction import Author
 from parley.identity import project_address, project_group
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent
 from parley.people import Project
 from parley.ports import ChatModel
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.profile.extraction import Author
 from parley.records import Entity, Fact
-from parley.succession import Link, LinkedDecision
 from parley.text.quotation import sanitise_name
 from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases

@@ -5,7 +5,7 @@ from unittest.mock import MagicMock
 import pytest
 
 from parley.client import Client, models
-from parley.client.sse import ServerEvent
+from parley.client.calls import ServerEvent
 from tests.cli import run_cli
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.spans import blank_spans
-from parley.extraction import Author
+from parley.profile.extraction import Author
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s",))
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from ingestion.extraction.llm import extract_batches, trim_context
-from parley.extraction import Author, SourceText
+from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction
 
 CONSTRAINT = "Great film! By the way, I can't do stairs."

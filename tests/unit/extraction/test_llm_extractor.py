@@ -18,12 +18,12 @@ from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, In
 from ingestion.extraction.job import build_extractor, check_ability, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, extract_batches
 from parley.errors import LlmTooLarge, LlmUnusable
-from parley.extraction import Author, Extraction, SourceText
 from parley.llm.parser import parse_answer
 from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import ProfileEntry
+from parley.profile.extraction import Author, Extraction, SourceText
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit

@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 
 from ingestion.events.items import add_origin
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from parley.extraction import Author, SourceText
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Statement
+from parley.profile.extraction import Author, SourceText
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Opinion, Preference

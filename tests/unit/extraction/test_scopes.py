@@ -9,8 +9,8 @@ from actors.profile.validity import resolve_entries
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.errors import LlmUnusable
-from parley.extraction import Author, SourceText
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, SourceText
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.wording import word_statement

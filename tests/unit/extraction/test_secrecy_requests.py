@@ -4,10 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events
-from ingestion.events.shared_context import build_shared_events
+from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.privacy import opens_with_secrecy_request
@@ -15,8 +14,8 @@ from ingestion.parsers.base import Item, ParsedDocument
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import Retracted
-from parley.extraction import Author
 from parley.journal import NewEvent, StoredEvent, select_events
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa")

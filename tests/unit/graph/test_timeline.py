@@ -3,8 +3,7 @@
 from datetime import UTC, datetime
 from itertools import permutations
 
-from graph.rows import select_changed
-from graph.timeline import FactInterval, compute_end_times
+from graph.rows import FactInterval, compute_end_times, select_changed
 from tests.contracts.test_fact_graph import make_fact
 
 

@@ -6,12 +6,12 @@ from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
 from negotiation.state import RoomHistory
 from negotiation.tally import build_blank_result
-from parley.ballots import CountedBallot, Rating, Veto
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import StoredEvent, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
-from parley.rooms.pool import Pool
+from parley.rooms.ballots import CountedBallot, Rating, Veto
+from parley.rooms.results import Pool
 from tests.fakes.room_people import issue, make_config, make_room_stream
 
 CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "sea", "b")]})

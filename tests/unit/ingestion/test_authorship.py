@@ -9,16 +9,16 @@ from zipfile import ZipFile
 import pytest
 
 from ingestion.events.authorship import DocumentAuthorship
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
-from ingestion.parsers.assistants.exports import split_conversations
+from ingestion.events.upload import UploadContext
+from ingestion.parsers.assistants import split_conversations
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.office.parser import read_last_author
 from ingestion.parsers.registry import parse_file
 from ingestion.unpacking import Unpacker
-from memory.journal.speakers import AnsweredFile
-from parley.extraction import Author
+from memory.journal.file_queries import AnsweredFile
+from parley.profile.extraction import Author
 from parley.settings import REPOSITORY
 from tests.unit.parsers.builders import four_letter_pieces
 

@@ -5,7 +5,7 @@ from unittest.mock import patch
 import pytest
 
 from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, find_page, split_chunks
-from memory.encoders.bpe import count_tokens
+from memory.encoders.tokenizer import count_tokens
 from tests.unit.parsers.builders import four_letter_pieces
 
 TEXTS = {

@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from memory.journal.uploads import FileContents
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=())

@@ -15,7 +15,7 @@ from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.media import pictures
 from ingestion.parsers.office.parser import read_timestamps
 from ingestion.parsers.registry import date_document, parse_file
-from parley.extraction import Extraction, SourceText
+from parley.profile.extraction import Extraction, SourceText
 from tests.unit.ingestion.test_items import ANA
 from tests.unit.ingestion.test_replies import REPORTED, read_reply
 from tests.unit.parsers.builders import NOW, make_parse_options

@@ -6,14 +6,14 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_events
+from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678"))

@@ -2,13 +2,13 @@
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated
-from parley.extraction import Author
 from parley.journal import NewEvent, select
+from parley.profile.extraction import Author
 from scenarios.volatile_import import build_file_events
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
 
@@ -63,7 +63,7 @@ def test_shared_calendar_events_carry_project() -> None:
     assert select(shared, CalendarCovered) != []
 
 
-def test_same_upload_gives_the_same_drafts() -> None:
+def test_same_upload_gives_the_same_events() -> None:
     data = b"# Likes\n- fado\n- chess\n"
     assert events("n.md", data) == events("n.md", data)
     assert len({new.key for new in events("n.md", data)}) == 4

@@ -17,7 +17,7 @@ from parley.profile.tastes import Preference
 from parley.text.prices import parse_prices
 from parley.text.times import parse_times
 from scenarios.volatile_import import build_file_events
-from serving.schemas.chat import ChatIn
+from serving.api.chat import ChatIn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
 from tests.unit.ingestion.test_items import make_upload
 from tests.unit.ingestion.test_normalise import events, turn

@@ -4,15 +4,14 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events
-from ingestion.events.shared_context import build_shared_events
+from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.upload import UploadContext
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import ChunkImported, ItemImported
-from parley.extraction import Author
 from parley.journal import NewEvent, select
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s", "Nita"))
@@ -20,7 +19,7 @@ UPLOAD = UploadContext(person=ANA, sha256="ab" * 32, name="file", size=1, upload
 FILLER = "The garden lies behind the old station and is open on most days of the week. " * 4
 
 
-def events(name: str, text: str) -> list[NewEvent]:
+def read_events(name: str, text: str) -> list[NewEvent]:
     document = parse_file(
         name, text.encode(), make_parse_options().model_copy(update={"timezone": "Europe/Berlin", "names": (ANA.name,)})
     )
@@ -52,7 +51,7 @@ def find_attribution(words: str, found: list[NewEvent]) -> tuple[bool, str]:
 def test_forum_posts_get_author_and_date(head: str) -> None:
     messages = [("Mudlark", "I love gravel."), ("ana_s", "well, I ride on tarmac."), ("spokes", "I hate hills.")]
     posts = (f"{head.format(who=who, day=day)}\n{text}" for day, (who, text) in enumerate(messages, 1))
-    found = events("thread.txt", "\n\n".join(["Which tyres?", *posts]))
+    found = read_events("thread.txt", "\n\n".join(["Which tyres?", *posts]))
     attributions = [find_attribution(word, found) for word in ("gravel", "tarmac", "hills")]
     assert attributions == [(False, "2025-03-01"), (True, "2025-03-02"), (False, "2025-03-03")]
 
@@ -67,7 +66,7 @@ def test_forum_posts_get_author_and_date(head: str) -> None:
     ],
 )
 def test_diary_entries_keep_dates_when_shared(diary: str) -> None:
-    found = events("diary.md", diary)
+    found = read_events("diary.md", diary)
     assert [find_attribution("rained", found), find_attribution("Sunny", found)] == [
         (True, "2024-05-03"),
         (True, "2025-06-09"),
@@ -93,9 +92,9 @@ def page(head: str, body: str, foot: str = "") -> str:
 )
 def test_uploaded_page_is_own_if_it_names_user(title: str, foot: str, own: bool) -> None:
     assert (
-        find_attribution("dahlias", events("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot)))[
-            0
-        ]
+        find_attribution(
+            "dahlias", read_events("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot))
+        )[0]
         is own
     )
 
@@ -111,7 +110,7 @@ def test_portrait_by_somebody_else_is_not_read() -> None:
 
 
 def test_received_plan_is_not_own() -> None:
-    found = events("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
+    found = read_events("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
     assert find_attribution("trains", found)[0] is False
 
 
@@ -121,7 +120,7 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
         "UID:2\nSUMMARY:Choir\nRRULE:FREQ=WEEKLY;COUNT=2\nDESCRIPTION:Bring the Brahms.",
     )
     body = "".join(f"BEGIN:VEVENT\n{each}\nDTSTART:20260612T170000Z\nDURATION:PT1H\nEND:VEVENT\n" for each in events)
-    found = events("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
+    found = read_events("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
     choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
     assert [find_attribution(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
     shared = str([each.event for each in build_shared_events("trip", "ana", found)])
@@ -131,7 +130,7 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
 @pytest.mark.parametrize(("sender", "own"), [("Nita Sousa", True), ('"Sousa, Ana"', True), ("Rui Sousa", False)])
 def test_email_matches_name_variants(sender: str, own: bool) -> None:
     mail = f"From: {sender} <a@example.org>\nTo: b@example.org\nSubject: Hi\nDate: 8 Mar 2026 16:22\n\nI love jazz."
-    assert find_attribution("jazz", events("a.eml", mail))[0] is own
+    assert find_attribution("jazz", read_events("a.eml", mail))[0] is own
 
 
 def test_hand_written_page_keeps_its_headings_and_lists() -> None:

@@ -10,16 +10,16 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from actors.profile.fold import ProfileFold
-from ingestion.events.drafts import UploadContext, build_event
 from ingestion.events.items import build_appointment_events
 from ingestion.events.normalise import build_document_events
+from ingestion.events.upload import UploadContext, build_event
 from ingestion.parsers.calendars.ics import LIVE_HEADER
 from ingestion.parsers.registry import parse_file
-from ingestion.replacements.history import FileHistory
+from ingestion.replacements.store import FileHistory
 from parley.events.imports import FilesLinked
 from parley.events.twin import Retracted
-from parley.extraction import Author
 from parley.journal import NewEvent, StoredEvent, select
+from parley.profile.extraction import Author
 from parley.settings import REPOSITORY
 from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 

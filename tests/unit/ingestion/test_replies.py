@@ -8,8 +8,8 @@ import pytest
 from ingestion.events.items import DocumentItems
 from ingestion.extraction.llm import trim_context
 from ingestion.parsers.registry import parse_file
-from parley.extraction import SourceText
-from serving.erasure.payloads import SentenceRedactor, dump_event
+from parley.profile.extraction import SourceText
+from serving.erasure.redaction import SentenceRedactor, dump_event
 from tests.unit.ingestion.test_items import item_versions, make_upload
 from tests.unit.parsers.builders import four_letter_pieces, make_parse_options
 

@@ -4,10 +4,10 @@ import json
 from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
-from parley.matching import MatchOption, MatchRequest, Passage
 from parley.options import Candidate
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
+from parley.profile.matching import MatchOption, MatchRequest, Passage
 from parley.records import Evidence, Value
 from tests.profiles import NOW
 

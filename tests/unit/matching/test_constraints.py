@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from parley.matching import MatchOption, assess_typed
 from parley.profile.agenda import check_interval
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
+from parley.profile.matching import MatchOption, assess_typed
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.schedule import Interval

@@ -12,12 +12,12 @@ from actors.matching.job import build_matcher, check_ability
 from actors.matching.judgement import BATCH_SIZE
 from actors.rating.recommendation import SUGGEST
 from parley.errors import LlmTooLarge, LlmUnavailable
-from parley.matching import MatchRequest, MatchResult
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextConstraint
 from parley.profile.decisions import Decision
 from parley.profile.food import Allergy, Diet
+from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue

@@ -11,12 +11,12 @@ from actors.matching import similarity
 from actors.matching.offline import OfflineMatcher
 from actors.matching.similarity import SimilarityService
 from actors.rating.recommendation import suggest_offline
+from parley.issues.choice import ChoiceIssue
 from parley.profile.food import Allergy
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
-from parley.questions.choice import ChoiceIssue
+from parley.system.concurrency import run_scoring
 from parley.text.caches import clear_caches
-from parley.threads import run_scoring
 from tests.profiles import make_profile
 from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request
 

@@ -11,8 +11,8 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.proposals import Proposal
-from parley.topics import find_topics_by_issue
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics_by_issue
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
 from tests.unit.parley.test_topics import add_option, configure

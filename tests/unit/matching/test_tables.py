@@ -9,17 +9,17 @@ from pydantic import TypeAdapter
 
 from actors.matching.tables import screen_option
 from parley.attributes import AccessFeature, ConstraintCheck, DietName
-from parley.matching import MatchOption
+from parley.issues.choice import ChoiceIssue
 from parley.profile.access import AccessNeed
 from parley.profile.food import Allergy, Diet
+from parley.profile.matching import MatchOption
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
-from parley.proposals import Proposal
-from parley.questions.choice import ChoiceIssue
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics_by_issue
 from parley.text.foods import ENGLISH, load_lexicons
 from parley.text.labels import read_label
 from parley.text.tables import load_tables, normalise
-from parley.topics import find_topics_by_issue
 from tests.profiles import NOW, make_profile
 from tests.unit.matching.requests import make_option, make_request
 

@@ -9,8 +9,8 @@ import pytest
 from memory.encoders.embedding import LocalEmbedder, make_embedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.errors import DownloadError, RetrievalError
-from parley.inference.loader import ENGLISH_ENCODER
 from parley.settings import Settings
+from parley.system.models import ENGLISH_ENCODER
 
 SENTENCES = [
     "My sister cannot eat peanuts.",

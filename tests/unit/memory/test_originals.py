@@ -7,10 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from memory.files.folder import FolderStore
-from memory.files.originals import OriginalStore
+from memory.files.originals import FolderStore, OriginalStore
 from parley.errors import SyncError
-from serving.schemas.problems import STATUS_BY_CODE
+from serving.api.schema import STATUS_BY_CODE
 
 
 def _put_with_size_limit(folder: Path, results: "multiprocessing.Queue[tuple[str, bool, int]]") -> None:

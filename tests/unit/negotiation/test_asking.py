@@ -9,15 +9,15 @@ from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_v
 from negotiation.outcomes.winner import TallyInput, find_winner
 from negotiation.questions import parse_ratings, read_ratings
 from negotiation.rules.methods import build_matrix
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import RequestError
-from parley.outcomes import Question
+from parley.issues.request import IssueRequest
 from parley.profile.food import Allergy
-from parley.questions.request import IssueRequest
-from parley.rooms.pool import Pool
+from parley.rooms.ballots import Ballot, CountedBallot, IssueRatings, Rating
+from parley.rooms.outcomes import Question
+from parley.rooms.results import Pool
 from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed, ProfileChanged
+from serving.api.submissions import build_ballot_paper
 from serving.notifications.rules import derive_notifications
-from serving.services.room_submissions import build_ballot_paper
 from tests.fakes.room_people import issue, make_config, make_options, veto
 from tests.unit.negotiation.test_plans import add_entry
 from tests.unit.privacy.group import Group, list_ruled_out

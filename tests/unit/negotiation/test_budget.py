@@ -4,7 +4,7 @@ import pytest
 
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from parley.questions.request import IssueRequest
+from parley.issues.request import IssueRequest
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.negotiation.test_result import read_record
 

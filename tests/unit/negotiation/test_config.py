@@ -10,7 +10,7 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import IssuesReviewed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
 

@@ -5,9 +5,9 @@ from datetime import UTC, datetime
 import pytest
 
 from parley.events.twin import TimeBooked
-from parley.profile.bookings import Booking
+from parley.profile.calendars import Booking
+from serving.notifications.calendar_events import FeedEvent, RoomCalendar
 from serving.room_index import ListedRoom
-from serving.views.calendar_events import FeedEvent, RoomCalendar
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 
 TUESDAY = {"id": "tue", "label": "Tuesday", "start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}

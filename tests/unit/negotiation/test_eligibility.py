@@ -12,7 +12,7 @@ from negotiation.people.submissions import SKIP
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.profile.conditions import TextConstraint
-from parley.results import Result
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, Vote
 from tests.unit.negotiation.test_plans import add_entry
 from tests.unit.privacy.group import Group

@@ -13,8 +13,7 @@ from parley.context import Precedent, ProjectContext
 from parley.options import Candidate
 from parley.profile.agenda import check_interval
 from parley.profile.base import CheckContext
-from parley.profile.bookings import Booking
-from parley.profile.calendars import Busy, KnownBusy
+from parley.profile.calendars import Booking, Busy, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.money import PriceLimit

@@ -15,16 +15,16 @@ from negotiation.parsing.job import build_parser
 from negotiation.room import Room
 from negotiation.turns import take_turns
 from parley.context import ContextRule, ProjectContext, ProjectExclusion
-from parley.context_checks import list_violations
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ResultRemembered, TimeBooked
 from parley.identity import twin_address
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import select
 from parley.options import Goal
 from parley.ports import ChatMessage
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.context_checks import list_violations
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
-from serving.schemas.rooms import RoomState
+from serving.api.room_view import RoomState
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group

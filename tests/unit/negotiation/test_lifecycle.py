@@ -16,9 +16,9 @@ from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.events.room import ResultReached
 from parley.events.twin import TimeBooked
+from parley.issues.time import TimeIssue
 from parley.journal import select
-from parley.outcomes import Question
-from parley.questions.time import TimeIssue
+from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
@@ -195,10 +195,10 @@ async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pyte
     room = Rehearsal()
     append = room.journal.append
 
-    async def vote_first(drafts: Any, *arguments: Any, **options: Any) -> Any:
-        if select(drafts, ResultReached) and not (await room.history()).submissions:
+    async def vote_first(events: Any, *arguments: Any, **options: Any) -> Any:
+        if select(events, ResultReached) and not (await room.history()).submissions:
             await room.submit(room.paper.parse_vote("ana", "late", {}), reopen=False)
-        return await append(drafts, *arguments, **options)
+        return await append(events, *arguments, **options)
 
     monkeypatch.setattr(room.journal, "append", vote_first)
     history = await room.count()

@@ -20,15 +20,15 @@ from negotiation.record import format_markdown
 from negotiation.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import select
-from parley.llm.deadline import get_llm_time, limit_llm_time
+from parley.llm.cause import get_llm_time, limit_llm_time
 from parley.ports import ChatMessage
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.recommendations import RecommendationRequest
-from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.recommendations import RecommendationRequest
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
-from serving.schemas.problems import Problem
+from serving.api.schema import Problem
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT

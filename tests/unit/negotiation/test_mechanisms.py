@@ -10,12 +10,11 @@ import pytest
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_tasks
-from parley.ballots import Rating
 from parley.events.twin import Corrected, Forgotten
 from parley.profile.calendars import Busy
 from parley.profile.tastes import Preference
-from scenarios.simulation.delegate import Delegate, build_dealbreaker
-from scenarios.simulation.games import build_issues, build_utility_table
+from parley.rooms.ballots import Rating
+from scenarios.simulation.games import Delegate, build_dealbreaker, build_issues, build_utility_table
 from scenarios.simulation.policy import INVENTED_VETO, Liar
 from scenarios.simulation.room import (
     NOW,

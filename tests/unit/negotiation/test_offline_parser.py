@@ -14,9 +14,9 @@ from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
-from parley.questions import Issue
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.questions.time import TimeIssue
+from parley.issues import Issue
+from parley.issues.request import IssueRequest, OptionRequest
+from parley.issues.time import TimeIssue
 
 
 def make_request(question: str, timezone: str = "UTC") -> ParseRequest:

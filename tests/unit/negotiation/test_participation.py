@@ -3,10 +3,10 @@
 import pytest
 
 from negotiation.people.ballot_form import BallotForm
-from negotiation.people.participation import apply_submissions, check_can_remove
-from parley.ballots import Rating
+from negotiation.people.submissions import apply_submissions, check_can_remove
 from parley.errors import RequestError
 from parley.events.twin import ResultRemembered
+from parley.rooms.ballots import Rating
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Submission
 from serving.erasure.redaction import Pseudonym

@@ -14,9 +14,9 @@ from negotiation.record import format_markdown
 from negotiation.room import Room, hold_group_chat
 from negotiation.turns import take_turns
 from parley.errors import LlmRefusal, RequestError
-from parley.messages import Message, Withdrawal
 from parley.ports import ChatMessage
-from parley.results import Result
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CloseRequested,
     GuestsAdmitted,

@@ -8,9 +8,8 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.turns import take_turns
-from parley.messages import Message, Withdrawal
-from parley.proposals import Proposal
-from parley.rooms.debate import Opening
+from parley.rooms.debate import Message, Opening, Withdrawal
+from parley.rooms.proposals import Proposal
 from parley.rooms.submissions import GuestsAdmitted, PassRequested
 from tests.fakes.room_people import view_openly
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing

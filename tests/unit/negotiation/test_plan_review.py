@@ -13,13 +13,13 @@ from negotiation.context.reader import ContextReader
 from parley.context import DecisionSource
 from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import LlmError, LlmTooLarge, RequestError
-from parley.messages import Withdrawal
+from parley.issues.plan import MAX_PLAN_ITEMS
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextConstraint
 from parley.profile.work import Capacity
-from parley.public.plans import PlanReview
-from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.records import Value
+from parley.rooms.debate import Withdrawal
+from parley.rooms.public import PlanReview
 from tests.fakes.judgements import make_judgement
 from tests.plans import type_plan
 from tests.unit.negotiation.test_llm_parser import Json

@@ -12,20 +12,20 @@ from actors.matching.job import build_matcher
 from actors.profile.forms import Form
 from graph.projection import build_project_facts
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.context.plans import inherit_context
+from negotiation.context.reader import inherit_context
+from negotiation.panel import ProjectRecords
 from negotiation.parsing.interface import ParseRequest
 from negotiation.plans.reading import parse_plan
-from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
 from parley.identity import room_address
+from parley.issues.request import PlanRequest
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.profile.values import ProfileValue
-from parley.public.plans import PlanReview
-from parley.questions.request import PlanRequest
+from parley.rooms.public import PlanReview
 from tests.fakes.judgements import make_judgement
 from tests.plans import type_plan
 from tests.profiles import NOW, make_entry

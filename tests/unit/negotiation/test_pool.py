@@ -11,15 +11,14 @@ from hypothesis import strategies as st
 from negotiation.options.candidates import fill_issues
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
-from parley.ballots import Ballot, Clash, IssueRatings, Rating
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
+from parley.issues.choice import ChoiceIssue, SubsetIssue
+from parley.issues.time import TimeIssue, make_day_candidate
 from parley.options import Candidate
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
-from parley.questions.choice import ChoiceIssue
-from parley.questions.subset import SubsetIssue
-from parley.questions.time import TimeIssue, make_day_candidate
-from parley.rooms.pool import Pool
+from parley.rooms.ballots import Ballot, Clash, IssueRatings, Rating
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Pool
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
 
 EIGHT = datetime(2026, 6, 8, 8, tzinfo=UTC)

@@ -9,8 +9,8 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from parley.context import ContextSource
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
-from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice

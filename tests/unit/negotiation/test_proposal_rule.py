@@ -7,14 +7,13 @@ import pytest
 
 from negotiation.questions import parse_ratings
 from negotiation.tally import Count, count_room
-from parley.ballots import Ballot
 from parley.errors import RequestError
-from parley.proposals import Proposal
-from parley.results import Result
+from parley.rooms.ballots import Ballot
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from parley.rooms.submissions import IssuesReviewed, PassRequested, ProfileChanged, Removed
-from serving.schemas.rooms import VoteIn
-from serving.services.participants import fill_proposal
-from serving.services.room_submissions import build_ballot_form, parse_vote
+from serving.api.participants import fill_proposal
+from serving.api.submissions import VoteIn, build_ballot_form, parse_vote
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, issue, veto
 from tests.unit.negotiation.test_pass import PROPOSAL, Outing
 

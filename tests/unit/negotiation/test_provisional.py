@@ -13,10 +13,10 @@ from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.events.room import ResultReached
 from parley.journal import select
-from parley.messages import Withdrawal
 from parley.options import Candidate
-from parley.outcomes import PendingCheck
-from parley.results import Result
+from parley.rooms.debate import Withdrawal
+from parley.rooms.outcomes import PendingCheck
+from parley.rooms.results import Result
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config

@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.errors import RequestError
-from parley.proposals import Proposal
-from parley.questions import IssueKind
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.issues import IssueKind
+from parley.issues.request import IssueRequest, OptionRequest
+from parley.rooms.proposals import Proposal
 from tests.fakes.room_people import OPENED_AT, make_config
 from tests.unit.privacy.group import Group
 

@@ -7,8 +7,8 @@ from markdown_it import MarkdownIt
 
 from negotiation.record import build_record, format_markdown, state_result
 from negotiation.visibility import Reader
-from parley.messages import Message
-from parley.public.record import DecisionRecord
+from parley.rooms.debate import Message
+from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import Reopened, RoomCancelled
 from tests.fakes.room_people import ScriptedTwin
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing

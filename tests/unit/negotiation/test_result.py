@@ -9,10 +9,10 @@ import pytest
 from negotiation.record import format_markdown
 from negotiation.tally import count_room
 from negotiation.validation import admit_ballot
-from parley.ballots import Ballot, IssueRatings, Rating
 from parley.errors import VoteError
 from parley.journal import StoredEvent
-from parley.results import Result
+from parley.rooms.ballots import Ballot, IssueRatings, Rating
+from parley.rooms.results import Result
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, veto, view_openly
 
 PEOPLE = ("ana", "ben", "cara")

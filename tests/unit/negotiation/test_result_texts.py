@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 import pytest
 
-from parley.questions.request import IssueRequest
+from parley.issues.request import IssueRequest
 from tests.fakes.room_people import make_config
 from tests.unit.privacy.polls import Poll, ask
 

@@ -5,11 +5,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
 
-from parley.ballots import Ballot, Rating
 from parley.options import Candidate
-from parley.proposals import Proposal
-from parley.results import Result
+from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.config import RoomConfig
+from parley.rooms.proposals import Proposal
+from parley.rooms.results import Result
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")

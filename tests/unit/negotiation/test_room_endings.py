@@ -12,7 +12,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from parley.errors import SyncError
-from parley.questions import IssueKind
+from parley.issues import IssueKind
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly
 
 PEOPLE = ("ana", "ben", "cara")

@@ -7,12 +7,12 @@ import pytest
 
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import Ballot, Rating
 from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
 from parley.journal import NewEvent
 from parley.options import Candidate
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot, Rating
+from parley.rooms.proposals import Proposal
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, veto
 from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, make_voters
 

@@ -5,11 +5,11 @@ from collections.abc import Sequence
 
 import pytest
 
-from negotiation.people.participation import check_can_join
-from parley.ballots import Ballot
+from negotiation.people.submissions import check_can_join
 from parley.errors import RequestError
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot
 from parley.rooms.config import MAX_PARTICIPANTS
+from parley.rooms.proposals import Proposal
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config
 
 PEOPLE = [f"p{number:02}" for number in range(30)]

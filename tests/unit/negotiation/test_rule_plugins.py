@@ -10,8 +10,7 @@ from negotiation.rules import registry
 from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
 from negotiation.rules.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
 from parley.errors import RequestError
-from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import build_issues, build_utility_table
+from scenarios.simulation.games import Delegate, build_issues, build_utility_table
 from scenarios.simulation.room import simulate_room
 from tests.fakes.room_people import issue, make_config
 from tests.unit.negotiation.test_result import read_record

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.subsets import select_by_equal_shares, select_members
-from parley.ballots import Ballot, IssueRatings, Rating
+from negotiation.options.pool import select_by_equal_shares, select_members
+from parley.issues.choice import SubsetIssue
 from parley.options import Candidate
-from parley.questions.subset import SubsetIssue
+from parley.rooms.ballots import Ballot, IssueRatings, Rating
 from tests.fakes.room_people import issue, make_config
 
 RECORDED = list(map(json.loads, Path(__file__).with_name("pabutools_selections.jsonl").read_text().splitlines()))

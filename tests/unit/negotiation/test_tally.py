@@ -8,17 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.rules.methods import (
-    BallotMatrix,
-    TieBreaker,
-    build_matrix,
-    tally_approval,
-    tally_schulze,
-    tally_star,
-)
+from negotiation.rules.methods import BallotMatrix, TieBreaker, build_matrix, tally_approval, tally_schulze, tally_star
 from negotiation.rules.registry import select_winner
-from parley.ballots import CountedBallot, Rating
-from parley.results import Rule
+from parley.rooms.ballots import CountedBallot, Rating
+from parley.rooms.results import Rule
 from tests.fakes.room_people import veto
 
 OPTIONS = ("a", "b", "c", "d")

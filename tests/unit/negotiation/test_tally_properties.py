@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
 from negotiation.rules.registry import list_rules, select_winner
-from parley.results import Rule
+from parley.rooms.results import Rule
 
 type Rows = Sequence[Sequence[int]]
 

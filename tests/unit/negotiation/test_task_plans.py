@@ -15,18 +15,18 @@ from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.record import format_markdown
 from parley.errors import RequestError
+from parley.issues.request import IssueRequest
 from parley.options import make_option
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.questions.request import IssueRequest
 from parley.rooms.config import RoomConfig
-from parley.rooms.pool import Pool
+from parley.rooms.results import Pool
 from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
+from serving.api.room_view import RoomState
 from serving.erasure.redaction import Pseudonym
-from serving.schemas.rooms import RoomState
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)

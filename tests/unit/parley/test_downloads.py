@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from parley import downloads
 from parley.errors import DownloadError, RetrievalError
-from parley.inference.loader import ENGLISH_ENCODER, open_onnx_session
 from parley.settings import load_settings
-from serving.downloads import download_dependencies
+from parley.system import downloads
+from parley.system.models import ENGLISH_ENCODER, open_onnx_session
+from serving.runtime.downloads import download_dependencies
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def test_cached_dependencies_need_no_network(capsys: pytest.CaptureFixture[str])
 
 
 def test_offline_error_explains_the_models_folder(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("parley.inference.loader.load_models_dir", lambda: None)
+    monkeypatch.setattr("parley.system.models.load_models_dir", lambda: None)
     monkeypatch.setattr("huggingface_hub.constants.HF_HUB_OFFLINE", True)
     with pytest.raises(DownloadError, match=r"(?s)not cached.*PARLEY_MODELS_DIR.*hf download Xenova/"):
         replace(ENGLISH_ENCODER, revision="0" * 40).fetch("tokenizer.json")

@@ -8,7 +8,7 @@ import pytest
 
 from parley.errors import LlmError, LlmUnavailable
 from parley.llm.cached import CachedModel
-from parley.llm.deadline import limit_llm_time
+from parley.llm.cause import limit_llm_time
 from parley.llm.job import Job
 from parley.ports import ChatModel
 

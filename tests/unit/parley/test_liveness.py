@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from parley.liveness import CachedCall, LivenessMonitor, PeerUnresponsive, SingleFlight
+from parley.system.concurrency import CachedCall, LivenessMonitor, PeerUnresponsive, SingleFlight
 
 
 async def test_slow_work_continues_while_pings_succeed() -> None:

@@ -25,9 +25,9 @@ from parley.errors import LlmUnusable
 from parley.llm.cached import CachedModel
 from parley.llm.parser import parse_answer, require_storable
 from parley.llm.quotes import copy_quote
-from parley.log import bind_scope
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Value
+from parley.system.log import bind_scope
 from tests.fakes.right_answers import RIGHT_ANSWERS, find_right_answer
 
 type Edit = Callable[[str], str]

@@ -16,10 +16,10 @@ from parley.llm.cached import CachedModel
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.limiter import LEASE_S
 from parley.llm.model import ProviderModel
-from parley.log import bind_scope
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
+from parley.system.log import bind_scope
 from tests.fakes.simulated_provider import (
     MemoryTrafficStore,
     SimulatedProvider,

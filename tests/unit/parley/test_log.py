@@ -10,10 +10,10 @@ import httpx
 import pytest
 from pydantic import AfterValidator, TypeAdapter
 
-from parley import log
 from parley.errors import LlmError, RetrievalError
 from parley.settings import Settings
-from serving.api.problems import ParleyApp
+from parley.system import log
+from serving.http.problems import ParleyApp
 
 logger = logging.getLogger("parley.test")
 

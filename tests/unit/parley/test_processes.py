@@ -13,8 +13,8 @@ from pathlib import Path
 import psutil
 import pytest
 
-from parley import processes
-from parley.processes import LaunchSpec, ProcessId, ServerFailed, SharedServer
+from parley.system import processes
+from parley.system.processes import LaunchSpec, ProcessId, ServerFailed, SharedServer
 
 
 def _probe(sockets: Path) -> bool:

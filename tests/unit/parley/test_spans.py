@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
-from parley.questions.request import IssueRequest, OptionRequest
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from actors.profile.voice import build_style_prompt
 from parley.profile.tastes import Preference
-from parley.style import StyleTally, compute_style_metrics, describe_style, find_own_sentences
+from parley.text.style import StyleTally, compute_style_metrics, describe_style, find_own_sentences
 from tests.profiles import make_entry, make_profile
 
 ANA = (

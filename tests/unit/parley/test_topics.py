@@ -4,10 +4,10 @@ import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.understanding import describe_understanding
-from parley.candidates import build_candidate
-from parley.proposals import Proposal
+from parley.issues.request import build_candidate
 from parley.rooms.config import RoomConfig
-from parley.topics import find_topics, find_topics_by_issue
+from parley.rooms.proposals import Proposal
+from parley.rooms.topics import find_topics, find_topics_by_issue
 from tests.profiles import NOW
 
 

@@ -6,15 +6,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import build_document_events
-from ingestion.events.shared_context import build_shared_events
+from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
 from ingestion.parsers.calendars.limits import estimate_expansion_steps
 from ingestion.parsers.registry import parse_file
 from parley.events.project import PassageShared
-from parley.extraction import Author
 from parley.journal import select_events
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
 
 

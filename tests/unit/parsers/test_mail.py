@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given, settings
 
 from ingestion.events.authorship import DocumentAuthorship
-from ingestion.events.drafts import UploadContext
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser, parse_file
-from parley.extraction import Author
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
 from tests.unit.parsers.outlook import msg, msg_without_unicode

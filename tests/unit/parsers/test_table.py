@@ -2,13 +2,13 @@
 
 import pytest
 
-from ingestion.events.drafts import UploadContext
 from ingestion.events.statements import collect_sources
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from parley.events.twin import PreferenceStated
-from parley.extraction import Author
 from parley.journal import select_events
+from parley.profile.extraction import Author
 from scenarios.volatile_import import build_file_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 

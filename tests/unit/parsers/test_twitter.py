@@ -9,9 +9,8 @@ from typing import Any
 import pytest
 
 from ingestion.parsers.base import Item, ParsedDocument, RejectedInputError
-from ingestion.parsers.posts.twitter import TwitterArchiveParser
-from ingestion.parsers.posts.twitter_api import TwitterApiParser
 from ingestion.parsers.registry import find_parser, parse_file
+from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from tests.unit.parsers.builders import make_parse_options
 
 EDITED_AT = datetime(2026, 11, 25, 16, 40, 30, 250000, tzinfo=UTC)

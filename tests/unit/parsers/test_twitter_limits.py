@@ -7,12 +7,10 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from ingestion.parsers import archives
+from ingestion.parsers import archives, twitter
 from ingestion.parsers.base import RejectedInputError
-from ingestion.parsers.posts import twitter
-from ingestion.parsers.posts.twitter import TwitterArchiveParser
-from ingestion.parsers.posts.twitter_api import TwitterApiParser
 from ingestion.parsers.registry import parse_file
+from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.parsers.test_twitter import API_TWEETS, NOTE, TWEETS, api_tweet, items, make_zip, page, script, tweet
 

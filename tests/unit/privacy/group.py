@@ -13,15 +13,14 @@ from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from negotiation.visibility import Reader
-from parley.disclosure import DisclosureChange
 from parley.identity import room_address
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.results import Result
+from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import DisclosureChange
+from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
-from serving.schemas.rooms import RoomState, VoteIn
-from serving.services.room_submissions import parse_vote
-from serving.views.room_view import RoomView
+from serving.api.room_view import RoomState, RoomView
+from serving.api.submissions import VoteIn, parse_vote
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 

@@ -12,8 +12,7 @@ from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.schedule import Period
-from serving.schemas.briefs import BriefFacts
-from serving.views.brief import build_sections
+from serving.api.plans import BriefFacts, build_sections
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group

@@ -7,10 +7,10 @@ from negotiation.context.supersession import write_ballot_notice
 from negotiation.visibility import Reader
 from parley.context import Precedent, ProjectContext, RuleJudgement
 from parley.events.room import ContextRead
-from parley.messages import Message, Withdrawal
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
-from serving.services.room_submissions import build_ballot_paper
-from serving.views.room_view import RoomView
+from serving.api.room_view import RoomView
+from serving.api.submissions import build_ballot_paper
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
 

@@ -18,15 +18,15 @@ from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from parley.identity import new_pseudonym, room_address
 from parley.journal import StoredEvent
-from parley.messages import Message, Withdrawal
 from parley.ports import ChatMessage
 from parley.profile.base import Audience
-from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
+from serving.api.room_view import RoomView
+from serving.api.submissions import build_ballot_paper
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from serving.services.room_submissions import build_ballot_paper
-from serving.views.room_view import RoomView
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.test_messages import post, withdraw

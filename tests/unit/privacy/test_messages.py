@@ -11,9 +11,9 @@ from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
 from negotiation.messages import compose_message
 from parley.events.project import MessagePosted
-from parley.extraction import Extraction
 from parley.journal import StoredEvent
 from parley.posts import build_message_events, build_withdrawal_events
+from parley.profile.extraction import Extraction
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT

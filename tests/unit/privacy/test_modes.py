@@ -8,9 +8,8 @@ import pytest
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.events.project import MessagePosted
-from parley.messages import Message
 from parley.posts import build_message_events
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import Message, SpeakingMode
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group

@@ -5,10 +5,10 @@ from pydantic_core import to_json
 
 from graph.projection import build_project_facts
 from parley.errors import RequestError
-from parley.questions.request import IssueRequest
+from parley.issues.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
-from serving.schemas.rooms import RoomState
-from serving.services.room_submissions import build_ballot_paper
+from serving.api.room_view import RoomState
+from serving.api.submissions import build_ballot_paper
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 

@@ -10,27 +10,22 @@ import pytest
 from pydantic import BaseModel, create_model
 
 from actors.rating.ballot import _seal_rating
-from parley.ballots import CountedBallot, PrivateRating, Veto
-from parley.outcomes import Question, QuestionPart, Turnout
-from parley.proposals import Proposal
-from parley.public import Public
-from serving.routes.table import ROUTES
-from serving.schemas.rooms import ProposalStatus, RoomState, VoteOut
-from serving.schemas.streams import RoomStreamEvent, SentEvent
+from parley.rooms.ballots import CountedBallot, PrivateRating, Veto
+from parley.rooms.debate import Source
+from parley.rooms.outcomes import Question, QuestionPart, Turnout
+from parley.rooms.public import Public
+from serving.api.proposals import ProposalStatus, VoteOut
+from serving.api.room_view import RoomState
+from serving.http.adapters import RoomStreamEvent, SentEvent
+from serving.http.routes import list_routes
 from tests.fakes.room_people import view_openly
 from tests.unit.negotiation.test_pass import PROPOSAL, Outing
 
 ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
-SEALED_MODULES = (
-    "parley.ballots",
-    "parley.results",
-    "parley.outcomes",
-    "parley.rooms",
-    "parley.events",
-)
-TWIN_MODULES = ("parley.profile", "parley.estimates", "parley.matching", "actors")
+SEALED_MODULES = ("parley.rooms", "parley.events")
+TWIN_MODULES = ("parley.profile", "actors")
 RATING = PrivateRating(
     option="satay",
     score=0,
@@ -42,9 +37,8 @@ RATING = PrivateRating(
 
 def is_sealed(model: type) -> bool:
     """A question is written for its person, who gets all of it."""
-    return model is Proposal or (
-        model.__module__.startswith(SEALED_MODULES) and model not in (Turnout, Question, QuestionPart)
-    )
+    is_shared = model.__module__ == Public.__module__ or model in (Turnout, Question, QuestionPart, Source)
+    return model.__module__.startswith(SEALED_MODULES) and not is_shared
 
 
 def is_private(model: type) -> bool:
@@ -113,11 +107,10 @@ def test_a_new_field_of_a_shared_type_must_be_declared_public() -> None:
 
 def test_no_response_holds_a_sealed_type() -> None:
     found = {}
-    for routes in ROUTES.values():
-        for route in routes:
-            models = set(find_models(route.operation.signature.return_annotation))
-            if any(map(is_sealed, models)):
-                found[route.operation.name] = set(filter(is_sealed, models))
+    for _, operation in list_routes():
+        models = set(find_models(operation.signature.return_annotation))
+        if any(map(is_sealed, models)):
+            found[operation.name] = set(filter(is_sealed, models))
     assert not found
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.messages import (
     MAX_MESSAGES,
-    build_message_events,
+    build_comment_events,
     write_comment,
     write_note,
     write_position,
@@ -16,7 +16,7 @@ from negotiation.messages import (
 from parley.errors import RequestError
 from parley.events.room import ResultReached
 from parley.journal import NewEvent, select
-from parley.messages import Message, Withdrawal
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, Removed, RoomCancelled
 from serving.notifications.rules import derive_notifications
 from tests.unit.privacy.group import Group
@@ -35,7 +35,7 @@ async def open_room(group: Group, **terms: Any) -> str:
 
 
 async def store(group: Group, room: str, said: Message | NoteCorrected | Withdrawal) -> None:
-    events = build_message_events(await group.get_history(room), said, group.world.clock)
+    events = build_comment_events(await group.get_history(room), said, group.world.clock)
     await group.world.journal.append(events, "test")
 
 
@@ -67,7 +67,7 @@ async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
     async def observe() -> object:
         view = await group.view(room, "cleo")
         state = view.build_state()
-        return state.turnout, state.voted, state.closes_at, derive_notifications(view.events, now).events
+        return state.turnout, state.voted, state.closes_at, derive_notifications(view.events, now).notifications
 
     room, now = await open_room(group, expected=3), group.world.clock.now()
     before = await observe()

@@ -6,7 +6,7 @@ from actors.profile.fold import ProfileFold
 from parley.events.imports import CalendarCovered
 from parley.events.twin import TwinEvent
 from parley.journal import StoredEvent
-from parley.profile.bookings import derive_event_uid
+from parley.profile.calendars import derive_event_uid
 from tests.fakes.events import make_appointment, make_time_booked
 
 UID = derive_event_uid("room", "when", 1)

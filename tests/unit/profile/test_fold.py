@@ -10,7 +10,6 @@ import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, Snapshot
-from parley.disclosure import DisclosureRecord
 from parley.events.chat import MessageSent
 from parley.events.twin import (
     Confided,
@@ -26,7 +25,8 @@ from parley.events.twin import (
 )
 from parley.identity import make_chat_key
 from parley.journal import StoredEvent, select
-from parley.style import StyleTally
+from parley.rooms.debate import DisclosureRecord
+from parley.text.style import StyleTally
 from tests.fakes.events import make_chat_turn, make_imported_item
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)

@@ -9,9 +9,9 @@ import pytest
 
 from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput, build_message_event
-from parley.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
 from parley.journal import NewEvent
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
 from parley.profile.food import Allergy
 from tests.fakes.events import make_chat_turn
 from tests.unit.actors.world import TwinWorld

@@ -18,15 +18,15 @@ from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import NewEvent
-from parley.matching import MatchRequest, MatchResult
 from parley.ports import ChatMessage
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
 from parley.profile.food import Allergy, Diet
+from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
-from serving.views.profile_view import list_entries
+from serving.api.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, find_scores, list_ruled_out

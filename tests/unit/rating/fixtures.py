@@ -9,20 +9,19 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.twin import Twin
-from parley.disclosure import DisclosureChange
-from parley.estimates import add_up, cite
-from parley.matching import MatchOption, MatchRequest, MatchResult, assess_typed
+from parley.issues import Issue
+from parley.issues.assignment import AssignmentIssue
+from parley.issues.yes_no import type_standard_answers
 from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.estimates import add_up, cite
 from parley.profile.food import Allergy
+from parley.profile.matching import MatchOption, MatchRequest, MatchResult, assess_typed
 from parley.profile.tastes import Preference
-from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
-from parley.questions.yes_no import type_standard_answers
-from parley.rooms.debate import SpeakingMode
+from parley.rooms.debate import DisclosureChange, SpeakingMode
+from parley.rooms.proposals import Proposal
 from scenarios.simulation.room import build_profile_event, build_stored_event
 from tests.profiles import NOW
 

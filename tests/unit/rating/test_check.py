@@ -7,9 +7,7 @@ import pytest
 
 from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot
-from parley.ballots import Ballot
 from parley.errors import LlmUnavailable
-from parley.messages import Message
 from parley.options import Candidate, make_option
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint
@@ -18,7 +16,9 @@ from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import Message
+from parley.rooms.proposals import Proposal
 from parley.schedule import Recurrence
 from tests.fakes.judgements import REASON, judge_all
 from tests.profiles import NOW, make_entry

@@ -5,14 +5,14 @@ from datetime import timedelta
 import pytest
 
 from actors.matching.offline import OfflineMatcher
-from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator
-from parley.ballots import PrivateRating
-from parley.estimates import NOTHING_KNOWN, Estimate, add_up, cite
+from actors.rating.precedents import apply_same_decisions
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.entries import Profile
+from parley.profile.estimates import NOTHING_KNOWN, Estimate, add_up, cite
 from parley.profile.tastes import Preference
+from parley.rooms.ballots import PrivateRating
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.rating.fixtures import like, make_issue, make_proposal
 

@@ -11,16 +11,16 @@ from actors.twin import Twin
 from negotiation.config import RoomRequest
 from parley.errors import RequestError
 from parley.events.room import PositionWritten
+from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.calendars import Busy
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
-from parley.questions.time import TimeIssue
-from parley.recommendations import RecommendationRequest
+from parley.rooms.recommendations import RecommendationRequest
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_event
-from serving.services.room_setup import require_group
+from serving.api.room_setup import require_group
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
 from tests.profiles import NOW, make_entry

@@ -12,13 +12,12 @@ from negotiation.people.counted import count_ballot
 from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.attributes import OptionAttributes, Price
+from parley.issues import Issue
+from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.options import Candidate, Option, make_option
 from parley.profile.answers import record_answer
 from parley.profile.time import Availability
-from parley.questions import Issue
-from parley.questions.choice import ChoiceIssue
-from parley.questions.subset import SubsetIssue
-from parley.results import Result
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged
 from parley.schedule import Recurrence
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config

@@ -8,8 +8,8 @@ from negotiation.corrections import read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
-from parley.questions.request import IssueRequest, OptionRequest
-from parley.results import Result
+from parley.issues.request import IssueRequest, OptionRequest
+from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CandidateAnswer,
     IssuesReviewed,
@@ -20,7 +20,7 @@ from parley.rooms.submissions import (
     Removed,
     Reopened,
 )
-from serving.services.participants import fill_ballot
+from serving.api.participants import fill_ballot
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to peanuts."

@@ -7,7 +7,7 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.results import Result
+from parley.rooms.results import Result
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.rating.fixtures import opt_in
 

@@ -13,7 +13,7 @@ from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.journal import NewEvent
-from parley.matching import Passage
+from parley.profile.matching import Passage
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_profile_event, build_stored_event
@@ -40,7 +40,7 @@ def state(score: float, **fields: object) -> NewEvent:
 
 
 async def retrieve(
-    memories: list[Memory], *events: NewEvent, use: Use = "account", importing: bool = False
+    memories: list[Memory], *events: NewEvent, use: Use = "value_summary", importing: bool = False
 ) -> tuple[Passage, ...]:
     async def load() -> Namespace:
         return Namespace("ana", cast(Any, Discard()), memories)
@@ -65,7 +65,7 @@ async def retrieve(
 )
 async def test_what_counts_for_each_use(metadata: dict[str, object], counts: list[int]) -> None:
     assert [
-        len(await retrieve([make_memory(KAYAK, **metadata)], use=x)) for x in ("account", "ballot", "advice")
+        len(await retrieve([make_memory(KAYAK, **metadata)], use=x)) for x in ("value_summary", "ballot", "advice")
     ] == counts
 
 

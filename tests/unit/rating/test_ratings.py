@@ -12,8 +12,10 @@ from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.scores import RatingBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import PrivateRating
-from parley.llm.deadline import limit_llm_time
+from parley.issues import Issue
+from parley.issues.choice import ChoiceIssue, SubsetIssue
+from parley.issues.time import TimeIssue
+from parley.llm.cause import limit_llm_time
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.profile.assessment import Assessment
@@ -23,10 +25,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.questions import Issue
-from parley.questions.choice import ChoiceIssue
-from parley.questions.subset import SubsetIssue
-from parley.questions.time import TimeIssue
+from parley.rooms.ballots import PrivateRating
 from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_event, simulate_room

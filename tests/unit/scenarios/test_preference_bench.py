@@ -3,7 +3,7 @@
 from evals.preferences.labels import Label, read_cases
 from evals.preferences.scoring import LABELS, compute_figures, count_matches
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from parley.extraction import Author, SourceText
+from parley.profile.extraction import Author, SourceText
 
 
 def test_a_wrong_sign_is_a_miss_and_a_false_alarm_and_an_optional_label_is_neither() -> None:

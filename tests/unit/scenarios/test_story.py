@@ -15,7 +15,7 @@ from rich.console import Console
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
-from parley.client.sse import ServerEvent
+from parley.client.calls import ServerEvent
 from parley.records import Value
 from parley.settings import REPOSITORY
 from scenarios.demo import command, runner

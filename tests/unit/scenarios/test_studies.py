@@ -11,7 +11,7 @@ import pyarrow.compute as pc
 import pytest
 
 from scenarios.studies import Study, plugins, read_study, results, run_study
-from scenarios.studies.comparison import compare_pairs
+from scenarios.studies.results import compare_pairs
 
 EXAMPLES = Path(__file__).parents[3] / "examples" / "studies"
 LAB = """
@@ -56,9 +56,8 @@ def interrupt(trial):
     if len(SEEN) == 2:
         raise KeyboardInterrupt
 
-from parley.messages import Source
 from parley.options import make_option
-from parley.rooms.debate import Line, Text
+from parley.rooms.debate import Line, Source, Text
 
 class Confiding(Flat):
     async def write_position(self, proposal):

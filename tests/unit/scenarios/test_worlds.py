@@ -7,10 +7,16 @@ import pytest
 from negotiation.room import hold_group_chat
 from negotiation.turns import take_turns
 from scenarios.simulation.room import simulate_room
+from scenarios.simulation.worlds import (
+    FAMILIES,
+    HiddenFact,
+    World,
+    all_refused,
+    build_request_fields,
+    build_twin,
+    generate_world,
+)
 from scenarios.studies import Trial
-from scenarios.worlds.families import FAMILIES, all_refused, generate_world
-from scenarios.worlds.rooms import build_request_fields, build_twin
-from scenarios.worlds.world import HiddenFact, World
 
 
 @pytest.mark.parametrize("family", FAMILIES)

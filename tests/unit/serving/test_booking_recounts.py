@@ -6,10 +6,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from parley.ballots import Ballot, Rating
 from parley.events.twin import TwinEvent
 from parley.journal import NewEvent
-from parley.proposals import Proposal
+from parley.rooms.ballots import Ballot, Rating
+from parley.rooms.proposals import Proposal
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.room import build_stored_event
 from serving.projection.recounts import RecountScheduler

@@ -8,9 +8,9 @@ from icalendar import Calendar
 
 from parley.events.room import ResultReached
 from parley.journal import select
+from serving.notifications.calendar_events import RoomCalendar, render_icalendar
+from serving.notifications.webhooks import _build_event
 from serving.room_index import ListedRoom
-from serving.views.calendar_events import RoomCalendar, render_icalendar
-from serving.workers.webhook_sender import _build_event
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 SATURDAY = {"id": "sat", "label": "Saturday", "start": "2026-06-12T12:00:00Z", "end": "2026-06-13T12:00:00Z"}

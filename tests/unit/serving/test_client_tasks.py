@@ -2,8 +2,7 @@
 
 import pytest
 
-from serving.services.openai_compat.completions import answer_client_task, strip_client_context
-from serving.services.openai_compat.schemas import CompletionMessage, find_unsent
+from serving.api.completions import CompletionMessage, answer_client_task, find_unsent, strip_client_context
 
 HISTORY = "\n<chat_history>\nUSER: I love sailing.\nASSISTANT: Noted.\n</chat_history>"
 TITLE = "Provide a concise, 5-word-or-less title for the conversation."

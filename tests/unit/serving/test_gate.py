@@ -10,9 +10,9 @@ import pytest
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.settings import ServeSettings
-from serving.api.bodies import DiskBodyMiddleware
-from serving.api.gate import GateMiddleware
-from serving.api.problems import _build_response
+from serving.http.bodies import DiskBodyMiddleware
+from serving.http.gate import GateMiddleware
+from serving.http.problems import _build_response
 
 BASE_URL = "http://127.0.0.1:8000"
 FOLDERS: list[Path] = []
@@ -274,7 +274,7 @@ async def test_full_disk_gives_507(monkeypatch: pytest.MonkeyPatch) -> None:
     def full(**_: object) -> None:
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr("serving.api.bodies.tempfile.NamedTemporaryFile", full)
+    monkeypatch.setattr("serving.http.bodies.tempfile.NamedTemporaryFile", full)
     response = await send_request(make_gate(), "POST", "/upload", content=b"x")
     assert "Check free disk space" in assert_rejected(response, 507)
     assert "No space left on device" in response.json()["detail"]

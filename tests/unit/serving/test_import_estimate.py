@@ -2,13 +2,13 @@
 
 from unittest.mock import Mock
 
-from memory.journal.uploads import FileStatus
-from memory.text_queue.store import TextAmount
-from serving.text_queue.progress import estimate_progress
+from memory.journal.text_queue import TextAmount
+from memory.journal.uploads import FileRecord
+from serving.api.uploads import estimate_progress
 
 
 def test_small_files_share_the_tokens_of_one_prompt() -> None:
-    note = FileStatus(name="a.md", sha256="a", state="reading", items=1)
+    note = FileRecord(name="a.md", sha256="a", state="reading", items=1)
     amount, llm = TextAmount(chars=100, is_bulk=False), Mock(compute_dollars=lambda _: None)
     alone, one_of_ten = (estimate_progress(note, dict.fromkeys(files, amount), llm) for files in ("a", "abcdefghij"))
     assert alone and one_of_ten

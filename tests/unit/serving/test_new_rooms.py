@@ -8,10 +8,10 @@ import pytest
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from parley.rooms.config import RoomConfig
+from serving.api.rooms import create_room
 from serving.auth.access import Access
 from serving.auth.rate_limits import RATES, RateLimiter, RateLimitError
 from serving.auth.tokens import OWNER, Caller
-from serving.services.rooms import create_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 

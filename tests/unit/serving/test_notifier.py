@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator
 
-from serving.replica import JournalNotifier
+from serving.services import JournalNotifier
 
 
 async def emit(address: str) -> AsyncGenerator[str]:

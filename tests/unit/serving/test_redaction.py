@@ -9,14 +9,13 @@ from negotiation.state import RoomHistory
 from parley.events.room import CandidatesParsed, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address
+from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent
-from parley.messages import Message, Withdrawal
 from parley.options import Candidate
-from parley.questions.request import IssueRequest
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import Vote
 from serving.erasure.eraser import erase_from_logs
-from serving.erasure.payloads import SentenceRedactor, dump_event
-from serving.erasure.redaction import HiddenWords, Pseudonym
+from serving.erasure.redaction import HiddenWords, Pseudonym, SentenceRedactor, dump_event
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 from tests.unit.privacy.group import Group
 

@@ -7,7 +7,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
 from parley.profile.values import ProfileValue
 from parley.records import Span
-from serving.imports.review import compare_profiles, merge_notes
+from serving.api.import_review import compare_profiles, merge_notes
 
 FILE = "a" * 64
 

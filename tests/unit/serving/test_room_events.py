@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 from negotiation.visibility import Reader
-from serving.services import rooms
+from serving.api import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 

@@ -8,7 +8,7 @@ from actors.profile.corrections import find_entry
 from parley.errors import RequestError
 from parley.profile.calendars import Busy, KnownBusy
 from parley.profile.entries import Profile
-from serving.views.profile_view import find_routines
+from serving.api.profile_view import find_routines
 from tests.profiles import make_profile
 
 WINTER = datetime(2026, 3, 19, 19, tzinfo=UTC)

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from pydantic import ValidationError
 
-from parley.questions.request import OptionRequest
+from parley.issues.request import OptionRequest
 
 
 @pytest.mark.parametrize("digits", ["20260601", "1780300800", 20260601, "2026.5"])

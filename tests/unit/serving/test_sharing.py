@@ -8,11 +8,11 @@ import pytest
 
 from parley.errors import RequestError
 from parley.settings import load_settings
-from serving.api.authentication import build_session_middleware
-from serving.api.gate import OriginPolicy
 from serving.app import create_app
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, read_sign_in_token
 from serving.auth.tokens import TokenVerifier, issue_local_token
+from serving.http.authentication import build_session_middleware
+from serving.http.gate import OriginPolicy
 
 
 @pytest.mark.parametrize(("scheme", "bound"), [("http", "0.0.0.0"), ("https", "127.0.0.1")])

@@ -13,13 +13,13 @@ import pytest
 from ray import serve
 from ray.exceptions import ActorDiedError
 
-from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
+from parley.system.processes import ProcessId, ServerFailed
 from serving.runtime import lifecycle
 from serving.runtime.lifecycle import MAX_START_S, STALLED_AFTER_S, measure_memory
 from serving.runtime.record import ServerInfo
 from serving.supervision import driver
-from serving.supervision.backends import PortReservation
+from serving.supervision.supervisor import PortReservation
 
 MB = 1024 * 1024
 
@@ -117,7 +117,7 @@ def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_port_is_refused_while_another_server_is_starting_on_it() -> None:
-    code = "import sys; from serving.supervision.backends import PortReservation\n"
+    code = "import sys; from serving.supervision.supervisor import PortReservation\n"
     code += "r = PortReservation('127.0.0.1', 0); print(r.share()); sys.stdin.read()"
     with subprocess.Popen([sys.executable, "-uc", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as other:
         port = int(other.stdout.readline())

@@ -7,7 +7,7 @@ from typing import Any
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from parley.answers import Answer
+from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence

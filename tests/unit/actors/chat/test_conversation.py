@@ -12,8 +12,8 @@ from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_READ, 
 from graph.ontology import Label, Relation, twin
 from parley.cost import Cost, report_cost
 from parley.errors import LlmUnavailable
-from parley.extraction import Extraction
 from parley.identity import project_group
+from parley.profile.extraction import Extraction
 from parley.records import Entity, Fact, Memory
 from parley.text.caches import clear_caches
 from parley.text.words import fold_text

@@ -12,8 +12,8 @@ from parley.errors import RetrievalError
 from parley.events.project import MessagePosted
 from parley.events.twin import ResultRemembered
 from parley.journal import NewEvent
-from parley.messages import Message
 from parley.posts import build_message_events
+from parley.rooms.debate import Message
 from serving.decision_log import derive_entries
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send

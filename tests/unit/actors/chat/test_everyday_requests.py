@@ -3,7 +3,7 @@
 import pytest
 
 from parley.options import NO_OPINION
-from parley.recommendations import RecommendationRequest
+from parley.rooms.recommendations import RecommendationRequest
 from tests.unit.actors.chat.support import list_profile, make_world, send
 from tests.unit.parsers.builders import calendar
 

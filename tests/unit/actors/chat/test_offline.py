@@ -6,8 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
-from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
-from actors.chat.offline.search import SEARCH_LABEL
+from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, SEARCH_LABEL, OfflineAnswerGenerator
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextConstraint

@@ -11,7 +11,7 @@ from actors.chat.confirmation import (
     PROFILE_LINK,
     REST_NOT_RECORDED,
 )
-from parley.answers import Answer
+from parley.chat import Answer
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
 

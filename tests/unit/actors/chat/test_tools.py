@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.workspace import ParticipantReport, ToolResult, Workspace
-from parley.answers import PageLink
+from parley.chat import PageLink
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import TwinWorld

@@ -1,0 +1,188 @@
+"""The actor that hosts many twins, each loaded on demand (the virtual actor pattern), and their stores' clients.
+
+A twin's lease names its host, and the lease's epoch fences off any stale instance.
+"""
+
+import asyncio
+from collections import OrderedDict
+from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from typing import Any, Protocol
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from actors.batched_calls import BatchItem, BatchServer
+from actors.local_stores import BuildStores, LocalStores, StoreName
+from actors.remote import AbandonedCalls, Invocation
+from actors.runtime import log_unexpected_errors
+from actors.tracing import continue_trace, span, start_tracing
+from parley.errors import Fenced, TwinError
+from parley.settings import Settings
+from parley.system.concurrency import AsyncLazy
+from parley.system.log import LogScope, bind_scope
+from parley.text.caches import clear_caches
+from parley.text.foods import find_foods
+from parley.text.times import parse_times
+
+
+class HostedTwin(Protocol):
+    """An active twin, in its host's process or in an actor of its own."""
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        """Call a method of the twin, which stops waiting for the LLM once the event is set."""
+
+    async def release(self) -> None:
+        """Give up the twin's lease, so that any host may activate it. Raises `SyncError` if that fails."""
+
+
+class TwinFactory(Protocol):
+    """Creates twins that share one process's connections, stores and LLM client."""
+
+    async def refresh(self) -> bool:
+        """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
+
+    async def activate(self, person: str) -> HostedTwin:
+        """Restore a person's twin from the journal and take its lease.
+
+        Raises:
+            RequestError: The person is unknown (404).
+            Fenced: The twin belongs to another host.
+        """
+
+
+OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]
+"""Takes the settings and the host's stores, and opens the factory. It runs in the actor's process."""
+
+
+@dataclass
+class _Slot:
+    """A twin that is loaded or loading, its number of calls in progress, and its eviction timer."""
+
+    twin: AsyncLazy[HostedTwin]
+    active_calls: int = 0
+    is_outdated: bool = False
+    idle_timer: asyncio.TimerHandle | None = None
+
+
+class TwinHost:
+    """Activates a twin on its first call, and evicts it when it has been idle for long or the host is full."""
+
+    def __init__(self, settings: Settings, name: str, open_factory: OpenFactory, build_stores: BuildStores) -> None:
+        start_tracing(settings)
+        self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.count_twins_per_host()
+        self._stores = LocalStores(settings, name, build_stores)
+        self._factory = AsyncLazy(partial(open_factory, settings, self._stores))
+        self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
+        self._releasing: set[asyncio.Task[None]] = set()
+        self._batches = BatchServer(self.ask)
+        self._abandoned = AbandonedCalls()
+
+    async def prepare(self) -> None:
+        """Open connections and load lookup tables before the first twin needs them."""
+        await self._factory()
+        await asyncio.to_thread(_warm_up)
+        await self._stores.warm_up()
+
+    async def call_store(self, store: StoreName, invocation: Invocation) -> Any:
+        """Call a method of one of this host's stores for another process."""
+        return await self._stores.invoke(store, invocation)
+
+    async def call_factory(self, invocation: Invocation, scope: LogScope, traceparent: str) -> Any:
+        """Use the factory's connections for a twin that is its own actor."""
+        with bind_scope(*scope), continue_trace(traceparent), log_unexpected_errors(invocation.method):
+            return await invocation.run(await self._factory())
+
+    async def ask(self, person: str, invocation: Invocation, traceparent: str = "") -> Any:
+        """Call a method of a person's twin, as a child of the W3C trace context `traceparent`.
+
+        Raises:
+            Fenced: The twin has moved to another host, or its actor is lost, so the caller must look it up again.
+        """
+        caller_left = self._abandoned.watch(invocation.id)
+        with bind_scope(twin=person), log_unexpected_errors("twin"):
+            if await (await self._factory()).refresh():
+                self._retire_twins()
+        slot = self._enter(person)
+        try:
+            with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{invocation.method}", traceparent):
+                twin = await slot.twin()
+                return await twin.run(invocation, caller_left)
+        except Fenced:
+            self._evict(person, slot)
+            raise
+        finally:
+            self._leave(person, slot)
+
+    async def abandon(self, call: UUID) -> None:
+        """Have a call finish without the LLM, because nobody waits for it. Cancelling it could interrupt a write."""
+        self._abandoned.add(call)
+
+    async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
+        """Run several calls of `ask` for a `BatchClient`."""
+        return await self._batches.run(items)
+
+    async def sleep(self, person: str) -> None:
+        """Drop a person's twin and all cached text from memory. Calls in progress run to their end."""
+        if slot := self._slots.get(person):
+            self._evict(person, slot)
+        clear_caches()
+        await asyncio.gather(*self._releasing)
+
+    async def count_active(self) -> int:
+        """Count the twins in this host."""
+        return len(self._slots)
+
+    def _retire_twins(self) -> None:
+        """Evict each twin as soon as it is idle. Replacing a busy one would fence off its calls."""
+        for person, slot in list(self._slots.items()):
+            slot.is_outdated = True
+            if not slot.active_calls:
+                self._evict(person, slot)
+
+    def _enter(self, person: str) -> _Slot:
+        if person not in self._slots:
+            self._slots[person] = _Slot(AsyncLazy(partial(self._activate, person)))
+        self._slots.move_to_end(person)
+        slot = self._slots[person]
+        slot.active_calls += 1
+        if slot.idle_timer:
+            slot.idle_timer.cancel()
+        return slot
+
+    async def _activate(self, person: str) -> HostedTwin:
+        await asyncio.gather(*self._releasing)  # An actor that is being ended may still have the name.
+        return await (await self._factory()).activate(person)
+
+    def _leave(self, person: str, slot: _Slot) -> None:
+        slot.active_calls -= 1
+        if slot.active_calls:
+            return
+        if slot.twin.value is None or slot.is_outdated or self._slots.get(person) is not slot:
+            self._evict(person, slot)
+            return
+        slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)
+        if len(self._slots) > self._capacity:
+            self._evict(*next((uid, each) for uid, each in self._slots.items() if not each.active_calls))
+
+    def _evict(self, person: str, slot: _Slot) -> None:
+        """Send the twin no new calls, and release it unless some are in progress."""
+        if self._slots.get(person) is slot:
+            del self._slots[person]
+        if slot.idle_timer:
+            slot.idle_timer.cancel()
+        if slot.twin.value is not None and not slot.active_calls:
+            self._releasing.add(task := asyncio.create_task(self._release(slot.twin.value)))
+            task.add_done_callback(self._releasing.discard)
+
+    async def _release(self, twin: HostedTwin) -> None:
+        with suppress(TwinError):  # the twin then stays assigned to this host
+            await twin.release()
+
+
+def _warm_up() -> None:
+    """Build the tables and patterns that are otherwise built on first use."""
+    parse_times("Saturday 3 May at 7pm", date(2000, 1, 1), ZoneInfo("UTC"))
+    find_foods("peanut soup")

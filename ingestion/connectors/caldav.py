@@ -1,0 +1,158 @@
+"""Connector for CalDAV (RFC 4791), which can also write decisions back."""
+
+import asyncio
+import hashlib
+import logging
+import re
+import time
+from base64 import b64encode
+from collections.abc import Callable, Mapping
+from contextlib import closing
+from typing import Any, override
+
+import httpx
+from caldav.davclient import DAVClient, DAVResponse
+from caldav.elements import cdav, dav
+from pydantic import Field, SecretStr
+
+from ingestion.connectors.base import FetchResult, parse_config, retryable_error
+from ingestion.connectors.ical import LiveCalendarConfig, build_snapshot, parse_url, send_request
+from ingestion.parsers.base import RejectedInputError
+from parley.errors import IngestionError
+from parley.ports import Clock
+from parley.settings import CalendarSettings
+
+logging.getLogger("caldav").setLevel(logging.CRITICAL + 1)  # Even its errors quote URLs and events.
+
+_COMPONENT = re.compile(r"(?ms)^BEGIN:(VEVENT|VTIMEZONE)\r?$.*?(?:^END:\1|\Z)")
+_SESSION_S = 300
+
+
+class CalDavConfig(LiveCalendarConfig):
+    """An account at `url`, which is a server's or a calendar's.
+
+    Attributes:
+        calendar: The display name of one calendar. Empty for all.
+        write_back: Whether to keep the person's decisions in that calendar.
+    """
+
+    username: str = Field(max_length=254, pattern=r"^[^:\r\n]+$")
+    password: SecretStr
+    calendar: str = Field(default="", max_length=254)
+    write_back: bool = Field(default=False, strict=True)
+
+
+class CalDavConnector:
+    """Reads events unexpanded, because servers disagree about recurrences."""
+
+    kind = "caldav"
+
+    def __init__(self, settings: CalendarSettings, clock: Clock) -> None:
+        self._settings, self._clock = settings, clock
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` if the config is invalid. Plain HTTP needs a server with private networks."""
+        address = parse_url(parse_config(CalDavConfig, config).url.get_secret_value())
+        if address.scheme == "http" and not self._settings.networks:
+            raise RejectedInputError("bad_connection", "The password would be sent unencrypted.", "Use https://.")
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch the chosen calendars as one file, or no file if nothing changed since `cursor`."""
+        params = parse_config(CalDavConfig, config)
+        components = await asyncio.to_thread(self._run, params, _read_components)
+        title = f"X-WR-CALNAME:{params.name} {params.username}"  # The parser finds the owner's address here.
+        text = "\n".join(["BEGIN:VCALENDAR", "VERSION:2.0", title, *components, "END:VCALENDAR"])
+        return await asyncio.to_thread(build_snapshot, self.kind, params.name, text, cursor, self._clock.now())
+
+    async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
+        """Create, update and remove the calendar events of a person's decisions, if they opted in.
+
+        Args:
+            config: The connection's settings, with the fields of `CalDavConfig`.
+            events: iCalendar texts by UID. Events that were written for the person earlier and are not listed are
+                removed.
+        """
+        params = parse_config(CalDavConfig, config)
+        if params.write_back:
+            await asyncio.to_thread(self._run, params, lambda calendars: _write_events(calendars, person, events))
+
+    def _run[T](self, config: CalDavConfig, work: Callable[[list[Any]], T]) -> T:
+        try:
+            with closing(_GuardedDavClient(self._settings, config)) as client:
+                return work(_find_calendars(client, config.calendar))
+        except (RejectedInputError, IngestionError):
+            raise
+        except Exception as error:  # noqa: BLE001  The library raises many types, whose messages quote URLs.
+            raise retryable_error(f"The server's answer is not valid CalDAV ({type(error).__name__})") from None
+
+
+class _GuardedDavClient(DAVClient):
+    """Sends all of the library's requests through the SSRF guard. Use it in a thread without an event loop."""
+
+    def __init__(self, settings: CalendarSettings, config: CalDavConfig) -> None:
+        self._settings, self._root = settings, parse_url(config.url.get_secret_value())
+        self._login = b64encode(f"{config.username}:{config.password.get_secret_value()}".encode()).decode()
+        self._deadline = time.monotonic() + _SESSION_S
+        super().__init__(str(self._root), enable_rfc6764=False)  # That discovery would bypass `request`.
+
+    @override
+    def request(
+        self, url: str, method: str = "GET", body: Any = "", headers: Any = None, *_args: Any, **_kwargs: Any
+    ) -> DAVResponse:
+        if time.monotonic() > self._deadline:
+            raise retryable_error(f"The calendar server took more than {_SESSION_S} seconds")
+        sent = {"Content-Type": "text/xml", **(headers or {}), "Authorization": f"Basic {self._login}"}
+        data = body.encode() if isinstance(body, str) else body
+        answer = asyncio.run(send_request(self._settings, method, parse_url(str(url), self._root), sent, data))
+        if method in ("PROPFIND", "REPORT") and (answer.status != 207 or not answer.body):
+            advice = "Use the CalDAV URL from your provider's settings."
+            raise RejectedInputError("not_found", "There is no CalDAV server at this URL.", advice)
+        content = answer.body if answer.status == 207 or method == "GET" else b""
+        media_type = "text/xml" if answer.status == 207 else "text/calendar"
+        response: Any = httpx.Response(answer.status, headers={"Content-Type": media_type}, content=content)
+        return DAVResponse(response, self)
+
+
+def _find_calendars(client: Any, name: str) -> list[Any]:
+    """Return the calendar at the client's URL, or else the account's event calendars, filtered by `name`."""
+    direct = client.calendar(url=client.url)
+    properties = direct.get_properties([dav.ResourceType()], parse_response_xml=False)
+    if properties.tree.find(f".//{cdav.Calendar.tag}") is not None:
+        return [direct]
+    calendars = [each for each in client.principal().get_calendars() if "VEVENT" in each.get_supported_components()]
+    if chosen := [each for each in calendars if not name or each.get_display_name() == name]:
+        return chosen
+    raise RejectedInputError("not_found", "The account has no such calendar.", _advise_choice(calendars))
+
+
+def _advise_choice(calendars: list[Any]) -> str:
+    names = ", ".join(sorted(str(each.get_display_name()) for each in calendars))
+    return f"Set `calendar` to one of: {names}." if names else "Create a calendar first."
+
+
+def _read_components(calendars: list[Any]) -> list[str]:
+    events = (event for calendar in calendars for event in calendar.get_events())
+    return sorted({found[0] for event in events for found in _COMPONENT.finditer(event.data)})
+
+
+def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) -> None:
+    """A property on each copy identifies its person and contents, so no state is kept and a retry is safe."""
+    if len(calendars) > 1:
+        raise RejectedInputError("bad_connection", "Write-back needs a single calendar.", _advise_choice(calendars))
+    calendar, marker = calendars[0], f"X-PARLEY-COPY:{_hash_text(person)}-"
+    stored = {str(each.id): each for each in calendar.get_events()}
+    for uid, copy in stored.items():
+        if uid not in events and marker in copy.data:
+            copy.delete()
+    for uid, text in events.items():
+        revision = marker + _hash_text(text)
+        data = text.replace("\nBEGIN:VEVENT\r\n", f"\nBEGIN:VEVENT\r\n{revision}\r\n")
+        headers = {"Content-Type": "text/calendar; charset=utf-8"}
+        if (copy := stored.get(uid)) is None:
+            calendar.client.put(f"{str(calendar.url).rstrip('/')}/{uid}.ics", data, headers | {"If-None-Match": "*"})
+        elif marker in copy.data and revision not in copy.data:
+            calendar.client.put(str(copy.url), data, headers)
+
+
+def _hash_text(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -1,1 +1,0 @@
-"""Live calendars: iCal subscriptions and CalDAV."""

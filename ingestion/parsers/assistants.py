@@ -1,0 +1,384 @@
+"""Parse conversations with an assistant: JSON exports, and pages that are saved as text, a table or Google's activity.
+
+They hold the same thing under different keys: conversations, whose messages form a tree when one was edited.
+"""
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import BinaryIO
+from zoneinfo import ZoneInfo
+
+import ijson
+from dateutil import parser as date_parser
+from lxml import html
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats.messages import (
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+    format_author,
+    from_unix_time,
+    parse_iso_time,
+    split_author,
+)
+from ingestion.parsers.documents.csv_tables import find_header_row, iter_csv_rows
+from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TEXT_SUFFIXES, decode_head, decode_text, get_suffix
+from ingestion.parsers.json_fields import Record, as_list, as_records, get_first, get_record, get_str, try_parse_json
+
+USER_ROLES = ("user", "human")
+ASSISTANT_ROLES = ("assistant", "ai", "model", "gpt", "bot")
+_MIN_MILLISECONDS = 1e11  # The year 1973, or 5138 in seconds.
+
+GEMINI_PRODUCT = r"[\w ]{0,20}\b(?:Gemini|Bard)\b"
+_GEMINI_PAGE = re.compile(rf'class="mdl-typography--title">\s*{GEMINI_PRODUCT}')
+_GEMINI_PROMPT = re.compile(r"(?:Prompted|Asked|Said|[^:\n]{0,20}[Pp]rompt\s?:)\s")
+_GEMINI_TIME = re.compile(r"^(.{0,20}\d{4}.{1,12}\d:\d\d:\d\d(?:\s[AP]M)?) \S+$", re.MULTILINE)
+_LINE_END = re.compile(r"<br\s?/?>|</(?:p|li|h\d|tr)>")
+_COPILOT_COLUMNS = ("Conversation", "Time", "Author", "Message")
+_PAGE_SNIFF_BYTES = 1 << 19  # Google's page starts with 140 kB of styles.
+_ROLE_HEADING = re.compile(
+    r"^[^\w\n>-]{0,8}(?:(?P<user>You|User|Human|Me|Prompt)|Assistant|ChatGPT|Claude|Gemini|Copilot|Grok|DeepSeek|Response)"
+    r"(?: said| asked)?[:*_ ]{0,6}"
+    r"(?:\([^()\n]{1,60}\)|\[[^\]\n]{1,60}\]|[-\u2013\u2014\u00b7|] \d[\w ,:./-]{3,30})?[:*_ \r]{0,6}$",
+    re.MULTILINE | re.IGNORECASE,
+)
+_ROLE_LABEL = re.compile(r"^\*\*(?:(?P<user>User|Human)|Assistant|ChatGPT|AI)(?::\*\*|\*\*:)", re.MULTILINE)
+_PERPLEXITY_LOGO = re.compile(r'\s*<img src="https://[\w.]*perplexity\.ai/[^>]*>')
+_PERPLEXITY_QUESTION = re.compile(r"(?:\A|^---)\s*^# (.*)", re.MULTILINE)
+
+_SNIFF_BYTES = 1 << 20
+_SIGNATURE = re.compile(
+    r'"(?:role|sender|from)"\s*:\s*"(?:user|human|assistant)"|"(?:chat_messages|isCreatedByUser|inserted_at)"\s*:'
+    rf'|"header"\s*:\s*"{GEMINI_PRODUCT}',
+    re.IGNORECASE,
+)
+_CONTENT_KEY = re.compile(r'"(?:content|text|message|value|header)"\s*:')
+_MESSAGE_LISTS = ("chat_messages", "messages", "chat.messages", "responses", "chunkedPrompt.chunks", "conversations")
+_PARENTS = ("parent", "parentId", "parent_message_uuid", "parentMessageId", "parent_response_id")
+_CURRENT_NODES = ("current_node", "current_leaf_message_uuid", "chat.history.currentId")
+_ROLES = ("author.role", "role", "sender", "from")
+_TEAM_MEMBER = "team_member"  # Added to each conversation when a team's export is unpacked.
+_OWNER = "export_owner"  # Added instead if the export lists one user.
+_USER_FIELDS = (
+    "author.name",
+    "user.name",
+    "user_name",
+    "user_email",
+    "account.uuid",
+    "author.id",
+    "user.id",
+    "user_id",
+)
+_TIMES = ("create_time.$date.$numberLong", "create_time", "created_at", "createdAt", "inserted_at", "timestamp")
+_TEXT_TYPES = (
+    None,
+    "text",
+    "multimodal_text",
+    "audio_transcription",
+    "input_text",
+    "output_text",
+    "REQUEST",
+    "RESPONSE",
+)
+
+
+class AssistantTurns:
+    """The turns of one file. Only those with the user's role are the user's.
+
+    Attributes:
+        title: The title of the conversation that is being added.
+        skipped: Counts of what is not imported, by reason.
+    """
+
+    def __init__(self, options: ParseOptions) -> None:
+        self.title = ""
+        self.skipped = Counter[str]()
+        self._options, self._collector = options, MessageCollector()
+
+    def add(self, role: str, text: str, time: object = None, member: str = "") -> None:
+        """Add a turn.
+
+        Args:
+            time: ISO 8601, or Unix time in seconds or milliseconds.
+            member: Who had the user's role, in a file with several users.
+        """
+        is_user = role.lower() in USER_ROLES
+        if not is_user and role.lower() not in ASSISTANT_ROLES:
+            self.skipped["System and tool messages"] += 1
+        elif not text.strip():
+            self.skipped["Messages without text"] += 1
+        else:
+            author, own = (member, None if member else True) if is_user else ("Assistant", False)
+            at, thread = self._parse_time(time), clean_name(self.title)
+            self._collector.add(ExportedMessage(author, text, at, own=own, thread=thread, fallback_name="me"))
+
+    def build_document(self, name: str, media_type: str) -> ParsedDocument:
+        """Return the document, or raise `RejectedInputError` if there are no turns.
+
+        Args:
+            name: The name of the uploaded file.
+        """
+        document = build_chat_document(name, media_type, "assistant", self._collector, self._options)
+        return document.with_skipped(self.skipped)
+
+    def _parse_time(self, time: object) -> datetime | None:
+        try:
+            number = float(str(time))
+        except ValueError:
+            return parse_iso_time(str(time), ZoneInfo(self._options.timezone))
+        return from_unix_time(number / 1000 if number > _MIN_MILLISECONDS else number)
+
+
+class AssistantTextParser:
+    """Parser for text with a line such as "You said:" or "## Assistant" above each turn."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        head = decode_head(data, _PAGE_SNIFF_BYTES) if get_suffix(name) in MARKDOWN_SUFFIXES | TEXT_SUFFIXES else ""
+        return bool(_find_role_pattern(head) or _PERPLEXITY_LOGO.match(head))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse one item per turn."""
+        turns, content = AssistantTurns(options), decode_text(name, data)[0]
+        logo = _PERPLEXITY_LOGO.match(content)  # There, each question is a heading above its answer.
+        pattern = _PERPLEXITY_QUESTION if logo else _find_role_pattern(content) or _ROLE_HEADING
+        preamble, *parts = pattern.split(content[logo.end() if logo else 0 :])
+        turns.skipped["Lines above the first turn"] = sum(bool(line.strip()) for line in preamble.splitlines())
+        for user, text in zip(parts[::2], parts[1::2], strict=True):
+            if logo:
+                turns.add("user", user)
+            turns.add("user" if user and not logo else "assistant", text)
+        return turns.build_document(name, "text/plain")
+
+
+def _find_role_pattern(text: str) -> re.Pattern[str] | None:
+    """Return the pattern that finds turns of both the user and the assistant."""
+    patterns = (_ROLE_HEADING, _ROLE_LABEL)
+    return next((each for each in patterns if len({bool(match["user"]) for match in each.finditer(text)}) == 2), None)
+
+
+class CopilotParser:
+    """Parser for the activity history from Microsoft's privacy dashboard."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        head = decode_head(data, 200).removeprefix("\ufeff")
+        return get_suffix(name) == ".csv" and find_header_row(head, _COPILOT_COLUMNS) == 0
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse one item per row."""
+        turns = AssistantTurns(options)
+        for row in iter_csv_rows(name, data, _COPILOT_COLUMNS):
+            turns.title, time, role, text = (row.get(column, "") for column in _COPILOT_COLUMNS)
+            turns.add(role, text, time)
+        return turns.build_document(name, "text/csv")
+
+
+class GeminiPageParser:
+    """Parser for Gemini's "My Activity" page in Google Takeout."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return get_suffix(name) == ".html" and _GEMINI_PAGE.search(decode_head(data, _PAGE_SNIFF_BYTES)) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse each entry: a prompt, a line with its time, and the answer."""
+        turns = AssistantTurns(options)
+        page = html.fromstring(_mark_line_ends(decode_text(name, data)[0]))
+        for cell in page.xpath("//div[contains(@class, 'content-cell')][1]"):
+            parts = _GEMINI_TIME.split(cell.text_content().strip(), maxsplit=1)
+            if len(parts) == 1:
+                turns.skipped["Entries with no boundary between prompt and answer"] += 1
+                continue
+            prompt, time, answer = parts
+            with suppress(ValueError, OverflowError):
+                time = date_parser.parse(time, dayfirst="." in time or "/" in time[:3]).isoformat()
+            add_gemini_activity(turns, prompt, answer, time)
+        return turns.build_document(name, "text/html")
+
+
+def add_gemini_activity(turns: AssistantTurns, title: str, answer: str, time: object) -> None:
+    """Add an entry of Google's activity log if its `title` is a prompt, and not feedback or a generated document.
+
+    Args:
+        turns: The conversation to add the prompt and the answer to.
+        answer: Gemini's response, as plain text.
+        time: ISO 8601, or Unix time in seconds or milliseconds.
+    """
+    if prefix := _GEMINI_PROMPT.match(title):
+        turns.title = f"Gemini, {time}"  # The log does not say which prompts belong together.
+        turns.add("user", title[prefix.end() :], time)
+        turns.add("assistant", answer, time)
+    else:
+        turns.skipped["Activities that are not marked as prompts"] += 1
+
+
+def html_to_text(markup: str) -> str:
+    """Return the text of an HTML fragment, with its line breaks."""
+    return str(html.fromstring(f"<div>{_mark_line_ends(markup)}</div>").text_content())
+
+
+def _mark_line_ends(markup: str) -> str:
+    return _LINE_END.sub("\\g<0>\n", markup)
+
+
+class AssistantJsonParser:
+    """Parser for conversations with an assistant in JSON or JSON Lines."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in (".json", ".jsonl", "") else ""
+        return bool(_SIGNATURE.search(head) and _CONTENT_KEY.search(head))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse each conversation as the user last saw it, without attachments, reasoning or tool calls."""
+        turns = AssistantTurns(options)
+        loaded = _load_conversations(name, data)
+        conversations = [(each, _list_messages(each, turns)) for each in loaded]
+        is_team = any(_TEAM_MEMBER in each for each in loaded) or len(_list_users(conversations)) > 1
+        for conversation, messages in conversations:
+            if "header" in conversation:
+                answer = "".join(get_str(each, "html") for each in as_list(conversation.get("safeHtmlItem")))
+                add_gemini_activity(
+                    turns, get_str(conversation, "title"), html_to_text(answer), conversation.get("time")
+                )
+                continue
+            turns.title = str(get_first(conversation, "title", "name", "conversation.title") or "")
+            turns.skipped["Conversations without readable messages"] += not messages
+            for message in messages:
+                time = get_first(message, *_TIMES) or get_first(conversation, *_TIMES)
+                member = (_get_user(conversation, message) or "Unknown user") if is_team else ""
+                turns.add(_get_role(message), _read_message(message, turns), time, member)
+        document = turns.build_document(name, "application/json")
+        return document.replace(saved_by=split_author(get_str(loaded[0], _OWNER))[0])
+
+
+def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | None = None) -> Iterator[bytes]:
+    """Stream a JSON list as lists of at most `limit` bytes. A longer element gets a list of its own.
+
+    If the list has several users, each conversation is marked with its own, since one part may hold only a colleague's.
+
+    Args:
+        team: The result of `read_team`, if the export lists its users.
+
+    Raises:
+        RejectedInputError: If the file is not a complete list.
+    """
+    batch, size = list[bytes](), 1
+    try:
+        team = team or {}
+        is_team = len(team) > 1 or len({_get_user(each, {}) for each in ijson.items(file, "item")} - {""}) > 1
+        file.seek(0)
+        for conversation in ijson.items(file, "item", use_float=True):
+            if is_team and isinstance(conversation, dict):
+                user = _get_user(conversation, {})
+                conversation[_TEAM_MEMBER] = team.get(user, user)
+            elif team and isinstance(conversation, dict):
+                [conversation[_OWNER]] = team.values()
+            encoded = json.dumps(conversation).encode()
+            if batch and size + len(encoded) >= limit:
+                yield b"[%s]" % b",".join(batch)
+                batch, size = [], 1
+            batch.append(encoded)
+            size += len(encoded) + 1
+    except (ijson.JSONError, ValueError, RecursionError) as cause:
+        raise RejectedInputError("malformed", "The export is not valid JSON.", "Download it again.") from cause
+    if not batch:
+        raise RejectedInputError("too_large", f"The export has more than {limit:,} bytes.", "Export less at once.")
+    yield b"[%s]" % b",".join(batch)
+
+
+def read_team(users: bytes) -> dict[str, str]:
+    """Map the account IDs in Claude's users.json to names such as "Ana Sousa (@ana@quay.example)"."""
+    return {
+        get_str(user, "uuid"): format_author(get_str(user, "full_name"), get_str(user, "email_address"))
+        for user in as_records(try_parse_json(users))
+    }
+
+
+def _list_users(conversations: Sequence[tuple[Record, Sequence[Record]]]) -> set[str]:
+    users: set[str] = set()
+    for conversation, messages in conversations:
+        users.update(_get_user(conversation, each) for each in messages if _get_role(each).lower() in USER_ROLES)
+    return users - {""}
+
+
+def _get_user(conversation: Record, message: Record) -> str:
+    """Return who wrote a prompt in a group chat, or else whose conversation it is. Empty if the file does not say."""
+    user = get_first(message, "name", *_USER_FIELDS) or get_first(conversation, _TEAM_MEMBER, *_USER_FIELDS)
+    return clean_name(str(user or ""))
+
+
+def _load_conversations(name: str, data: bytes) -> list[Record]:
+    root = try_parse_json(data)
+    if root is None and get_suffix(name) == ".jsonl":
+        root = [try_parse_json(line) or {} for line in data.splitlines() if line.strip()]
+    if root is None:
+        raise RejectedInputError("malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Export it again.")
+    records = as_records(get_first(root, "conversations") or root) or as_records([root])
+    return [{"messages": records}] if any(map(_get_role, records)) else records
+
+
+def _list_messages(conversation: Record, turns: AssistantTurns) -> list[Record]:
+    """Return the messages on the current branch."""
+    if tree := as_records([get_first(conversation, "mapping", "chat.history.messages")]):
+        nodes = {key: get_record(tree[0], key) for key in tree[0]}
+    else:
+        listed = [get_record(each, "response") or each for each in as_records(get_first(conversation, *_MESSAGE_LISTS))]
+        nodes = {str(get_first(each, "uuid", "messageId", "_id", "id")): each for each in listed}
+        if len(nodes) < len(listed):
+            return listed
+    is_tree = any(str(get_first(node, *_PARENTS)) in nodes for node in nodes.values())
+    branch = _follow_branch(nodes, str(get_first(conversation, *_CURRENT_NODES))) if is_tree else list(nodes.values())
+    turns.skipped["Messages that were edited or regenerated"] += len(nodes) - len(branch)
+    return [get_record(node, "message") or node for node in branch if node.get("message", node) is not None]
+
+
+def _follow_branch(nodes: dict[str, Record], key: str) -> list[Record]:
+    """Return the path from the root to the node `key`, or else to the newest leaf."""
+    if key not in nodes:
+        parents = {str(get_first(node, *_PARENTS)) for node in nodes.values()}
+        key = next((each for each in reversed(nodes) if each not in parents), "")
+    path: dict[str, Record] = {}
+    while key in nodes and key not in path:
+        path[key] = nodes[key]
+        key = str(get_first(nodes[key], *_PARENTS))
+    return list(reversed(path.values()))
+
+
+def _get_role(message: Record) -> str:
+    if "isCreatedByUser" in message:
+        return "user" if message["isCreatedByUser"] else "assistant"
+    if fragments := as_records(message.get("fragments")):
+        return "user" if any(each.get("type") == "REQUEST" for each in fragments) else "assistant"
+    is_hidden = get_first(message, "metadata.is_visually_hidden_from_conversation", "isThought")
+    if (is_hidden and not _get_self_description(message)) or message.get("recipient") not in (None, "all"):
+        return "tool"
+    return str(get_first(message, *_ROLES) or "")
+
+
+def _get_self_description(message: Record) -> str:
+    """Return what the user wrote about themselves in ChatGPT's custom instructions."""
+    return get_str(message, "metadata", "user_context_message_data", "about_user_message")
+
+
+def _read_message(message: Record, turns: AssistantTurns) -> str:
+    turns.skipped["Attachments"] += len(as_list(get_first(message, "attachments", "files", "metadata.attachments")))
+    content = get_first(message, "content", "fragments", "parts", "text", "message", "value")
+    return _get_self_description(message) or "\n\n".join(_iter_texts(content, turns))
+
+
+def _iter_texts(content: object, turns: AssistantTurns) -> Iterator[str]:
+    for part in as_list(content) or [content]:
+        if isinstance(part, str):
+            yield part
+        elif get_first(part, "content_type", "type") not in _TEXT_TYPES:
+            turns.skipped["Pictures, reasoning and tool calls"] += 1
+        elif inner := get_first(part, "parts", "text", "content"):
+            yield from _iter_texts(inner, turns)

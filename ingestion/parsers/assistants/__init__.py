@@ -1,1 +1,0 @@
-"""Exported conversations with AI assistants."""

@@ -1,1 +1,0 @@
-"""Parsers for X (Twitter) archives and API responses."""

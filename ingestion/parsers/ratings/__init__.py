@@ -1,1 +1,0 @@
-"""Exported ratings and reviews, read as graded preferences."""

@@ -1,1 +1,0 @@
-"""The index of the decision log in Postgres."""

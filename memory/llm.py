@@ -1,0 +1,183 @@
+"""What processes share about the LLM: its encrypted connection, its queue, budgets, usage and cached responses."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from datetime import UTC, date, timedelta
+from typing import Any, Literal
+from uuid import UUID, uuid4
+
+from memory.postgres import Postgres
+from memory.streams import RedisStreams
+from parley.cost import Cost, PricedCost
+from parley.errors import LlmOverBudget
+from parley.identity import new_transaction
+from parley.llm.cause import BUDGET_SHARES, PROGRAM_PREFIX, Cause, current_cause
+from parley.ports import Clock
+from parley.settings import ModelSettings
+from parley.system.log import current_scope
+
+type _SpentBudget = Literal["server", "payer", "room"]
+
+_IDLE_TTL_S = 3600
+_RESUBSCRIBE_S = 2.0
+_LOAD = "return {redis.call('get', KEYS[1]) or '', unpack(redis.call('time'))}"
+_SWAP = """
+redis.set_repl(redis.REPL_NONE)
+if (redis.call('get', KEYS[1]) or '') ~= ARGV[1] then return 0 end
+redis.call('set', KEYS[1], ARGV[2], 'ex', ARGV[3])
+redis.call('publish', KEYS[1], '')
+return 1
+"""
+
+
+class ModelLedger:
+    """The LLM ledger in Postgres. Days are in UTC. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres, clock: Clock, limits: ModelSettings) -> None:
+        self._postgres, self._clock, self._limits = postgres, clock, limits
+
+    async def reserve(self, call: UUID, tokens: int) -> None:
+        """Hold tokens of the current cause's budgets until the call is recorded, or raise `LlmOverBudget`."""
+        cause = current_cause()
+        budget = await self._reserve(cause, call, tokens)
+        if budget:
+            raise LlmOverBudget(_describe_spent(budget, cause))
+
+    async def has_budget(self, cause: Cause) -> bool:
+        """Return whether a call with this cause would be sent now."""
+        return await self._reserve(cause, uuid4(), 0) is None
+
+    async def record(self, cost: Cost, dollars: float | None = None, call: UUID | None = None) -> None:
+        """Charge usage to the current cause and to the server, in place of the call's reservation."""
+        attribution = self._attribute(current_cause(), call or uuid4())
+        await self._postgres.execute("record_usage", **attribution, **cost.model_dump(), dollars=dollars)
+
+    async def get_server_cost(self) -> PricedCost:
+        """Return the whole server's usage on the current day. Its price leaves out calls whose price is unknown."""
+        row = await self._postgres.fetch_one("usage_of_server", day=self._get_today())
+        return _parse_priced(row) if row else PricedCost(dollars=0)
+
+    async def get_cost_today(self, person: str) -> Cost:
+        """Return a person's total cost for the current day."""
+        return sum((await self.get_daily_costs(person, 1)).values(), Cost())
+
+    async def get_daily_costs(self, person: str, days: int) -> dict[date, Cost]:
+        """Return a person's costs for the last `days` days, newest first, omitting days without usage.
+
+        What they paid for rooms and for other people's twins is rounded up.
+        """
+        rows = await self._postgres.fetch_all(
+            "usage_by_day", person=person, day=self._get_today(), span=timedelta(days=days)
+        )
+        costs = dict[date, Cost]()
+        for day, is_about_others, *counts in rows:
+            cost = _parse_cost(counts)
+            costs[day] = costs.get(day, Cost()) + (cost.round_up() if is_about_others else cost)
+        return costs
+
+    async def get_upload_cost(self, upload: str) -> PricedCost:
+        """Return the total cost of extracting an upload."""
+        return _parse_priced(*await self._postgres.fetch_all("usage_of_upload", upload=upload))
+
+    async def get_room_cost(self, room: str) -> PricedCost:
+        """Return the total cost of a room, including its twins' requests."""
+        return _parse_priced(*await self._postgres.fetch_all("usage_of_room", room=room))
+
+    async def load_response(self, person: str, request: str) -> str | None:
+        """Return the response cached for this person under the hash `request`, "" if it is expected, or None."""
+        return await self._postgres.fetch_value("model_answer", person=person, request=request)
+
+    async def expect_response(self, person: str, request: str) -> None:
+        """Make room for `save_response`, if the person exists."""
+        transaction = current_scope().transaction or new_transaction()
+        await self._postgres.execute("expect_model_answer", person=person, request=request, transaction_id=transaction)
+
+    async def save_response(self, person: str, request: str, answer: str) -> None:
+        """Cache a response, unless an erasure has cleared the cache since `expect_response`."""
+        await self._postgres.execute("keep_model_answer", person=person, request=request, answer=answer)
+
+    async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
+        share = min(BUDGET_SHARES[cause.priority], cause.max_share)
+        [(budget,)] = await self._postgres.fetch_all(
+            "reserve_tokens",
+            **self._attribute(cause, call),
+            tokens=tokens,
+            server_limit=self._limits.server_tokens_per_day * share,
+            payer_limit=self._limits.tokens_per_day * share,
+            room_limit=self._limits.tokens_per_day * cause.room_share,
+        )
+        return budget
+
+    def _attribute(self, cause: Cause, call: UUID) -> dict[str, object]:
+        scope = current_scope()
+        return {
+            "id": call,
+            "payer": cause.payer,
+            "program": cause.payer if cause.payer and cause.payer.startswith(PROGRAM_PREFIX) else None,
+            "room": cause.room,
+            "about_others": cause.room is not None or scope.twin != cause.payer,
+            "day": self._get_today(),
+            "transaction_id": scope.transaction or new_transaction(),
+        }
+
+    def _get_today(self) -> date:
+        return self._clock.now().astimezone(UTC).date()
+
+
+def _parse_cost(sums: Sequence[int | None]) -> Cost:
+    return Cost(**{name: count or 0 for name, count in zip(Cost.model_fields, sums, strict=True)})
+
+
+def _parse_priced(row: Sequence[Any]) -> PricedCost:
+    dollars, *sums = row
+    return PricedCost(**_parse_cost(sums).model_dump(), dollars=dollars)
+
+
+def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
+    whose = {"server": "The server's", "room": "This room's", "payer": "The organiser's" if cause.room else "Your"}
+    setting = "SERVER_TOKENS_PER_DAY" if budget == "server" else "TOKENS_PER_DAY"
+    return (
+        f"{whose[budget]} daily LLM budget is too low. It renews at 00:00 UTC, "
+        f"or the operator can raise PARLEY_MODEL__{setting}."
+    )
+
+
+async def load_connection(postgres: Postgres) -> str | None:
+    """Return the stored connection, if any."""
+    return await postgres.fetch_value("llm_connection")
+
+
+async def save_connection(postgres: Postgres, encrypted: str | None) -> None:
+    """Replace the stored connection, or delete it with None."""
+    if encrypted is None:
+        await postgres.execute("delete_llm_connection")
+    else:
+        await postgres.execute("save_llm_connection", encrypted=encrypted)
+
+
+class RedisTrafficStore:
+    """A `TrafficStore`. A text that has not changed for an hour is forgotten."""
+
+    def __init__(self, redis: RedisStreams) -> None:
+        self._redis = redis
+
+    async def load(self, name: str) -> tuple[str, float] | None:
+        """Return the text ("" if there is none) and Redis's time, or None if Redis is unavailable."""
+        if (reply := await self._redis.evaluate(_LOAD, name)) is None:
+            return None
+        text, seconds, microseconds = reply
+        return text, int(seconds) + int(microseconds) / 1e6
+
+    async def swap(self, name: str, old: str, new: str, keep_s: float) -> bool | None:
+        """Replace the text for at least `keep_s` if it is still `old`. Return whether it was; None without Redis."""
+        swapped = await self._redis.evaluate(_SWAP, name, old, new, int(keep_s) + _IDLE_TTL_S)
+        return None if swapped is None else bool(swapped)
+
+    async def watch(self, name: str, notify: Callable[[], None]) -> None:
+        """Call `notify` whenever the text may have changed, until cancelled."""
+        while True:
+            async with self._redis.subscribe(name) as changes:
+                notify()
+                async for _ in changes:
+                    notify()
+            await asyncio.sleep(_RESUBSCRIBE_S)

@@ -1,1 +1,0 @@
-"""Storage for the LLM connection, and for the traffic that processes share."""

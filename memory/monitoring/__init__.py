@@ -1,1 +1,0 @@
-"""Operational data for monitoring: counts and times, never people's text."""

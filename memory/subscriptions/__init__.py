@@ -1,1 +1,0 @@
-"""Subscriptions to decisions: projects' webhooks and people's calendar feeds."""

@@ -1,1 +1,0 @@
-"""The queue of unread text. It lists events; their text stays in the journal."""

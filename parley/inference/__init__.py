@@ -1,1 +1,0 @@
-"""Local inference: the model loader, and speech recognition."""

@@ -1,0 +1,146 @@
+"""Is this plan acceptable? A question whose subjects are the items of a whole proposal."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Literal, Self, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.identity import RoomId
+from parley.issues.base import describe_candidates
+from parley.issues.yes_no import Motion
+from parley.options import Candidate, Choice
+from parley.records import Value
+from parley.schedule import SERIES_HORIZON, Period
+
+MAX_PLAN_ITEMS = 64
+
+PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
+"""The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
+
+
+def find_days(item: Candidate, zone: ZoneInfo) -> Period | None:
+    """Return the days that an item's time touches, if it has one of less than a year."""
+    if item.start is None or item.end is None or item.end - item.start >= SERIES_HORIZON:
+        return None
+    last = max(item.start, item.end - timedelta(seconds=1))
+    return Period(start=item.start.astimezone(zone).date(), end=last.astimezone(zone).date())
+
+
+class ItemOrigin(Value):
+    """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
+
+    item: str
+    sentences: tuple[int, ...] = ()
+    digest: str = ""
+
+
+class Plan(Value):
+    """A whole proposal, which twins judge item by item.
+
+    Attributes:
+        text: What the planner wrote.
+        items: What people would do, eat or use, then the plan's dates and total price.
+        unread: The parts of the text that no twin can check.
+        period: When its work is done. Unlike during its dates, nobody has to be free throughout.
+        origins: They tell which items a revision leaves unchanged.
+        revises: The room of the previous version.
+        first_version: The room of the first, if this is a later one.
+    """
+
+    text: str = ""
+    items: tuple[Candidate, ...] = ()
+    unread: tuple[str, ...] = ()
+    revises: RoomId | None = None
+    first_version: RoomId | None = None
+    version: int = 1
+    period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
+    origins: tuple[ItemOrigin, ...] = Field(default=(), exclude_if=lambda origins: not origins)
+
+    @property
+    def labels(self) -> dict[str, str]:
+        """The items' labels by ID."""
+        return {each.id: each.label for each in self.items}
+
+    @property
+    def contents(self) -> tuple[Candidate, ...]:
+        """The items other than the dates and the total."""
+        return tuple(each for each in self.items if each.id not in (PLAN_DATES, PLAN_TOTAL, PLAN_SUM))
+
+    @property
+    def dates(self) -> Candidate | None:
+        """When the whole plan takes place."""
+        return self._find_item(PLAN_DATES)
+
+    @property
+    def stated_total(self) -> Candidate | None:
+        """The price that the planner gave for the whole plan."""
+        return self._find_item(PLAN_TOTAL)
+
+    @property
+    def total(self) -> Candidate | None:
+        """The stated total, or else the sum of the items."""
+        return self.stated_total or self._find_item(PLAN_SUM)
+
+    def date_work(self, person: str, zone: ZoneInfo) -> dict[Candidate, Period | None]:
+        """Return the items that a person owns, each with its own days or else the plan's, if it has any."""
+        whole = self.period or (find_days(self.dates, zone) if self.dates else None)
+        return {item: find_days(item, zone) or whole for item in self.items if item.owner == person}
+
+    def _find_item(self, id: str) -> Candidate | None:
+        return next((each for each in self.items if each.id == id), None)
+
+
+class PlanIssue(Motion):
+    """Whether to accept a plan, which its `subject` sums up. It is the only issue of its room."""
+
+    kind: Literal["plan"] = "plan"
+    plan: Plan
+
+    @override
+    def list_subjects(self) -> tuple[Candidate, ...]:
+        return self.plan.items
+
+    @override
+    def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:
+        return self.plan.items
+
+    @property
+    @override
+    def time_factor(self) -> int:
+        return 1 + len(self.plan.items) // 6
+
+    @property
+    @override
+    def may_share_time(self) -> bool:
+        return True
+
+    @override
+    def find_booked(self, candidate: Candidate) -> Candidate:
+        return self.plan.dates or self.subject
+
+    @override
+    def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
+        items = tuple(map(change, self.plan.items))
+        return super().revise(change).replace(plan=self.plan.replace(items=items))
+
+    @override
+    def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        return [_describe_item(each, zone) for each in self.plan.items]
+
+    @override
+    def describe(self, zone: ZoneInfo) -> str:
+        text = f"a plan of {describe_candidates(self.plan.items, zone, empty='no known items')}"
+        return f"{text}, and text that was not read" if self.plan.unread else text
+
+
+def _describe_item(item: Candidate, zone: ZoneInfo) -> str:
+    """Its wording names its owner and hours. A typed item has none."""
+    name = describe_candidates([item], zone)
+    work = (item.owner, item.hours and f"{item.hours:g} h", item.weekly_hours and f"{item.weekly_hours:g} h a week")
+    wording = item.text.removeprefix("- ")
+    if wording.startswith(name):
+        return wording
+    details = wording or ", ".join(str(each) for each in work if each)
+    return f"{name}: {details}" if details else name

@@ -1,0 +1,189 @@
+"""The outcomes of a room, and the parts of a result other than the winner."""
+
+from collections.abc import Mapping
+from typing import Literal
+
+from parley.identity import PersonId
+from parley.records import Evidence, Value
+
+Outcome = Literal[
+    "decided", "decided_by_few", "tied", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
+    "no_quorum", "incomplete", "failed", "cancelled",
+]  # fmt: skip
+"""How a round ended. The first three outcomes have a winner.
+
+`decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner.
+`none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
+`incomplete`: there may be a winner, but the LLM or a twin gave no answer, text was unread, or a search was cut short.
+`failed`: the room stopped after server errors.
+"""
+
+Awaited = Literal["llm", "text"]
+"""`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
+
+
+class Turnout(Value):
+    """How many people have `answered`, in person or through a twin that knows enough. Every reader sees all of it.
+
+    `expected` is the number at which the room closes, without those who have left. None: no number closes it.
+    """
+
+    answered: int
+    expected: int | None
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether the expected number have answered."""
+        return self.expected is not None and self.answered >= self.expected
+
+    def describe(self) -> str:
+        """Return a phrase such as "1 of 4 has answered" or "2 have answered"."""
+        share = f"{self.answered} of {self.expected}" if self.expected else str(self.answered)
+        return f"{share} {'has' if self.answered == 1 else 'have'} answered"
+
+
+PendingReason = Literal["constraint", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+
+
+class PendingCheck(Value):
+    """Why a result is provisional.
+
+    `constraint`: the winner may violate a hard constraint of `person`. `import`: their text is still being read.
+    `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
+    `context`: the project's context may rule out the winner; see `Result.context`.
+    `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
+    `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
+    """
+
+    kind: PendingReason
+    person: PersonId | None = None
+
+
+QuestionKind = Literal[
+    "rating", "opinion", "unknown", "position", "conflict", "seat", "supersession", "attendance",
+    "speaker", "replacement", "unread",
+]  # fmt: skip
+"""A room's count asks the first three. `serving/api/questions.py` adds the others."""
+
+
+class QuestionPart(Value):
+    """A candidate that a person is asked to confirm or to rate. Without an `issue`, it is the mediator's proposal.
+
+    `evidence` holds constraint IDs, or a `PendingReason`.
+    """
+
+    issue: str
+    candidate: str
+    label: str
+    evidence: tuple[str, ...]
+
+
+class Question(Value):
+    """Whatever waits for a person. It takes one of its `answers`, or their own words if an `opinion` has none.
+
+    `rating`: a card, on which they rate up to three `parts`, or which they skip.
+    `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
+    all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
+
+    Attributes:
+        title: The question of its `room`, or the name of its file.
+        evidence: The person's own words that it quotes. No room stores them.
+    """
+
+    id: str
+    person: PersonId
+    kind: QuestionKind
+    text: str
+    answers: tuple[str, ...] = ()
+    issue: str = ""
+    candidate: str = ""
+    disputed_evidence: str = ""
+    parts: tuple[QuestionPart, ...] = ()
+    room: str | None = None
+    title: str = ""
+    evidence: tuple[Evidence, ...] = ()
+
+    @property
+    def is_binding(self) -> bool:
+        """Whether the answer settles what is possible, rather than what is liked."""
+        return self.kind == "unknown" and bool(self.parts)
+
+    def place_in(self, room: str, title: str) -> "Question":
+        """Return a room's question as its person gets it, under the ID that an answer has to name."""
+        return self.replace(id=f"{room}:{self.id}", room=room, title=title)
+
+
+class Member(Value):
+    """The result for one item of a `subset` issue.
+
+    Attributes:
+        status: `optional` means that it is offered to those who want it and required of nobody.
+        contested: Somebody is for it and somebody is against it.
+        scores: From 0 to 5, for the people who have an opinion.
+    """
+
+    issue: str
+    id: str
+    label: str
+    status: Literal["in", "optional", "out"]
+    contested: bool
+    scores: Mapping[PersonId, float]
+    vetoed_by: tuple[PersonId, ...] = ()
+
+
+IneligibleReason = Literal["past", "refused", "unrated"]
+"""Its time has passed, most people refuse it, or the room waits for people and most who answered have not rated it."""
+
+
+class Ineligible(Value):
+    """Something that cannot win under any voting rule: a candidate of `issue`, or a whole option if that is empty."""
+
+    issue: str
+    id: str
+    label: str
+    reason: IneligibleReason
+
+
+class Attendance(Value):
+    """An option, by ID, that is possible without the required people who `cannot_come` at its time."""
+
+    option: str
+    label: str
+    cannot_come: tuple[PersonId, ...]
+
+
+class MissedTime(Value):
+    """The `people` who stay away from one dated candidate of a winner."""
+
+    issue: str
+    candidate: str
+    people: tuple[PersonId, ...]
+
+
+# --- What a room finds about a plan, as its journal stores it. Readers get `parley.rooms.public`.
+
+
+class Blocker(Value):
+    """People's objections keep the item with the ID `item` from being accepted. It does not say whose, or how many."""
+
+    item: str
+    cause: Literal["constraint", "unavailable", "opposed"]
+
+
+class Suggestion(Value):
+    """An LLM's change to the item with the ID `item` or, without one, an addition to the plan.
+
+    Attributes:
+        sources: The IDs of the quotes and of the project context that call for it.
+    """
+
+    item: str | None = None
+    text: str
+    sources: tuple[str, ...] = ()
+
+
+class PlanAdvice(Value):
+    """How to revise a plan. `digest` hashes all that the LLM read, so that it is not asked the same twice."""
+
+    digest: str
+    suggestions: tuple[Suggestion, ...]

@@ -1,0 +1,229 @@
+"""What a room decides. A proposal has issues, each issue has candidates, and an option chooses among them."""
+
+from collections.abc import Iterable
+from datetime import datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
+from pydantic import AwareDatetime, Field
+
+from parley.attributes import RoomRules, Topic
+from parley.context import Precedent, ProjectContext
+from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
+from parley.issues import Issue
+from parley.issues.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
+from parley.issues.base import ListIssue
+from parley.issues.plan import Plan, PlanIssue
+from parley.options import Candidate, Choice, Option
+from parley.records import Value
+from parley.rooms.debate import Message
+from parley.schedule import MAX_SITTING, Interval, Period, span_hours
+
+_MAX_COMPARED_TASKS = 8
+
+NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
+"""Stands in for a journal ID where a check rests only on the clock in the person's time zone."""
+
+AWAKE = (time(7), time(23))
+_MAX_OVERRUN = timedelta(hours=2)
+
+
+class Proposal(Value):
+    """A room's question, as it is sent to every twin.
+
+    Attributes:
+        asked_at: When the room opened.
+        context: The project's notes, oldest first, and then its title. All members may see them.
+        description: What the project is about.
+        project_context: The rules that the project's context sets for this question.
+        topics: What it counted as being about when it opened. `parley.rooms.topics.find_topics` includes later options.
+        has_fixed_topics: The opener gave the topics, so later options add none.
+        names: Display names by person ID.
+        hours: The most hours of tasks that each person may be assigned.
+        is_secret: It is put to a secret poll.
+        opened_by: The signed-in person who opened the room.
+        optional: The participants who need not attend.
+        admits_guests: People outside the project may read the room, so nothing is written from what only members know.
+        mediated: The mediator's proposal. Its new candidates are among those of the `issues`.
+        messages: The part of the debate that the twin is given, oldest first. Never stored.
+    """
+
+    id: ProposalId
+    room: RoomId
+    project: ProjectId
+    question: str
+    issues: tuple[Issue, ...]
+    participants: tuple[PersonId, ...]
+    asked_at: AwareDatetime
+    timezone: str = "UTC"
+    context: tuple[str, ...] = ()
+    description: str = Field(default="", exclude_if=lambda text: not text)
+    project_context: ProjectContext = ProjectContext()
+    topics: tuple[Topic, ...] = ()
+    has_fixed_topics: bool = False
+    names: dict[PersonId, str] = Field(default_factory=dict)
+    hours: dict[PersonId, float] = Field(default_factory=dict)
+    rules: RoomRules = RoomRules()
+    is_secret: bool = False
+    opened_by: PersonId | None = None
+    optional: tuple[PersonId, ...] = ()
+    admits_guests: bool = False
+    mediated: Option | None = None
+    messages: tuple[Message, ...] = ()
+
+    @property
+    def background(self) -> tuple[str, ...]:
+        """What an LLM that writes for the room may know of the project: its description, and the rules that apply."""
+        if self.admits_guests:
+            return ()
+        rules = (rule.quote for rule in self.project_context.rules if rule.issues)
+        return tuple(filter(None, (self.description, *rules)))
+
+    def with_context(self, context: ProjectContext) -> "Proposal":
+        """Return a copy with another project context."""
+        return self.replace(project_context=context)
+
+    def get_name(self, person: str) -> str:
+        """Return the display name for a person ID, or the capitalised ID if there is none."""
+        return self.names.get(person) or person.capitalize()
+
+    def list_heard(self) -> list[dict[str, str]]:
+        """Return the `messages` as an LLM gets them, each with who it is `from`."""
+        heard = []
+        for message in self.messages:
+            name = self.get_name(message.person)
+            heard.append({"from": f"{name}'s twin" if message.by_twin else name, "text": message.text})
+        return heard
+
+    def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
+        """Return the candidate with this ID in the issue with this name, or None."""
+        listed = (each for one in self.issues if one.name == issue for each in one.candidates)
+        return next((each for each in listed if each.id == candidate), None)
+
+    def list_labels(self) -> list[str]:
+        """Return the tasks, and the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
+        labels = [each.label for issue in self.lists for each in issue.candidates]
+        return labels + [task.name for task in self.tasks]
+
+    def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
+        """Return the candidates of an option, each with its issue."""
+        chosen = {choice.issue: choice.candidates for choice in option.choices}
+        return [(issue, candidate) for issue in self.issues for candidate in chosen.get(issue.name, ())]
+
+    @property
+    def tasks(self) -> tuple[AssignmentIssue, ...]:
+        """The issues that give work to one person. They are solved together."""
+        return tuple(issue for issue in self.issues if isinstance(issue, AssignmentIssue))
+
+    @property
+    def period(self) -> Period | None:
+        """The days over which its tasks are planned, if they get dates."""
+        periods = [task.period for task in self.tasks if task.period]
+        if not periods:
+            return None
+        return Period(start=min(each.start for each in periods), end=max(each.end for each in periods))
+
+    @property
+    def is_left_to_solver(self) -> bool:
+        """Whether its tasks get one plan and no vote between splits, because they have dates or are too many."""
+        return self.period is not None or len(self.tasks) > _MAX_COMPARED_TASKS
+
+    @property
+    def lacks_period(self) -> bool:
+        """Whether its tasks have an order, which it takes dates to show."""
+        return any(task.after and not (task.period or task.is_fixed) for task in self.tasks)
+
+    @property
+    def shared_issues(self) -> tuple[Issue, ...]:
+        """The issues other than tasks, whose result is the same for everybody."""
+        return tuple(issue for issue in self.issues if not isinstance(issue, AssignmentIssue))
+
+    @property
+    def lists(self) -> tuple[ListIssue, ...]:
+        """The issues whose candidates are judged one by one."""
+        return tuple(issue for issue in self.issues if isinstance(issue, ListIssue))
+
+    @property
+    def plan(self) -> Plan | None:
+        """The plan that the room reviews, if it is such a room."""
+        return next((issue.plan for issue in self.issues if isinstance(issue, PlanIssue)), None)
+
+    @property
+    def first_version(self) -> str | None:
+        """The room of its plan's first version, or None if it has no plan."""
+        return (self.plan.first_version or self.room) if self.plan else None
+
+    @property
+    def open_issues(self) -> tuple[Issue, ...]:
+        """The issues to which twins may add candidates."""
+        return tuple(issue for issue in self.issues if issue.is_open(self.rules))
+
+    @property
+    def counting_note(self) -> str:
+        """How the result comes about, if all issues say the same. Empty for a vote between whole options."""
+        notes = {issue.counting_note for issue in self.issues}
+        return notes.pop() if len(notes) == 1 else ""
+
+    def list_replaced(self, overturned: Iterable[Precedent]) -> tuple[str, ...]:
+        """Return the rooms whose whole result it replaces: a plan's first version, or those of these precedents."""
+        if self.plan and self.plan.first_version:
+            return (self.plan.first_version,)
+        return tuple(each.room for each in overturned if each.room and each.item is None)
+
+    def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
+        """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""
+        chosen, work = {x.issue: x.dates for x in choices if x.dates and x.candidates[0].id == person}, []
+        for task in (each for each in self.tasks if each.name in chosen):
+            if not task.is_fixed:
+                work.append((chosen[task.name], task.hours or ASSUMED_TASK_HOURS))
+            elif task.hours and self.period:
+                work.append((self.period, task.hours))
+        return work
+
+    def list_over_budget(self) -> list[Candidate]:
+        """Return the candidates that cost more than the budget of their issue."""
+        return [each for issue in self.lists for each in issue.candidates if not issue.is_affordable(each)]
+
+    def format_question(self, issue: Issue) -> str:
+        """Return the question, followed by the issue's name if there are several issues."""
+        return self.question if len(self.issues) < 2 else f"{self.question} ({issue.name})"
+
+    def with_issues(self, issues: Iterable[Issue]) -> "Proposal":
+        """Return the proposal with these issues instead."""
+        return self.replace(issues=tuple(issues))
+
+    def close(self, issues: Iterable[Issue]) -> "Proposal":
+        """Return the proposal with those of `issues` that have candidates, and with none of them open."""
+        rules = self.rules.replace(other_options_welcome=False)
+        return self.replace(issues=tuple(each for each in issues if each.candidates), rules=rules)
+
+    def may_miss(self, person: str, issue: Issue) -> bool:
+        """Return whether a time may be chosen at which the person is not free. Nobody may miss their own task."""
+        return person in self.optional and issue.subject_kind != "task"
+
+
+def format_option(option: Option, issues: Iterable[Issue]) -> str:
+    """Return an option's label with the names of its tasks: "website: Zoe · Adam keeps the books"."""
+    by_name = {issue.name: issue for issue in issues}
+    labels: list[str] = []
+    for choice in option.choices:
+        issue = by_name.get(choice.issue)
+        labels.append(issue.describe_choice(choice) if issue else choice.label)
+    return " · ".join(labels)
+
+
+def list_sittings(candidate: Candidate, proposal: Proposal) -> list[Interval]:
+    """List a candidate's times, without days and stays. A bare "at 11:00" is placed on the day of the question."""
+    zone = ZoneInfo(proposal.timezone)
+    times = candidate.list_times(zone, proposal.asked_at)
+    if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
+        times = [span_hours(proposal.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
+    return [each for each in times if each.end - each.start <= MAX_SITTING]
+
+
+def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: ZoneInfo) -> list[Interval]:
+    """Return the times that start outside these local hours, or run on for two hours or more after them."""
+
+    def is_inside(at: datetime) -> bool:
+        return hours[0] <= at.astimezone(zone).time() < hours[1]
+
+    return [x for x in times if not (is_inside(x.start) and is_inside(max(x.start, x.end - _MAX_OVERRUN)))]

@@ -1,0 +1,421 @@
+"""What readers get of a room. `negotiation.visibility` builds these types, and a field that they lack stays private."""
+
+from collections.abc import Iterable
+from datetime import date, datetime
+from typing import Literal, Self
+
+from pydantic import ConfigDict, Field
+
+from parley.attributes import RoomRules
+from parley.context import ContextCheck, ContextCitation, ProjectContext
+from parley.errors import ErrorCode, LlmFailure
+from parley.issues import Issue
+from parley.issues.plan import Plan
+from parley.options import Option
+from parley.profile.estimates import Basis
+from parley.records import Value
+from parley.rooms.ballots import ObjectionKind
+from parley.rooms.config import CloseReason, Mode, ReadBy, RoomStatus
+from parley.rooms.debate import Message, MessageKind, Section, SpeakingMode
+from parley.rooms.outcomes import IneligibleReason, Outcome, PendingReason, Question, Turnout
+from parley.rooms.results import Rule
+
+PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
+BlockCause = Literal["opposed", "constraint", "unavailable", "decision", "context"]
+
+SectionName = Literal[Section, "positions", "open_points", "notes"]
+
+
+class Public(Value):
+    """A record for readers. It inherits no fields from its sealed counterpart, and a default never reveals anything."""
+
+    model_config = ConfigDict(json_schema_serialization_defaults_required=True)
+
+    @classmethod
+    def pick(cls, source: Value) -> Self:
+        """Take the fields that this class declares, at every level, from a record that the reader may see."""
+        return cls.model_validate(source, from_attributes=True)
+
+    @classmethod
+    def pick_each(cls, sources: Iterable[Value]) -> tuple[Self, ...]:
+        """Apply `pick` to several records."""
+        return tuple(map(cls.pick, sources))
+
+
+class PublicMessage(Public):
+    """A position, reply or comment.
+
+    Attributes:
+        author: The ID of who speaks or is spoken for.
+        voice: Who chose the words.
+        label: The speaker in words, such as "Ana" or "Ana's twin".
+        is_yours: The reader or their twin said it, so they may withdraw it.
+        is_withdrawn: Its author has taken it back, so it has no text.
+    """
+
+    id: str
+    author: str
+    voice: Literal["person", "twin", "planner"]
+    label: str
+    kind: MessageKind
+    text: str = ""
+    replies_to: str | None = None
+    is_yours: bool = False
+    is_withdrawn: bool = False
+
+    def describe(self) -> str:
+        """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
+        return f"{self.label}: " + "\n    ".join(["(withdrawn)"] if self.is_withdrawn else self.text.splitlines())
+
+
+class OwnPart(Public):
+    """The reader's position and confidential note. What is not posted goes only to the mediator."""
+
+    mode: SpeakingMode
+    position: PublicMessage | None
+    is_posted: bool
+    note: str
+
+
+def publish_message(message: Message, name: str, reader: str | None, *, is_withdrawn: bool = False) -> PublicMessage:
+    """Return a message under its person's `name`, for the person with the ID `reader`."""
+    return PublicMessage(
+        id=message.id,
+        author=message.person,
+        voice="twin" if message.by_twin else "person",
+        label=f"{name}'s twin" if message.by_twin else name,
+        kind=message.kind,
+        text="" if is_withdrawn else message.text,
+        replies_to=None if is_withdrawn else message.replies_to,
+        is_yours=message.person == reader,
+        is_withdrawn=is_withdrawn,
+    )
+
+
+class PublicObjection(Public):
+    """One of the reader's own objections, or a dislike that a twin may tell the group in these `words`."""
+
+    person: str
+    kind: ObjectionKind
+    words: str = ""
+
+
+class PublicQuote(Public):
+    """What a twin may tell the group for its person."""
+
+    person: str
+    text: str
+
+
+class ItemFinding(Public):
+    """The result for one item. If it does not block, its `objections` are a minority's, or still to be confirmed."""
+
+    item: str = Field(description="The item's ID.")
+    label: str
+    blocks: bool = Field(description="It prevents acceptance. The same for every reader.")
+    causes: tuple[BlockCause, ...] = ()
+    summary: str = Field(default="", description="Why it blocks, or what is to be checked.")
+    objections: tuple[PublicObjection, ...] = ()
+    citations: tuple[ContextCheck, ...] = Field(default=(), description="The context that it breaks, or may break.")
+    change: str = Field(default="", description="What to write instead.")
+
+
+class Omission(Public):
+    """What members want or a decision requires, and the plan lacks. It does not block."""
+
+    text: str = Field(description="What to add.")
+    quotes: tuple[PublicQuote, ...] = ()
+    citations: tuple[ContextCitation, ...] = ()
+
+
+class PlanReview(Plan):
+    """A plan, and its review."""
+
+    room_id: str
+    title: str
+    status: PlanStatus = "in_review"
+    findings: tuple[ItemFinding, ...] = Field(default=(), description="One for each item, once they are counted.")
+    omissions: tuple[Omission, ...] = ()
+    explanation: str = Field(default="", description="The headline and the open points of the room's record.")
+    report: tuple[str, ...] = Field(default=(), description="The findings and omissions as lines of text.")
+
+
+class RecordSection(Public):
+    """Statements in plain text, under a heading."""
+
+    name: SectionName
+    title: str
+    lines: tuple[str, ...]
+
+
+class DecisionRecord(Public):
+    """What a room decided and why. It holds nothing that only its reader may know.
+
+    Attributes:
+        byline: The date and the participants.
+        headline: Any crossed red line, then the result and how firm it is, or what leads and what the room waits for.
+        count: One line on the ballots. Empty if none are counted.
+        written_by: Who wrote the sections. Code always writes `open_points` and `notes`.
+    """
+
+    question: str
+    status: RoomStatus
+    byline: str
+    headline: str
+    count: str = ""
+    sections: tuple[RecordSection, ...] = ()
+    written_by: Literal["mediator", "code"] = "code"
+
+
+class PublicVeto(Public):
+    """Why the reader cannot accept an option."""
+
+    kind: Literal["dealbreaker", "calendar"]
+    evidence_id: str
+
+
+class PublicRating(Public):
+    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_constraints`."""
+
+    option: str
+    score: float
+    confidence: float
+    basis: Basis
+    evidence: tuple[str, ...]
+    veto: PublicVeto | None
+    unknown_constraints: tuple[str, ...]
+
+
+class PublicBallot(Public):
+    """The reader's ballot as it was counted. An `own` ballot includes their own vote or answer."""
+
+    person: str
+    ratings: tuple[PublicRating, ...]
+    own: bool
+
+
+class OptionTotal(Public):
+    """All ballots on one option. `mean_score` (0 to 5) is rounded to `step`, or None if it reveals one."""
+
+    option: str
+    ruled_out: bool
+    mean_score: float | None = None
+    step: float = 0
+
+
+class GridCell(Public):
+    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
+
+    score: float
+    answer: Literal["yes", "if_need_be", "no"] | None
+
+
+class GridRow(Public):
+    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole."""
+
+    issue: str
+    option: str
+    label: str
+    votes: dict[str, GridCell]
+    yes: int
+    if_need_be: int
+    no: int
+
+
+class VoteGrid(Public):
+    """Who answered what by hand, in a public poll."""
+
+    voters: tuple[str, ...]
+    rows: tuple[GridRow, ...]
+
+
+class PublicAbsence(Public):
+    """A twin's failure to cast a ballot."""
+
+    person: str
+    code: ErrorCode
+    reason: str
+
+
+class PublicPendingCheck(Public):
+    """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
+
+    kind: PendingReason
+    person: str | None
+
+
+class PublicIneligible(Public):
+    """A candidate of `issue` that cannot win, or a whole option if that is empty."""
+
+    issue: str
+    id: str
+    label: str
+    reason: IneligibleReason
+
+
+class PublicTally(Public):
+    """How the count was made: from `present` ballots, of which `quorum` are required."""
+
+    rule: Rule
+    absences: tuple[PublicAbsence, ...]
+    quorum: int
+    present: int
+    seed: int
+    config_hash: str
+
+
+class PublicMember(Public):
+    """The result for one item of a `subset` issue. An `optional` one is offered to those who want it."""
+
+    issue: str
+    id: str
+    label: str
+    status: Literal["in", "optional", "out"]
+
+
+class PublicAttendance(Public):
+    """An option that is possible without those who `cannot_come`. If it `misses_others`, they are not named."""
+
+    option: str
+    label: str
+    cannot_come: tuple[str, ...]
+    misses_others: bool
+
+
+class TaskShare(Public):
+    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
+
+    person: str
+    name: str
+    tasks: tuple[str, ...]
+    hours: float | None = None
+
+
+class DatedTask(Public):
+    """A task that `person` does from `start` to `end`, both included, once the tasks in `after` are finished."""
+
+    task: str
+    person: str
+    name: str
+    hours: float | None = None
+    start: date
+    end: date
+    after: tuple[str, ...] = ()
+
+
+class PublicResult(Public):
+    """The result of one round, as typed values. The record has it in words.
+
+    Attributes:
+        provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
+        best_guess: Plausible errors in the twins' guesses would change the winner.
+        questions: What the round asked the reader.
+        ruled_out: The labels of what is not possible for somebody.
+        best_attended: If no time suits everybody, what the organiser may accept. The winner is then `accepted`.
+    """
+
+    round: int
+    outcome: Outcome
+    winner: Option | None
+    certificate: PublicTally
+    turnout: Turnout | None = None
+    provisional: bool = False
+    best_guess: bool = False
+    pending: tuple[PublicPendingCheck, ...] = ()
+    llm_failure: LlmFailure | None = None
+    questions: tuple[Question, ...] = ()
+    members: tuple[PublicMember, ...] = ()
+    ruled_out: tuple[str, ...] = ()
+    ineligible: tuple[PublicIneligible, ...] = ()
+    best_attended: tuple[PublicAttendance, ...] = ()
+    accepted: PublicAttendance | None = None
+    context: tuple[ContextCheck, ...] = ()
+    tasks: tuple[TaskShare, ...] = ()
+    timeline: tuple[DatedTask, ...] = ()
+
+
+class PublicProposal(Public):
+    """The question as it was asked. `names` and the opener's limits on `hours` are by person ID."""
+
+    id: str
+    room: str
+    project: str
+    question: str
+    issues: tuple[Issue, ...]
+    participants: tuple[str, ...]
+    optional: tuple[str, ...]
+    asked_at: datetime
+    timezone: str
+    context: tuple[str, ...]
+    project_context: ProjectContext
+    names: dict[str, str]
+    hours: dict[str, float]
+    rules: RoomRules
+    admits_guests: bool
+
+
+class PublicConfig(Public):
+    """The terms with which a room was opened, and what the server added to them."""
+
+    proposal: PublicProposal
+    title: str
+    names: dict[str, str]
+    opened_by: str | None
+    open_to_members: bool
+
+    mode: Mode
+    rule: Rule
+    seed: int
+    quorum: int
+    has_fixed_quorum: bool
+    expected: int | None
+    optional: tuple[str, ...]
+
+    wait_for_people: bool
+    confirm: bool
+    answer_s: float
+    deadline_s: float
+
+    model: str | None
+    read_by: ReadBy
+    unused: tuple[str, ...]
+    redacted_from: str | None
+
+
+class Frame(Public):
+    """An event of a room: it has `opened`, a `pass` has begun, or that pass has ended with its `text`, if any."""
+
+    at: datetime
+
+
+class MessageFrame(Frame, PublicMessage):
+    """A position, reply or comment. It replaces one with the same ID, and a position replaces its person's last."""
+
+
+class SubmissionFrame(Frame):
+    """An input that counts from the next round. `person` is None if the reader may not know.
+
+    The kinds `withdrawal` and `guests` can hide several texts, so read the room again after them.
+    """
+
+    kind: str
+    person: str | None
+
+
+class RoundFrame(Frame):
+    """A recount of the submissions so far."""
+
+    number: int
+
+
+class ResultFrame(Frame, PublicResult):
+    """The result of a round. It is a decision only if `closed_by` is set."""
+
+    closed_by: CloseReason | None = None
+
+
+class FailureFrame(Frame):
+    """An internal error, by its code and the exception's type."""
+
+    code: str
+    error: str

@@ -1,0 +1,136 @@
+"""Find out from the tables whether a room is about food, and whether it is about a place or an activity."""
+
+from collections.abc import Iterable
+from functools import lru_cache
+from itertools import chain
+
+from parley.attributes import TOPICS, Topic
+from parley.issues import Issue
+from parley.issues.plan import PlanIssue
+from parley.options import Candidate
+from parley.rooms.proposals import Proposal
+from parley.text.labels import (
+    MEALS,
+    OUTINGS,
+    TRIPS,
+    categorise_terms,
+    find_categories,
+    find_issue_categories,
+    read_heading,
+    read_label,
+)
+from parley.text.tables import load_tables
+
+
+def find_topics(proposal: Proposal) -> tuple[Topic, ...]:
+    """Return what a room counts as being about.
+
+    Topics that its opener gave are final. Otherwise a later option can add a topic, but never remove one.
+    """
+    if proposal.has_fixed_topics:
+        return proposal.topics
+    if not proposal.shared_issues:  # nobody eats or visits a task
+        return ()
+    found = {*proposal.topics, *_read_question(proposal.question)}
+    for issue in proposal.issues:
+        found |= _read_issue(issue, proposal.question)
+    if "food" in found and _may_be_restaurants(proposal):
+        found.add("place")
+    return tuple(topic for topic in TOPICS if topic in found)
+
+
+def find_topics_by_issue(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
+    """Return the topics of each issue, by its name.
+
+    Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own.
+    """
+    topics = find_topics(proposal)
+    own = {issue.name: _read_issue(issue, proposal.question).intersection(topics) for issue in proposal.issues}
+    found = dict[str, tuple[Topic, ...]]()
+    for issue in proposal.issues:
+        elsewhere = set(chain(*own.values())) - own[issue.name] if own[issue.name] else set()
+        if "food" in own[issue.name] and not any(map(_is_dish, _list_options(issue))):
+            elsewhere.discard("place")
+        found[issue.name] = tuple(topic for topic in topics if topic not in elsewhere)
+    return found
+
+
+@lru_cache(maxsize=4096)
+def _read_question(question: str) -> frozenset[Topic]:
+    """What follows "for" is only the occasion: "A name for the quiz team" does not ask for an activity."""
+    heading = read_heading(question)
+    asked, _, _ = heading.partition(" for ")
+    topics = _select_topics(find_categories(heading)) | _read_name(asked)
+    if _names_dish(heading):
+        topics.add("food")
+    return frozenset(topics)
+
+
+def _read_issue(issue: Issue, question: str) -> set[Topic]:
+    if issue.subject_kind == "task":
+        return set()
+    topics = set[Topic](() if isinstance(issue, PlanIssue) else _read_question(issue.name))
+    for option in _list_options(issue):
+        attributes = option.attributes
+        topics |= _select_topics(attributes.categories) | _read_name(option.description)
+        if attributes.diets or _is_dish(option):
+            topics.add("food")
+        if attributes.access:
+            topics.add("place")
+    asked = find_issue_categories(issue.name, question)
+    if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
+        topics.discard("food")
+    return topics
+
+
+@lru_cache(maxsize=4096)
+def _read_name(text: str) -> frozenset[Topic]:
+    """Only a term that ends a phrase says what something is: "Hyde Park" is a park, but "park fees" are not."""
+    tables, label = load_tables(), read_label(text)
+    if label.is_prose:
+        return frozenset()
+    barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}
+    topics = set[Topic]()
+    for part in label.parts:
+        for term in () if part.phrase.doubtful else part.phrase.terms[-1:]:
+            # "Sage" and "mint" may well be colours, and say little about a meal if they are not.
+            if tables.sections[term] != "ingredient" or tables.is_tracked(term):
+                topics |= _select_topics(categorise_terms([term]))
+    for part in label.parts[1:]:  # details such as "upstairs" or "no lift"
+        stated = part.contents.certain.union(*(tables.expand(term).certain for term in part.phrase.absent))
+        if stated & barriers:
+            topics.add("place")
+    return frozenset(topics)
+
+
+def _may_be_restaurants(proposal: Proposal) -> bool:
+    """Whether there are options, and none of them is known to be something to eat."""
+    options = list(chain(*map(_list_options, proposal.issues)))
+    return bool(options) and not any(map(_is_dish, options))
+
+
+def _list_options(issue: Issue) -> list[Candidate]:
+    if issue.subject_kind == "task":
+        return []
+    return [each for each in issue.list_subjects() if not each.is_only_a_time(issue.subject_kind)]
+
+
+def _is_dish(option: Candidate) -> bool:
+    text = ", ".join((option.description, *option.attributes.contains))
+    is_stated = _select_topics(option.attributes.categories) == {"food"}
+    return is_stated or _names_dish(text) or _read_name(text) == {"food"}
+
+
+@lru_cache(maxsize=4096)
+def _names_dish(text: str) -> bool:
+    return any(load_tables().sections[term] == "dish" for term in read_label(text).terms)
+
+
+def _select_topics(categories: Iterable[str]) -> set[Topic]:
+    topics = set[Topic]()
+    for category in categories:
+        if category in MEALS:
+            topics.add("food")
+        elif category in OUTINGS:
+            topics.add("place")
+    return topics

@@ -1,0 +1,1 @@
+"""What the machine provides: processes, downloads, local models, logging and concurrency."""

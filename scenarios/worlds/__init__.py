@@ -1,1 +1,0 @@
-"""Generated groups whose true utilities are known, for studies."""

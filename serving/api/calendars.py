@@ -1,0 +1,61 @@
+"""Calendars: one room as an .ics file, and a person's decisions as a secret feed."""
+
+import asyncio
+from typing import Annotated
+
+from pydantic import Field
+
+from memory.notifications.subscriptions import CalendarFeedStore
+from parley.errors import RequestError
+from serving.api.operation import operation, route
+from serving.api.schema import Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC, in_room, is_self
+from serving.notifications.calendar_events import FeedEvent, RoomCalendar, render_icalendar
+from serving.room_index import load_listed_room, query_rooms
+from serving.services import Services
+
+
+class CalendarFeed(Schema):
+    """A calendar subscription."""
+
+    url: str = Field(description="Shown only once. Anybody who has it can read the feed.")
+
+
+@route("GET /rooms/{id}.ics", errors=[404, 409])
+@operation(in_room("id"))
+async def get_room_calendar(services: Services, access: Access, id: Uid) -> bytes:
+    """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
+    if not (events := RoomCalendar(await load_listed_room(services.adapters.journal, id)).list_events()):
+        advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
+        raise RequestError("The room has not decided on a time.", 409, advice)
+    return await asyncio.to_thread(render_icalendar, events)
+
+
+@route("POST /people/{uid}/calendar-feed", status=201, errors=[404])
+@operation(is_self("uid"))
+async def create_calendar_feed(services: Services, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
+    """Create a secret feed URL for a person's decisions, revoking any earlier one."""
+    await services.adapters.registry.get_person(uid)
+    secret = await CalendarFeedStore(services.adapters.postgres).renew(uid)
+    return CalendarFeed(url=f"{base_url}/calendar/{secret}.ics")
+
+
+@route("DELETE /people/{uid}/calendar-feed", status=204, errors=[404])
+@operation(is_self("uid"))
+async def revoke_calendar_feed(services: Services, access: Access, uid: Uid) -> None:
+    """Revoke a person's feed URL."""
+    await services.adapters.registry.get_person(uid)
+    await CalendarFeedStore(services.adapters.postgres).revoke(uid)
+
+
+@route("GET /calendar/{secret}.ics", errors=[404])
+@operation(PUBLIC)
+async def get_calendar_feed(services: Services, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
+    """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+    if (person := await CalendarFeedStore(services.adapters.postgres).find_owner(secret)) is None:
+        raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
+    events: list[FeedEvent] = []
+    for room in await query_rooms(services.adapters.journal, "feed_rooms", person=person):
+        events += RoomCalendar(room).list_events(person)
+    return await asyncio.to_thread(render_icalendar, events, "Parley")

@@ -1,0 +1,399 @@
+"""Operations to chat with a twin."""
+
+import asyncio
+import logging
+import uuid
+from collections.abc import AsyncGenerator, AsyncIterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import aclosing
+from datetime import datetime
+from textwrap import shorten
+from typing import Literal, NamedTuple, Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.chat.retraction import build_edit_event
+from actors.chat.tool_calls import parse_call
+from actors.chat.workspace import OWNER_TOOLS
+from actors.twin import Twin
+from actors.twin_chat import make_answer_channel
+from ingestion.events.normalise import ChatTurnInput, build_message_event
+from memory.journal.listings import ChatSessionPreview, Listings
+from parley.chat import Answer, AnswerKind, PageLink, RecordedEntry
+from parley.clock import next_timestamp
+from parley.cost import Cost
+from parley.decisions import ExplainedDecision
+from parley.errors import RequestError, TwinError
+from parley.events.chat import ButtonCall, ChatTurn, MessageSent
+from parley.events.room import ResultReached
+from parley.identity import (
+    PersonId,
+    ProjectId,
+    SessionId,
+    derive_id,
+    is_planner_id,
+    make_chat_key,
+    make_planner_id,
+    new_transaction,
+    parse_owner,
+    twin_address,
+)
+from parley.journal import StoredEvent, select_events
+from parley.llm.cause import bind_cause
+from parley.profile.extraction import Author
+from parley.records import Evidence
+from parley.system.log import bind_scope
+from parley.text.quotation import quote_text
+from serving.api.decisions import explain_decisions
+from serving.api.operation import operation, route
+from serving.api.projects import require_member
+from serving.api.schema import FreeText, Limit, Offset, Problem, Schema, StreamEvent, Uid
+from serving.auth.access import Access
+from serving.auth.payers import build_request_cause
+from serving.auth.rules import can_ask_twin, if_present, in_project, in_room, is_self
+from serving.auth.tokens import Caller
+from serving.room_index import load_listed_room
+from serving.services import Services
+
+_CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
+log = logging.getLogger(__name__)
+
+_DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
+_MAX_EXPLAINED = 3  # An answer that cites more is a list.
+_MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
+_EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
+
+
+class ToolIn(Schema):
+    """A direct call of one of the twin's tools."""
+
+    name: str = Field(description=f"One of: {', '.join(tool.get_name() for tool in OWNER_TOOLS)}.")
+    arguments: dict[str, FreeText | list[FreeText] | bool | None] = Field(default_factory=dict)
+
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
+        parse_call(self.name, self.arguments)
+        return self
+
+
+class ChatIn(Schema):
+    """A message to a twin."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"message": "Is there anything you can't eat?"}]})
+    message: FreeText = Field(min_length=1, max_length=8_000)
+    session_id: SessionId = Field("default", description="The conversation that the message continues.")
+    message_id: SessionId | None = Field(None, description="Set it to make retries safe. Generated if omitted.")
+    asker: PersonId | None = Field(None, description="Who is asking, if not the twin's person. Ignored with a token.")
+    project: ProjectId | None = Field(None, description="The project that the conversation is about, if any.")
+    tool: ToolIn | None = Field(default=None, description="Run this tool; `message` is only its label. Not for guests.")
+
+
+class AnswerDetails(Schema):
+    """How a chat answer was made, and what the message changed."""
+
+    kind: AnswerKind | None = Field(
+        None,
+        description="`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not "
+        "answer the question; `unknown`; only what was `recorded`; or the result of a `command`.",
+    )
+    evidence: list[Evidence]
+    missing_sources: list[str]
+    recorded: list[RecordedEntry] = Field([], description="The profile entries that the message added or ended.")
+    importing: bool = Field(False, description="An import of yours was still running.")
+    pick_list: list[str] = Field(default=[], description="Numbered lines of the answer. Send a number to pick one.")
+    links: list[PageLink] = Field(default=[], description="The rooms that it is about, and pages to go on from.")
+
+
+class ChatOut(AnswerDetails):
+    """A twin's stored answer."""
+
+    message_id: str
+    answer: str
+    reasons: str = Field("", description="The end of `answer` that explains decisions. The chat does not keep it.")
+    cost: Cost = Cost()
+
+
+class ChatToken(Schema):
+    """A provisional piece of an answer."""
+
+    text: str
+
+
+class TurnOut(Schema):
+    """One message of a chat session."""
+
+    message_id: str
+    role: Literal["person", "twin"]
+    content: str
+    at: datetime
+    evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
+    pick_list: list[str] = Field(default=[])
+    links: list[PageLink] = Field(default=[])
+
+
+class ChatThread(NamedTuple):
+    """Where a message goes: the UID of the twin's person, the sender's UID or planner ID, and the session."""
+
+    twin: str
+    sender: str
+    session_id: str
+
+
+@operation(can_ask_twin("uid"))
+async def check_twin(services: Services, access: Access, uid: Uid) -> None:
+    """Check that a twin exists and that the caller may ask it, before a conversation begins."""
+    await services.adapters.registry.get_person(uid)
+
+
+@route("POST /twin/{uid}/chat", errors=[404, 409, 502], streams=True, core=True)
+@operation(_CAN_CHAT)
+async def send_message(services: Services, access: Access, uid: Uid, body: ChatIn) -> ChatOut:
+    """Send a message to a twin. The message is stored before the answer begins.
+
+    The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
+    evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
+    """
+    thread = await resolve_thread(uid, body, access)
+    return await fetch_answer(thread, await store_message(thread, body, services), services, access)
+
+
+@operation(_CAN_CHAT)
+async def stream_message(services: Services, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
+    """Store a message for a twin, and return the events of its answer."""
+    thread = await resolve_thread(uid, body, access)
+    return stream_answer(thread, await store_message(thread, body, services), services, access)
+
+
+async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
+    """Decide as whom the caller writes to `uid`'s twin. Each guest gets a separate session.
+
+    Args:
+        as_guest: A caller with the person's own rights asks as a planner of the person's projects. A program that
+            holds those rights is still not the person, so what it says must not reach their profile.
+
+    Raises:
+        RequestError: Such a caller names a project of which the person is not a member (404).
+    """
+    caller, has_own_rights = access.caller, access.may_speak_as(uid)
+    if has_own_rights and not as_guest:
+        named = message.asker if caller.owner else None
+        return ChatThread(uid, named or uid, message.session_id)
+    projects = await access.list_projects()
+    shared = [each for each in projects if uid in each.members and message.project in (None, each.id)]
+    asker, session = make_planner_id(each.id for each in shared), message.session_id
+    if not has_own_rights:
+        session = derive_id("session", caller.subject, session).hex
+        if caller.person and all(caller.person in each.members for each in shared):
+            asker = caller.person
+    elif message.project and not shared:
+        raise RequestError(f"{uid} is not in the project {message.project}.", 404, "Name another project, or none.")
+    return ChatThread(uid, asker, f"guest-{session}")
+
+
+async def store_message(thread: ChatThread, body: ChatIn, services: Services, replaces: Sequence[str] = ()) -> str:
+    """Validate the sender and the project, append the message to the journal, and return its ID.
+
+    Args:
+        replaces: The journal IDs of the events that an edited message retracts.
+    """
+    adapters, uid, asker = services.adapters, thread.twin, thread.sender
+    message_id = body.message_id or uuid.uuid4().hex
+    person = await adapters.registry.get_person(uid)
+    if body.project is not None:
+        await require_member(services, uid, body.project)
+    if asker != uid and not is_planner_id(asker):
+        await adapters.registry.get_person(asker)
+    role = "person" if asker == uid else "guest"
+    if body.tool and role == "guest":
+        raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
+    await _check_message_id(thread, body, services)
+    last, at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
+    turn = ChatTurnInput(
+        person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
+        role=role,
+        sender=asker,
+        session_id=thread.session_id,
+        message_id=message_id,
+        turn=last + 1,
+        content=body.message,
+        said_at=next_timestamp(adapters.clock, at),
+        project=body.project,
+        is_edit=bool(replaces),
+        is_follow_up=is_follow_up,
+        tool=_convert_tool(body),
+    )
+    message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_event, turn)
+    events = [message, build_edit_event(message, replaces)] if replaces else [message]
+    transaction = new_transaction()
+    with bind_scope(transaction=transaction, twin=uid):
+        await adapters.journal.append_if_new(events, transaction)
+    await _check_message_id(thread, body, services)
+    return message_id
+
+
+def _convert_tool(body: ChatIn) -> ButtonCall | None:
+    return ButtonCall(name=body.tool.name, arguments=body.tool.arguments) if body.tool else None
+
+
+async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services) -> None:
+    """Raise a 409 if the ID belongs to a message with another text or sender.
+
+    It is called before and after the write, because of two concurrent messages only the first is stored.
+    """
+    if not body.message_id:  # A generated ID cannot collide.
+        return
+    keys = [make_chat_key(thread.session_id, body.message_id, role) for role in ("person", "guest")]
+    found = [await services.adapters.journal.find(twin_address(thread.twin), key) for key in keys]
+    stored = select_events(sorted(filter(None, found), key=lambda turn: turn.version), MessageSent)
+    sent = (body.message, thread.sender, _convert_tool(body))
+    if stored and (stored[0].content, stored[0].sender, stored[0].tool) != sent:
+        raise RequestError(
+            f"message_id {body.message_id!r} is already used in this session", 409, "Give a new message its own id."
+        )
+
+
+async def fetch_answer(thread: ChatThread, message_id: str, services: Services, access: Access) -> ChatOut:
+    """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
+    answer = await _ask_twin(thread, message_id, services, access)
+    return _publish(message_id, answer, await write_reasons(answer, thread.sender, services, access))
+
+
+async def _ask_twin(thread: ChatThread, message_id: str, services: Services, access: Access) -> Answer:
+    """The asker pays. The cause is bound here because a stream outlives its operation."""
+    asker = None if is_planner_id(thread.sender) else thread.sender
+    with bind_cause(build_request_cause(access.caller, asker)):
+        return await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+
+
+def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
+    return ChatOut(
+        message_id=message_id,
+        answer=answer.text + reasons,
+        reasons=reasons,
+        pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
+        **answer.model_dump(exclude={"text", "pick_list", "read"}),
+    )
+
+
+async def stream_answer(
+    thread: ChatThread, message_id: str, services: Services, access: Access
+) -> AsyncGenerator[StreamEvent]:
+    """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
+    channel = make_answer_channel(thread.twin, thread.session_id, message_id)
+    async with services.adapters.streams.subscribe(channel) as tokens:
+        reply = asyncio.create_task(_ask_twin(thread, message_id, services, access))
+        async with aclosing(_read_until_done(reply, tokens)) as received:
+            async for token in received:
+                yield StreamEvent("token", ChatToken(text=token).model_dump())
+        try:
+            answer = await reply
+        except (TwinError, RequestError) as error:
+            yield StreamEvent("error", Problem.from_error(error).model_dump())
+            return
+    reasons = await write_reasons(answer, thread.sender, services, access)
+    if reasons:
+        yield StreamEvent("token", ChatToken(text=reasons).model_dump())
+    yield StreamEvent("done", _publish(message_id, answer, reasons).model_dump(mode="json"))
+
+
+async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
+    """Yield tokens until the reply is complete. Losing Redis ends the tokens but not the reply."""
+    while True:
+        next_token = asyncio.ensure_future(anext(tokens, None))
+        await asyncio.wait({next_token, reply}, return_when=asyncio.FIRST_COMPLETED)
+        if not next_token.done():
+            next_token.cancel()
+            return
+        if (token := next_token.result()) is None:
+            return
+        yield token
+
+
+# --- Add the reasons for the decisions that a chat answer cites, as it is delivered. People can take their words back,
+# and a chat keeps its answers. So these reasons are not stored.
+
+
+async def write_reasons(answer: Answer, sender: str, services: Services, access: Access) -> str:
+    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
+
+    Args:
+        sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.
+    """
+    cited = [each.id for each in answer.evidence if each.source == "decision"]
+    if len(cited) > _MAX_EXPLAINED:
+        return ""
+    if cited and access.caller.owner and not is_planner_id(sender):
+        access = Access(Caller(sender, sender), services.adapters.postgres, services.limiter)
+    text = ""
+    for id in cited:
+        try:
+            text += "".join(map(_word_reasons, await _load_decision(id, services, access)))
+        except RequestError:  # The room is gone, or the caller may no longer read it.
+            continue
+        except TwinError as error:
+            log.warning("an answer lacks the reasons for a decision", exc_info=error)
+            return f"{text}\n\nI could not look up the reasons just now."
+    return text
+
+
+async def _load_decision(id: str, services: Services, access: Access) -> list[ExplainedDecision]:
+    closing = await services.adapters.journal.find_by_id(id)
+    if closing is None or not isinstance(closing.event, ResultReached):
+        return []
+    await access.require(in_room("id"), id=parse_owner(closing.stream))
+    project = (await load_listed_room(services.adapters.journal, parse_owner(closing.stream))).asked.project
+    decided = await services.adapters.decisions.open(project)
+    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], services, access)
+
+
+def _word_reasons(decision: ExplainedDecision) -> str:
+    question = quote_text(shorten(decision.question, _MAX_QUESTION_CHARS, placeholder="…"))
+    if decision.overturned:  # Its record would argue for what no longer holds.
+        return f"\n\nParts of {question} have been replaced. Its room has the reasons of the time."
+    lines = [f"Wording: {quote_text(decision.wording)}"] if decision.wording else []
+    lines += decision.reasons[:_MAX_REASONS]
+    if not lines:
+        return f"\n\nThe record of {question} shows you no reason but the vote."
+    return "\n- ".join([f"\n\nWhy, from the record of {question} (not kept in this chat):", *lines])
+
+
+@route("GET /twin/{uid}/sessions", errors=[404])
+@operation(is_self("uid"))
+async def list_sessions(
+    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+) -> list[ChatSessionPreview]:
+    """List a person's chat sessions with their own twin, most recent first."""
+    await services.adapters.registry.get_person(uid)
+    return await Listings(services.adapters.postgres, limit, offset).list_sessions(uid)
+
+
+@route("GET /twin/{uid}/sessions/{session_id:path}", errors=[404])
+@operation(is_self("uid"))
+async def list_turns(
+    services: Services, access: Access, uid: Uid, session_id: SessionId, limit: Limit = 200, offset: Offset = 0
+) -> list[TurnOut]:
+    """List a chat session's turns, oldest first. `offset` counts back from the newest.
+
+    Guests' turns are excluded.
+    """
+    await services.adapters.registry.get_person(uid)
+    turns = await services.adapters.journal.read_turns(uid, session_id, limit + _EARLIER_TURNS, offset)
+    own = {turn.event.message_id for turn in turns if turn.event.role == "person"}
+    return [
+        _present_turn(turn) for turn in turns[-limit:] if turn.event.message_id in own and turn.event.role != "guest"
+    ]
+
+
+def _present_turn(turn: StoredEvent[ChatTurn]) -> TurnOut:
+    event = turn.event
+    if isinstance(event, MessageSent):
+        return TurnOut(message_id=event.message_id, role="person", content=event.content, at=turn.occurred_at)
+    return TurnOut(
+        message_id=event.message_id,
+        role="twin",
+        content=event.content,
+        at=turn.occurred_at,
+        evidence=list(event.answer.evidence),
+        pick_list=list(event.answer.pick_list.lines) if event.answer.pick_list else [],
+        links=list(event.answer.links),
+    )

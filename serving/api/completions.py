@@ -1,0 +1,400 @@
+"""The /v1 operations, for OpenAI clients such as Open WebUI, LibreChat and the `openai` package."""
+
+import json
+import re
+import uuid
+from collections.abc import AsyncGenerator, Sequence
+from contextlib import aclosing
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Any, Literal, cast
+
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
+
+from actors.twin import Twin
+from parley.errors import RequestError
+from parley.events.imports import EntitiesFound
+from parley.events.twin import PreferenceStated
+from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
+from serving.api.chat import AnswerDetails, ChatIn, ChatOut, fetch_answer, resolve_thread, store_message, stream_answer
+from serving.api.operation import operation, route
+from serving.api.schema import FreeText, Problem, StreamEvent, convert_validation_error
+from serving.auth.access import Access
+from serving.auth.rules import SIGNED_IN, can_ask_model
+from serving.services import Services
+
+_RETRY_WINDOW = timedelta(minutes=10)
+_INSTRUCTION_LENGTH = 600  # Leading characters that are searched for an instruction.
+_TITLE_WORDS, _TAGS, _TAG_LETTERS = 6, 3, 5
+_TASK_OUTPUT = r"\b(?:title|tags|follow.up (?:questions|prompts))\b"
+_CONVERSATION = r"\b(?:this|the|our|following|above|past) (?:\w+ )?(?:conversation|chat|dialog(?:ue)?|discussion)\b"
+_COMMAND = r"(?:^|[.,:\n]|\bto|\bplease)\W*(?:generate|create|provide|write|give|suggest|analy[sz]e|summari[sz]e)\b"
+_INSTRUCTION = re.compile(
+    rf"{_COMMAND}[^.]*?(?:{_TASK_OUTPUT}[^.]*?{_CONVERSATION}|{_CONVERSATION}.*?\btitle\b)", re.I | re.S
+)
+_OPEN_WEBUI_PREFIX = "### Task:"
+_TASK_KINDS = re.compile(r"title|tags|follow.up|quer(?:y|ies)|autocomplet", re.I)
+_QUOTED_USER_MESSAGE = re.compile(r"^(?:<chat_history>|\|\|>)? ?(?:user|human): ?\n?(.+)", re.I | re.M)
+_SEARCHED_TURNS = 200
+
+
+class TwinModel(BaseModel):
+    """A twin as a model. `id` is its person's uid, with `:self` or `:guest` if it is the caller's own."""
+
+    id: str
+    name: str
+    object: Literal["model"] = "model"
+    created: int = 0
+    owned_by: str = "parley"
+
+
+class TwinModels(BaseModel):
+    """A list of models."""
+
+    data: list[TwinModel]
+    object: Literal["list"] = "list"
+
+
+class ContentPart(BaseModel):
+    """One part of a message. Images, audio and files are ignored."""
+
+    type: str
+    text: FreeText = ""
+
+
+class CompletionMessage(BaseModel):
+    """One message of a conversation."""
+
+    role: str
+    content: FreeText | list[ContentPart] | None = None
+
+    @property
+    def text(self) -> str:
+        """The text parts joined by newlines, without surrounding whitespace."""
+        if isinstance(self.content, list):
+            return "\n".join(part.text for part in self.content if part.text).strip()
+        return (self.content or "").strip()
+
+
+class StreamOptions(BaseModel):
+    """Options for a streamed completion."""
+
+    include_usage: bool | None = None
+
+
+class CompletionIn(BaseModel):
+    """A chat completion request."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"model": "ana", "messages": [{"role": "user", "content": "What do you like?"}]}]
+        }
+    )
+    model: FreeText = Field(description="A UID to ask that twin as a guest, or `UID:self` to speak as its person.")
+    messages: list[CompletionMessage] = Field(min_length=1)
+    stream: bool | None = False
+    stream_options: StreamOptions | None = None
+    n: Literal[1] | None = None
+    user: FreeText | None = Field(None, description="Separates sessions. Only the token identifies the caller.")
+
+
+class CompletionChoice(BaseModel):
+    """The twin's answer. There is always exactly one."""
+
+    message: CompletionMessage
+    index: int = 0
+    finish_reason: Literal["stop"] = "stop"
+
+
+class CompletionUsage(BaseModel):
+    """The LLM tokens spent on the answer. Zero in offline mode."""
+
+    prompt_tokens: int = 0
+    completion_tokens: int = 0
+    total_tokens: int = 0
+
+
+class Completion(AnswerDetails):
+    """OpenAI's fields and Parley's details. In a stream, the details come with the finishing chunk."""
+
+    id: str
+    created: int
+    model: str
+    choices: list[CompletionChoice]
+    usage: CompletionUsage
+    object: Literal["chat.completion"] = "chat.completion"
+
+
+@dataclass(frozen=True)
+class CompletionBuilder:
+    """Builds one completion, whole or in chunks.
+
+    Attributes:
+        created: Seconds since 1970.
+        guest_note: Follows any reply that is not an answer from evidence. A person who tells their own twin of an
+            allergy under the guest's model must not believe that it was recorded.
+    """
+
+    id: str
+    created: int
+    model: str
+    guest_note: str = ""
+
+    def build(self, answer: ChatOut) -> Completion:
+        """Build the response to a request without streaming."""
+        return Completion(
+            **self._identity,
+            choices=[
+                CompletionChoice(message=CompletionMessage(role="assistant", content=self._build_content(answer)))
+            ],
+            usage=_build_usage(answer),
+            **_select_details(answer),
+        )
+
+    async def stream(self, events: AsyncGenerator[StreamEvent], *, usage: bool) -> AsyncGenerator[StreamEvent]:
+        """Convert `token`, `done` and `error` events to chunks. With `usage`, add a chunk of token counts.
+
+        Parley's tokens are provisional, but sent chunks cannot be withdrawn, so a replaced answer is appended.
+        """
+        sent = ""
+        yield self._build_delta({"role": "assistant", "content": ""})
+        async with aclosing(events):
+            async for event in events:
+                data = cast(dict[str, Any], event.data)
+                if event.kind == "error":
+                    yield StreamEvent(None, {"error": Problem.model_validate(data).openai_error})
+                    return
+                if event.kind == "token":
+                    sent += data["text"]
+                    yield self._build_delta({"content": data["text"]})
+                    continue
+                answer = ChatOut.model_validate(data)
+                if rest := find_unsent(self._build_content(answer), sent):
+                    yield self._build_delta({"content": rest})
+                yield self._build_delta({}, "stop", **_select_details(answer))
+                if usage:
+                    yield self._build_chunk(choices=[], usage=_build_usage(answer).model_dump())
+        yield StreamEvent(None, "[DONE]")
+
+    @property
+    def _identity(self) -> dict[str, Any]:
+        return {"id": self.id, "created": self.created, "model": self.model}
+
+    def _build_content(self, answer: ChatOut) -> str:
+        """Chat programs show nothing but the text, so it also carries the notes."""
+        paragraphs = [answer.answer]
+        if self.guest_note and (answer.kind in ("search", "unanswered") or not answer.evidence):
+            paragraphs.append(f"({self.guest_note})")
+        return "\n\n".join(paragraphs)
+
+    def _build_delta(self, delta: dict[str, str], finish_reason: str | None = None, **details: object) -> StreamEvent:
+        return self._build_chunk(choices=[{"index": 0, "delta": delta, "finish_reason": finish_reason}], **details)
+
+    def _build_chunk(self, **fields: object) -> StreamEvent:
+        return StreamEvent(None, {**self._identity, "object": "chat.completion.chunk", **fields})
+
+
+def find_unsent(answer: str, sent: str) -> str:
+    """Return the rest of an answer. An answer that replaces a broken-off one starts a new paragraph.
+
+    Args:
+        answer: The complete answer.
+        sent: The text that has already been streamed to the client.
+    """
+    return answer.removeprefix(sent) if answer.startswith(sent) else f"\n\n{answer}"
+
+
+def _select_details(answer: ChatOut) -> dict[str, Any]:
+    return answer.model_dump(mode="json", include=set(AnswerDetails.model_fields))
+
+
+def _build_usage(answer: ChatOut) -> CompletionUsage:
+    read, written = answer.cost.tokens_read, answer.cost.tokens_written
+    return CompletionUsage(prompt_tokens=read, completion_tokens=written, total_tokens=read + written)
+
+
+class _ModelNotFoundError(RequestError):
+    code = "model_not_found"
+
+
+@route("GET /v1/models")
+@operation(SIGNED_IN)
+async def list_models(services: Services, access: Access) -> TwinModels:
+    """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
+    models = []
+    for person in await access.list_people():
+        if is_own := access.may_speak_as(person.uid):
+            models.append(TwinModel(id=person.uid + SELF_SUFFIX, name=f"{person.name} (this is me)"))
+        guest_id = person.uid + GUEST_SUFFIX if is_own else person.uid
+        models.append(TwinModel(id=guest_id, name=f"{person.name} (ask as a guest)"))
+    return TwinModels(data=models)
+
+
+@route("GET /v1/models/{model}", errors=[404], streams=True)
+@operation(can_ask_model("model"))
+async def get_model(services: Services, access: Access, model: str) -> TwinModel:
+    """Get one twin as a model. A plain `UID` also finds the caller's own."""
+    for each in (await list_models(services, access)).data:
+        if each.id in (model, model + GUEST_SUFFIX):
+            return TwinModel(id=model, name=each.name)
+    raise _ModelNotFoundError("There is no such twin.", 404, "A model is a person's uid: GET /v1/models lists them.")
+
+
+@route("POST /v1/chat/completions", errors=[404, 409, 502], streams=True)
+@operation(can_ask_model("body.model"))
+async def complete_chat(
+    services: Services, access: Access, body: CompletionIn, chat_id: str, task: str
+) -> Completion | AsyncGenerator[StreamEvent]:
+    """Send the last message to a twin. It never learns from earlier messages or system messages.
+
+    `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and changes
+    nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
+    A chat client's requests for titles, tags and follow-ups are answered but not stored.
+    """
+    model = (await get_model(services, access, body.model)).id
+    uid = model.partition(":")[0]
+    builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(services.adapters.clock.now().timestamp()), model)
+    usage = bool(body.stream_options and body.stream_options.include_usage)
+    if (text := answer_client_task(body.messages, task)) is not None:
+        answer = ChatOut(message_id="", answer=text, evidence=[], missing_sources=[])
+    else:
+        message = _build_message(body, chat_id)
+        # A planner sends no chat ID, so it cannot write to a profile by accident.
+        is_self = model.endswith(SELF_SUFFIX) or (model == uid and chat_id and access.may_speak_as(uid))
+        thread = await resolve_thread(uid, message, access, as_guest=not is_self)
+        if not is_self and access.may_speak_as(uid):
+            advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
+            builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
+        message.message_id = await _derive_message_id(uid, thread.session_id, body, services)
+        may_edit = chat_id and thread.sender == uid  # without an ID, two chats can look alike
+        replaced = await find_replaced_events(uid, thread.session_id, body.messages, services) if may_edit else ()
+        message_id = await store_message(thread, message, services, replaced)
+        if body.stream and services.adapters.llm.name:
+            return builder.stream(stream_answer(thread, message_id, services, access), usage=usage)
+        answer = await fetch_answer(thread, message_id, services, access)
+    if body.stream:
+        return builder.stream(_stream_complete_answer(answer), usage=usage)
+    return builder.build(answer)
+
+
+async def _stream_complete_answer(answer: ChatOut) -> AsyncGenerator[StreamEvent]:
+    yield StreamEvent("done", answer.model_dump(mode="json"))
+
+
+def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
+    """Convert the last user message. Raise a 400 if there is none, or a 422 if it is too long."""
+    turns = [message for message in body.messages if message.role in ("user", "assistant") and message.content]
+    if not turns or turns[-1].role != "user" or not (text := strip_client_context(turns[-1].text)):
+        raise RequestError("There is nothing to answer.", 400, 'End `messages` with text of the role "user".')
+    opening = next(strip_client_context(turn.text) for turn in turns if turn.role == "user")
+    try:
+        return ChatIn.model_validate(
+            {"message": text, "session_id": f"openai-{derive_id('session', body.user, chat_id or opening).hex}"}
+        )
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+
+
+async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, services: Services) -> str:
+    """Derive an ID, which the protocol lacks. A quick repeat is a retry unless the twin learned since."""
+    journal = services.adapters.journal
+    digest = digest_user_messages(body.messages)
+    for last in await journal.read_turns(uid, session_id, 1):
+        last_id = last.event.message_id
+        if last_id.startswith(digest) and services.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
+            since = await journal.read(twin_address(uid), after=last.version)
+            if last.event.role != "twin" or all(isinstance(each.event, EntitiesFound) for each in since):
+                return last_id
+    return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"
+
+
+# --- Recognises the prompt templates that chat clients send as "user", such as requests for a title. These requests are
+# answered from their own text, and reach neither a twin nor the LLM.
+
+
+def strip_client_context(text: str) -> str:
+    """Remove the documents that Open WebUI prepends, so that they are not learned as preferences."""
+    if not (text.startswith(_OPEN_WEBUI_PREFIX) and "</context>" in text):
+        return text
+    return re.sub("</?user_query>", "", text.rpartition("</context>")[2]).strip()
+
+
+def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str | None:
+    """Answer a client's automatic request, or return None if a person wrote the last message.
+
+    Args:
+        task: The X-OpenWebUI-Task header, or an empty string.
+    """
+    system = [message.text for message in messages if message.role in ("system", "developer")]
+    last = strip_client_context(messages[-1].text)
+    instruction = last if task or last.startswith(_OPEN_WEBUI_PREFIX) else None
+    # In an ongoing conversation a system message is not a task, even if it mentions titles.
+    for text in [last, *(system if len(messages) - len(system) <= 1 else ())]:
+        if instruction is None and _INSTRUCTION.search(text[:_INSTRUCTION_LENGTH]):
+            instruction = text
+    if instruction is None:
+        return None
+    kind = _TASK_KINDS.search(f"{task} {instruction[:_INSTRUCTION_LENGTH]}")
+    key, value = _build_task_result(kind[0].lower() if kind else "title", _find_opening_words(messages))
+    if "JSON" in instruction or instruction.startswith(_OPEN_WEBUI_PREFIX):
+        return json.dumps({key: value}, ensure_ascii=False)
+    return value if isinstance(value, str) else ", ".join(value)
+
+
+def _find_opening_words(messages: Sequence[CompletionMessage]) -> list[str]:
+    """Return the words of the first user message, whether it is quoted in the request or precedes it."""
+    quoted = _QUOTED_USER_MESSAGE.search(messages[-1].text)
+    first = quoted[1] if quoted else next((message.text for message in messages if message.role == "user"), "")
+    return re.findall(r"\w[\w'-]*", first[:_INSTRUCTION_LENGTH])
+
+
+def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str]]:
+    """Return a JSON key and value. Suggestions stay empty: a click would record them as the person's words."""
+    if kind == "title":
+        return "title", " ".join(words[:_TITLE_WORDS]) or "Chat with a twin"
+    if kind == "tags":
+        keywords = dict.fromkeys(word.capitalize() for word in words if len(word) >= _TAG_LETTERS)
+        return "tags", sorted(keywords, key=len, reverse=True)[:_TAGS] or ["General"]
+    if kind == "autocomplet":
+        return "text", ""
+    return "follow_ups" if kind.startswith("follow") else "queries", []
+
+
+# --- Recognise an edit in OpenAI's protocol, which has no message IDs: the same history, another last message.
+
+
+def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
+    """Identify what the user has written so far. A message's ID starts with this."""
+    return derive_id("chat", *(message.text for message in messages if message.role == "user")).hex
+
+
+def digest_history(messages: Sequence[CompletionMessage]) -> str:
+    """Identify the conversation before the last message. A message's ID contains this."""
+    return derive_id("history", *(each.text for each in messages[:-1] if each.role != "system")).hex[:16]
+
+
+async def find_replaced_events(
+    uid: str, session_id: str, messages: Sequence[CompletionMessage], services: Services
+) -> list[str]:
+    """Return the IDs of the owner's earlier versions of the last message, and of the entries extracted from them.
+
+    The history must be one that the session has seen. Otherwise every message of a client that sends no history
+    would look like an edit of the first.
+    """
+    journal = services.adapters.journal
+    turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
+    sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
+    previous, current = digest_user_messages(messages[:-1]), digest_user_messages(messages)
+    if not any(message_id.startswith(previous) for message_id in sent):
+        return []
+    history = digest_history(messages)
+    replaced = {
+        turn.transaction_id: turn
+        for message_id, turn in sent.items()
+        if history in message_id and not message_id.startswith(current)
+        if (await services.twin(uid).call(Twin.reply, session_id, message_id)).kind
+        != "command"  # also waits for its extraction
+    }
+    first = min((turn.version for turn in replaced.values()), default=0)
+    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated], first) if replaced else []
+    return [str(each.id) for each in (*replaced.values(), *entries) if each.transaction_id in replaced]

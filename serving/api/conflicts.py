@@ -1,0 +1,95 @@
+"""Operations that tell a person, and nobody else, of conflicts with decisions and with their own votes."""
+
+import asyncio
+import logging
+from collections.abc import Collection
+from dataclasses import replace
+from functools import partial
+from itertools import batched
+
+from actors.twin import Twin
+from memory.notifications.inbox import ConflictStore
+from memory.notifications.outbox import NewNotification, NotificationOutbox
+from negotiation.outcomes.conflicts import RoomConflict
+from parley.errors import RequestError, TwinError
+from parley.rooms.outcomes import Question
+from serving.api.operation import operation, route
+from serving.api.rooms import load_history, may_reopen
+from serving.api.schema import Uid
+from serving.auth.access import Access
+from serving.auth.rules import in_room, is_self
+from serving.room_index import ListedRoom, load_listed_room, query_rooms
+from serving.services import Services
+
+log = logging.getLogger(__name__)
+
+REOPEN, ASK_TO_REOPEN = "reopen the decision", "ask the organiser to reopen"
+_AWAITED_ROOMS = 50
+_CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
+
+
+@operation(is_self("uid"))
+async def report_conflicts(services: Services, access: Access, uid: Uid, entries: Collection[str]) -> list[Question]:
+    """Ask about the conflicts that these new entries cause. The caller shows them, so the inbox has them as read.
+
+    A failure does not undo the entries. The inbox then tells the person, as it does beyond the latest 50 rooms.
+    """
+    caused, questions = list[RoomConflict](), list[Question]()
+    try:
+        now = services.adapters.clock.now()
+        rooms = await query_rooms(services.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
+        for batch in batched(rooms, _CONCURRENT_ROOMS):
+            for conflict in await asyncio.gather(*(check_room(each, uid, services) for each in batch)):
+                if conflict and any(id in entries for cause in conflict.causes for id in cause.ids):
+                    caused.append(conflict)
+                    questions.append(await ask_about_conflict(conflict, uid, services, access))
+        for each in caused:
+            await ConflictStore(services.adapters.postgres).put(uid, each.query.proposal, each.keys, is_read=True)
+    except TwinError as error:
+        log.warning("conflicts are left to the inbox", exc_info=error)
+    return questions
+
+
+@route("PUT /rooms/{id}/reopen-requests/{uid}", status=204, errors=[404, 409])
+@operation(is_self("uid") & in_room("id"), limit="rooms")
+async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -> None:
+    """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""
+    room = await load_listed_room(services.adapters.journal, id)
+    if uid not in room.summary.participants:
+        raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    if room.summary.status != "closed" or room.result_version is None:
+        raise RequestError("The room is not closed.", 409, "While it is open, you can change your vote.")
+    project = await services.adapters.registry.get_project(room.asked.project)
+    organiser = project.find_organiser(room.asked.opened_by)
+    if organiser is None:
+        raise RequestError("The room has no organiser any more.", 409, "Open a new one.")
+    request = NewNotification(person=organiser, kind="reopen_request", version=room.result_version)
+    await NotificationOutbox(services.adapters.postgres).put(room.stream, room.asked.project, request)
+
+
+async def check_room(room: ListedRoom, person: str, services: Services) -> RoomConflict | None:
+    """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
+    adapters, ask_twin = services.adapters, partial(services.twin(person).call, Twin.find_conflicts)
+    conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
+    if conflict and room.summary.status == "closed":
+        return replace(conflict, sequel=await adapters.decisions.describe_sequel(conflict.query.proposal))
+    return conflict
+
+
+async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:
+    """Put a conflict to its person, with what they may do. One with their own vote is settled by voting."""
+    proposal, answers = conflict.query.proposal, ()
+    if conflict.query.against == "decision":
+        now = services.adapters.clock.now()
+        is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, services), access, now)
+        answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
+    return Question(
+        id=f"{proposal.room}:conflict",
+        person=person,
+        kind="conflict",
+        text=conflict.describe(),
+        answers=answers,
+        room=proposal.room,
+        title=proposal.question,
+        evidence=tuple({each.evidence.id: each.evidence for each in conflict.causes}.values()),
+    )

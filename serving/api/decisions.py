@@ -1,0 +1,121 @@
+"""Operations for a project's decision log."""
+
+from collections.abc import Sequence
+from typing import Annotated
+
+from pydantic import ConfigDict, Field
+
+from negotiation.understanding import Understanding, describe_understanding
+from parley.clock import next_timestamp
+from parley.decisions import ExplainedDecision, LinkedDecision, LoggedDecision
+from parley.errors import RequestError
+from parley.events.room import ResultReached, SupersessionConfirmed
+from parley.identity import new_transaction, room_address
+from parley.journal import NewEvent, select
+from parley.schedule import Timestamp
+from serving.api.operation import operation, route
+from serving.api.room_view import RoomView, identify_reader
+from serving.api.rooms import load_history
+from serving.api.schema import FreeText, Limit, Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import in_project, manages_room
+from serving.decision_log import ProjectLog
+from serving.room_index import read_listed_room
+from serving.services import Services
+
+_FIRST_MATCHES, _MAX_MATCHES = 20, 200  # A ranking depends on its length, so all pages use the same lengths.
+
+
+class SupersessionIn(Schema):
+    """Whether a room's result replaces one of the decisions in its `understanding.decisions`."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"decision": "launch-date", "replaces": False}]})
+    decision: Uid
+    item: int | None = None
+    replaces: bool = True
+
+
+@route("GET /projects/{id}/decisions", errors=[404])
+@operation(in_project("id"))
+async def list_decisions(
+    services: Services,
+    access: Access,
+    id: Uid,
+    q: Annotated[FreeText, Field(max_length=2000, description="Rank by relevance to this text.")] = "",
+    as_of: Annotated[Timestamp | None, Field(description="List what held at this time.")] = None,
+    superseded: Annotated[bool, Field(description="Include the decisions that had stopped holding.")] = False,
+    limit: Limit = 20,
+    offset: Offset = 0,
+) -> list[ExplainedDecision]:
+    """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
+    await services.adapters.registry.get_project(id)
+    log, time = await services.adapters.decisions.open(id), as_of or services.adapters.clock.now()
+    if q.strip():
+        found, page = dict[LinkedDecision, list[str]](), []
+        for count in (_FIRST_MATCHES, _MAX_MATCHES):
+            found |= await log.search(q, None if superseded else time, count)
+            page = [each for each in found if each.entry.decision.valid_at <= time][offset : offset + limit]
+            if len(page) == limit or len(found) < count:
+                break
+    elif superseded:
+        page = await log.list_made(time, limit, offset)
+    else:
+        page = await log.list_held(time, limit, offset)
+    decisions = [each.resolve() if superseded else each.resolve(time) for each in page]
+    return await explain_decisions(log, decisions, services, access)
+
+
+@route("POST /rooms/{id}/supersessions", errors=[404, 409])
+@operation(manages_room("id"), limit="rooms")
+async def confirm_supersession(services: Services, access: Access, id: Uid, body: SupersessionIn) -> Understanding:
+    """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
+    history = await load_history(id, services)
+    context = history.get_context()
+    if all((each.decision, each.item) != (body.decision, body.item) for each in context.precedents):
+        raise RequestError(
+            "This room's voters were not warned of that decision.",
+            409,
+            "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
+        )
+    if context.confirm(body.decision, body.item, replaces=body.replaces) == context:
+        return describe_understanding(history.get_config())
+    assert history.last is not None
+    transaction = new_transaction()
+    new = NewEvent(
+        stream=room_address(id),
+        key=f"supersession:{transaction}",
+        occurred_at=next_timestamp(services.adapters.clock, history.last.occurred_at),
+        event=SupersessionConfirmed(decision=body.decision, item=body.item, replaces=body.replaces),
+    )
+    await services.adapters.journal.append([new], transaction)
+    return describe_understanding((await load_history(id, services)).get_config())
+
+
+async def explain_decisions(
+    log: ProjectLog, decisions: Sequence[LoggedDecision], services: Services, access: Access
+) -> list[ExplainedDecision]:
+    """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
+    related, explained = await log.find_related([each.id for each in decisions]), []
+    for decision in decisions:
+        if decision.room_id is None:
+            explained.append(ExplainedDecision(**dict(decision)))
+        elif events := await read_listed_room(services.adapters.journal, room_address(decision.room_id)):
+            room = RoomView(events)
+            room.reader = await identify_reader(room.history.get_config(), access)
+            quotes = [each.describe() for each in related.get(decision.id, ())]
+            explained.append(_explain(decision, room).replace(related=quotes))
+    return explained
+
+
+def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
+    """Copy from the record of that closing, without what has been withdrawn since."""
+    closing = next(each for each in select(room.events, ResultReached) if str(each.id) == decision.id)
+    if room.history.status != "closed" or closing != room.history.current.result_event:
+        room = room.rewind_to(closing.version)
+    lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.result.winner
+    return ExplainedDecision(
+        **dict(decision),
+        wording=winner.wording if winner else "",
+        reasons=lines.get("reasons", ()) + lines.get("positions", ()),
+        open_points=lines.get("open_points", ()) + lines.get("next_steps", ()),
+    )

@@ -1,0 +1,114 @@
+"""A person's data: list, export, import and erase it. Repeating an erasure returns the same receipt."""
+
+import asyncio
+import tempfile
+from contextlib import ExitStack, suppress
+from typing import IO, Annotated
+
+from pydantic import Field
+
+from actors.profile.memories import cite_memory, list_profile_memory_ids
+from actors.twin_memory import TwinMemory
+from parley.errors import SyncError, translate_errors
+from parley.identity import twin_address
+from parley.records import Evidence
+from serving.api.operation import operation, route
+from serving.api.schema import Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import is_self, owns_upload
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.portability.export import write_export
+from serving.portability.importer import ExportImporter
+from serving.services import Services
+
+_MAX_MEMORIES = 1000  # per page, and per search
+
+MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, a profile entry or evidence.")]
+
+_PROJECTION_WAIT_S = 30.0
+
+
+class ImportOut(Schema):
+    """The result of importing an export."""
+
+    person: str
+    files: int = Field(description="Number of new files.")
+    events: int = Field(description="Number of new journal events.")
+    done: bool = Field(description="False while the twin is still processing. The profile's `stats` show progress.")
+
+
+@route("DELETE /people/{uid}", errors=[404])
+@operation(is_self("uid"), limit="erasures")
+async def erase_person(services: Services, access: Access, uid: Uid) -> ErasureReceipt:
+    """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
+    return await services.hosts.erase(ErasureTarget(what="person", of=uid))
+
+
+@route("DELETE /uploads/{id}", errors=[404])
+@operation(owns_upload("id"), limit="erasures")
+async def erase_upload(services: Services, access: Access, id: Uid) -> ErasureReceipt:
+    """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
+    return await services.hosts.erase(ErasureTarget(what="upload", name=id))
+
+
+@route("GET /twin/{uid}/memories", errors=[404])
+@operation(is_self("uid"))
+async def list_memories(
+    services: Services,
+    access: Access,
+    uid: Uid,
+    about: Annotated[str, Field(max_length=500, description="A search query. If omitted, newest first.")] = "",
+    limit: Annotated[int, Field(ge=1, le=_MAX_MEMORIES)] = 100,
+    offset: Offset = 0,
+) -> list[Evidence]:
+    """List or search a twin's memories, with the IDs needed to erase them."""
+    await services.adapters.registry.get_person(uid)
+    if about:
+        memories = await services.twin(uid).call(TwinMemory.search_memories, about, min(offset + limit, _MAX_MEMORIES))
+    else:
+        newest = offset + limit + len(list_profile_memory_ids(uid))
+        memories = await services.stores.memory_store.list_memories(uid, newest=newest)
+    found = [each for each in memories if each.metadata["journal_id"] not in list_profile_memory_ids(uid)]
+    return [cite_memory(each) for each in found[offset : offset + limit]]
+
+
+@route("DELETE /twin/{uid}/memories/{id}", errors=[404])
+@operation(is_self("uid"), limit="erasures")
+async def erase_memory(services: Services, access: Access, uid: Uid, id: MemoryId) -> ErasureReceipt:
+    """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
+    return await services.hosts.erase(ErasureTarget(what="memory", of=uid, name=id))
+
+
+@route("GET /people/{uid}/export", errors=[404])
+@operation(is_self("uid"), limit="uploads")
+async def export_person(services: Services, access: Access, uid: Uid) -> IO[bytes]:
+    """Export all of a person's data as a zip: readable pages, their files and their journal."""
+    await services.adapters.registry.get_person(uid)
+    with (
+        ExitStack() as cleanup,
+        translate_errors(SyncError, "The export cannot be written", OSError, retryable=True),
+    ):
+        file = cleanup.enter_context(tempfile.TemporaryFile())  # Unnamed, so a crash leaves nothing behind.
+        await write_export(services.adapters, services.twin(uid), uid, file)
+        cleanup.pop_all()
+    return file
+
+
+@route("POST /people/{uid}/import", errors=[404, 507])
+@operation(is_self("uid"), limit="uploads")
+async def import_person(services: Services, access: Access, uid: Uid, file: IO[bytes]) -> ImportOut:
+    """Import an export under any UID, creating the person if necessary. Safe to repeat.
+
+    Nothing imported is shared with a project, and sources must be reconnected.
+    """
+    adapters, stream = services.adapters, twin_address(uid)
+    before = await adapters.journal.head(stream)
+    files = await (await asyncio.to_thread(ExportImporter, file, uid, adapters)).run()
+    head = await adapters.journal.head(stream)
+    with suppress(TimeoutError):
+        async with asyncio.timeout(_PROJECTION_WAIT_S):
+            while await adapters.outbox.count_pending(stream, head):
+                await asyncio.sleep(0.1)
+    return ImportOut(
+        person=uid, files=files, events=head - before, done=not await adapters.outbox.count_pending(stream, head)
+    )

@@ -1,0 +1,464 @@
+"""Builds the review of an upload. What its files have in common is said once."""
+
+import asyncio
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence, Set
+from dataclasses import dataclass
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from actors.profile.plain_views import is_releasable
+from actors.twin_memory import TwinMemory
+from ingestion.replacements.files import ImportedFile
+from ingestion.replacements.store import FileHistory, ReplacementStore
+from memory.journal.file_queries import SELF, UNNAMED, FileVoices
+from memory.journal.uploads import FileRecord, UploadStatus
+from parley.events.imports import ChunkImported, ItemImported
+from parley.events.twin import PreferenceStated
+from parley.identity import PersonId, twin_address
+from parley.journal import StoredEvent, select_events
+from parley.profile.access import AccessNeed
+from parley.profile.calendars import Busy
+from parley.profile.claims import identify_claim, list_standing
+from parley.profile.description import join_phrases
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.food import Allergy, Diet
+from parley.profile.unread import UnreadSentence
+from parley.rooms.debate import Source
+from serving.api.profile_view import ProfileEntryOut, present_entry
+from serving.api.schema import Schema
+from serving.services import Services
+
+ReplacementState = Literal["asked", "replaced", "kept"]
+
+_LISTED_TIMES = 3
+_QUOTE_CHARS = 200
+_DESCRIPTIONS = {
+    "asked": "{new} may replace the earlier {old}. Until you answer, both count.",
+    "replaced": "{new} replaced {part}the earlier {old}.",
+    "kept": "{new} and the earlier {old} both count.",
+}
+
+_MAX_NAMES = 3
+_READ_OFFLINE = (
+    "Without an LLM, your twin reads only calendars, forms and plain statements, such as “I am allergic to peanuts”. "
+    "Other text is only searched. Enter anything that must never be missed in the form for limits."
+)
+_MAX_HARD, _MAX_SOFT = 25, 5
+_SAMPLE_CHARS = 200
+
+
+class FileSpeaker(Schema):
+    """One of the people whose words are in a file."""
+
+    name: str
+    messages: int
+    sample: str = Field(description="The beginning of one of their messages.")
+    is_person: bool = Field(description="Whether these were read as the uploader's own words.")
+
+
+class FileAuthorship(Schema):
+    """Whose words are in a file."""
+
+    speakers: list[FileSpeaker] = Field(description="The uploader first, then by number of messages.")
+    unattributed: int = Field(description="Passages without a recognised speaker. They are only searchable.")
+    needs_answer: bool = Field(description="It is unclear which speaker the uploader is, so the file is only context.")
+
+
+class FileReplacement(Schema):
+    """An earlier calendar or note of which a file is, or may be, a newer version."""
+
+    newer: str = Field(description="The SHA-256 of the newer file: the reviewed one, unless that is an older export.")
+    earlier: str = Field(description="The SHA-256 of the earlier file.")
+    name: str = Field(description="Its name.")
+    state: ReplacementState = Field(description="Both files count unless it is `replaced`.")
+    description: str = Field(description="A sentence that states it or asks about it.")
+    reason: str = Field(description="What shows or suggests that this is a newer version.")
+    removed: list[str] = Field(description="The appointments or statements that replacing it removes.")
+
+
+class ReviewedFile(Schema):
+    """A file of an upload, with the names of its speakers."""
+
+    name: str
+    sha256: str
+    speakers: list[str]
+
+
+class SpeakerGroup(FileAuthorship):
+    """Files with the same open question, or in which the uploader has the same name.
+
+    Answer for the first file, and fetch the review again: the others follow if their names mean the same people.
+    """
+
+    files: list[ReviewedFile]
+    description: str
+
+
+class UploadReview(Schema):
+    """What an upload means for the twin now. Until it is `done`, this covers only its finished files."""
+
+    upload_id: str
+    person: PersonId
+    done: bool
+    authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
+    learned: list[ProfileEntryOut] = Field(description="The most important entries, hard constraints first.")
+    group: list[Source] = Field(description="All that the group may hear from these files, by entry ID.")
+    mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
+    releasable: list[Source] = Field(description="Plain views that no LLM has judged. `release_upload` releases them.")
+    unread: list[UnreadSentence] = Field(description="Enter those that state a limit, and then dismiss them.")
+    notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
+    totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
+    ended: list[ProfileEntryOut] = Field(description="Entries that would hold without this upload.")
+    replacements: list[FileReplacement]
+    failed: list[str] = Field(description="The files that could not be read, and what to do.")
+    skipped: list[str] = Field(description="What was not learned from, and why.")
+
+
+async def open_replacements(services: Services, person: str) -> ReplacementStore:
+    """Return the store for a person's ID. Raises RequestError (404) if there is no such person."""
+    adapters = services.adapters
+    zone = ZoneInfo((await adapters.registry.get_person(person)).timezone)
+    return ReplacementStore(adapters.journal, person, zone, adapters.clock.now())
+
+
+async def list_replacements(services: Services, person: str, files: Set[str]) -> list[FileReplacement]:
+    """List what a person's files, given by SHA-256, replace or may replace, and what has replaced them."""
+    store = await open_replacements(services, person)
+    history, edits = await store.load(files)
+    found = await asyncio.to_thread(list, _describe_links(history, files, store.zone))
+    for (newer, earlier), events in edits.items():
+        state: ReplacementState = "replaced" if any(str(each.id) in history.hidden for each in events) else "kept"
+        for document in await services.adapters.documents.list_documents(person, earlier):
+            replacement = FileReplacement(
+                newer=newer,
+                earlier=earlier,
+                name=document.name,
+                state=state,
+                description=_DESCRIPTIONS[state].format(new="This import", old=document.name, part="part of "),
+                reason="It has other versions of the same messages or fields.",
+                removed=_describe_words(events, store.zone),
+            )
+            found.append(replacement)
+    return found
+
+
+def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) -> Iterator[FileReplacement]:
+    for newer, earlier in history.answers:
+        new, old = history.files.get(newer), history.files.get(earlier)
+        if not (new and old):
+            continue
+        is_whole = history.find_replacer(earlier) == newer
+        is_outdated = earlier in reviewed and (is_whole or old.came_after(new))
+        if not (newer in reviewed or is_outdated):
+            continue
+        name = new.name if newer in reviewed else f"{new.name} from another import"
+        for state, reason, ids in _list_states(history, newer, earlier):
+            yield FileReplacement(
+                newer=newer,
+                earlier=earlier,
+                name=old.name,
+                state=state,
+                description=_DESCRIPTIONS[state].format(new=name, old=old.name, part="" if is_whole else "part of "),
+                reason=reason,
+                removed=_describe_removed(new, old, ids, zone),
+            )
+
+
+def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tuple[ReplacementState, str, Set[str]]]:
+    """Yield each state with its reason and journal IDs. A calendar can be replaced in part, and asked about too."""
+    answer, comparison = history.answers[newer, earlier], history.compare(newer, earlier)
+    if removed := history.hidden.keys() & comparison.select_removed(answer):
+        yield "replaced", "You said that it is a newer version." if answer else comparison.evidence, removed
+    new, old = history.files[newer], history.files[earlier]
+    staying = new.ids | history.find_survivors(new, [old])
+    removable = {id for id in comparison.replaceable - staying - history.gone if id not in history.hidden}
+    are_current = not (history.find_replacer(newer) or history.find_replacer(earlier))
+    if answer is False:
+        yield "kept", "You chose to keep both.", removable
+    elif answer is None and comparison.question and are_current:
+        yield "asked", comparison.question, removable - comparison.shown
+
+
+def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str], zone: ZoneInfo) -> list[str]:
+    """Give one line for each entry, and one for all appointments with the same title."""
+    successors = {each.revision.item: each.busy for each in newer.appointments.values()}
+    times = defaultdict[str, list[str]](list)
+    removed = [each for id, each in earlier.appointments.items() if id in ids]
+    for old in sorted(removed, key=lambda each: each.busy.start):
+        new = successors.get(old.revision.item)
+        change = f" (now {new.title}, {_format_time(new, zone)})" if new else ""
+        times[old.busy.title].append(_format_time(old.busy, zone) + change)
+    lines = _describe_words([each for id, each in earlier.events.items() if id in ids], zone)
+    for title, listed in times.items():
+        more = f"; and {len(listed) - _LISTED_TIMES} more" if len(listed) > _LISTED_TIMES else ""
+        lines.append(f"{title}, {'; '.join(listed[:_LISTED_TIMES])}{more}")
+    return lines
+
+
+def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
+    """Hard constraints come first."""
+    statements = [each.statement for each in select_events(events, PreferenceStated) if not each.statement.is_unread]
+    statements.sort(key=lambda each: not each.value.is_hard)
+    lines: list[str] = []
+    for each in statements:
+        words = each.scope.qualify(each.value.describe(zone.key))
+        if each.is_ending:
+            lines.append(f"No longer: {words}")
+        else:
+            lines.append(f"{words} (a hard constraint)" if each.value.is_hard else words)
+    return lines + [f'The wording "{each.text[:_QUOTE_CHARS]}"' for each in select_events(events, ItemImported)]
+
+
+def _format_time(busy: Busy, zone: ZoneInfo) -> str:
+    if busy.all_day:
+        return f"{busy.start.day} {busy.start:%B %Y}"
+    start, end = busy.start.astimezone(zone), busy.end.astimezone(zone)
+    return f"{start.day} {start:%B %Y, %H:%M}-{end:%H:%M}"
+
+
+type _AuthoredFile = tuple[FileRecord, FileAuthorship]
+
+
+async def build_review(services: Services, upload: UploadStatus) -> UploadReview:
+    """Review the finished files of an upload against the present state of its owner's twin."""
+    person, twin = upload.person, services.twin(upload.person)
+    files = {file.sha256: file for file in upload.files if file.state == "ingested"}
+    authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
+    replacements = await list_replacements(services, person, files.keys())
+    replacing = {each.newer for each in replacements if each.state == "replaced" and each.removed}
+    others = [file for file in files.values() if file.sha256 not in replacing]
+
+    new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
+    before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
+    entries = _list_file_entries(profile, new)
+    difference = compare_profiles(before, profile, new)
+    spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
+    is_offline = services.adapters.llm.model is None
+    quoted = {span.document for span in spans if span}
+    standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
+
+    return UploadReview(
+        upload_id=upload.id,
+        person=person,
+        done=upload.is_done,
+        authorship=group_speakers(authored),
+        learned=[present_entry(entry, profile) for entry in difference.learned],
+        group=_list_wordings(entry for entry in standing if entry.audience == "group"),
+        mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
+        releasable=_list_wordings(filter(is_releasable, standing)),
+        unread=list(profile.unread),
+        notice=_READ_OFFLINE if is_offline and files else "",
+        totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
+        ended=[present_entry(entry, profile) for entry in difference.ended],
+        replacements=replacements,
+        failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
+        skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
+    )
+
+
+def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
+    return [Source(id=entry.id, text=entry.wording) for entry in entries]
+
+
+def warn_of_replacements(sha256: str, replacements: Iterable[FileReplacement]) -> Iterator[str]:
+    """Yield a warning for each removal and each open question that concerns the file with this hash."""
+    for each in replacements:
+        if sha256 not in (each.newer, each.earlier):
+            continue
+        if each.state == "asked":
+            yield f"{each.description} Answer in the review."
+        elif each.state == "replaced":
+            removed = _shorten([f"“{line}”" for line in each.removed], "entries") or "its text"
+            yield f"{each.description} Removed: {removed}. You can restore that in the review."
+
+
+def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[str]) -> Iterator[tuple[str, str]]:
+    for file in files:
+        if not file.owned:  # Its warning says so.
+            continue
+        if file.sha256 not in new:
+            yield file.name, "Nothing new: all of it was imported before."
+        elif file.sha256 not in quoted:
+            yield file.name, "Read, but nothing in your profile comes from it."
+
+
+def _explain_failure(file: FileRecord) -> str:
+    """Leave the name out, so that files which failed for the same reason share a line."""
+    reason, name = file.reason or "", repr(file.name)
+    return f"It{reason.removeprefix(name)}" if reason.startswith(f"{name} ") else reason
+
+
+def _list_skipped(files: Sequence[FileRecord]) -> Iterator[tuple[str, str]]:
+    """Warnings come first, because readers shorten the list."""
+    for file in files:
+        if not file.needs_answer:  # Its question says so.
+            yield from ((file.name, warning) for warning in file.list_warnings())
+    for file in files:
+        yield from ((file.name, note) for note in file.left_out)
+
+
+def merge_notes(notes: Iterable[tuple[str, str]]) -> list[str]:
+    """Turn (file name, note) pairs into one line per note. Counts of the form "What: 1,200." are added up."""
+    names, counts = defaultdict[str, list[str]](list), Counter[str]()
+    for name, note in notes:
+        label, _, ending = note.rpartition(": ")
+        digits = ending.removesuffix(".").replace(",", "")
+        if digits.isdecimal():
+            counts[label] += int(digits)
+            names[label].append(name)
+        else:
+            names[note].append(name)
+    lines: list[str] = []
+    for note, files in names.items():
+        total = f": {counts[note]:,}." if note in counts else ""
+        lines.append(f"{_shorten(files, 'files')}: {note}{total}")
+    return lines
+
+
+def group_speakers(files: Iterable[_AuthoredFile]) -> list[SpeakerGroup]:
+    """Group the files with an open question by their speakers, and the others by the uploader's names in them."""
+    groups = defaultdict[object, list[_AuthoredFile]](list)
+    for file, authorship in files:
+        if authorship.speakers or authorship.unattributed:
+            names = frozenset(each.name for each in authorship.speakers if each.is_person or authorship.needs_answer)
+            has_own_words = bool(file.owned) and not authorship.needs_answer
+            groups[authorship.needs_answer, names, has_own_words].append((file, authorship))
+    return sorted(map(_merge_group, groups.values()), key=lambda group: not group.needs_answer)
+
+
+def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
+    files, speakers = list[ReviewedFile](), dict[str, FileSpeaker]()
+    for file, authorship in members:
+        names = [speaker.name for speaker in authorship.speakers]
+        files.append(ReviewedFile(name=file.name, sha256=file.sha256, speakers=names))
+        for speaker in authorship.speakers:
+            if speaker.name in speakers:
+                speakers[speaker.name].messages += speaker.messages
+            else:
+                speakers[speaker.name] = FileSpeaker(**dict(speaker))
+    merged = FileAuthorship(
+        speakers=sorted(speakers.values(), key=lambda each: (not each.is_person, -each.messages)),
+        unattributed=sum(authorship.unattributed for _, authorship in members),
+        needs_answer=any(authorship.needs_answer for _, authorship in members),
+    )
+    has_own_words = any(file.owned for file, _ in members)
+    description = _describe_group([file.name for file in files], merged, has_own_words=has_own_words)
+    return SpeakerGroup(**dict(merged), files=files, description=description)
+
+
+def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own_words: bool) -> str:
+    if authorship.needs_answer:
+        question = _word_question(files[0], authorship.speakers)
+        question += " Until you answer, your twin learns nothing about you from it."
+        return question if len(files) == 1 else f"{question} {len(files):,} files have these speakers."
+    own = [each for each in authorship.speakers if each.is_person]
+    others = [each for each in authorship.speakers if not each.is_person]
+    if not (own and has_own_words):
+        sentences = ["Nothing was read as your words."]
+    elif [each.name for each in authorship.speakers] in ([SELF], [UNNAMED]):
+        sentences = ["Read as your own words."]
+    else:
+        sentences = [f"Read as your words: {_count_passages(own)}."]
+    if others:
+        sentences.append(f"Only context: {_count_passages(others)}.")
+    if authorship.unattributed:
+        sentences.append(f"Passages without a known speaker, which count for nobody: {authorship.unattributed:,}.")
+    return f"{_shorten(files, 'files')}: {' '.join(sentences)}"
+
+
+def _word_question(file: str, speakers: Sequence[FileSpeaker]) -> str:
+    if len(speakers) > 1:
+        return f"Who are you in {file}? Choose every name under which you wrote."
+    if speakers[0].name == UNNAMED:
+        return f"Are all the words in {file} yours? Several people may speak in it."
+    return f"Are the words in {file} yours? They may be somebody else's. For yes, choose “{speakers[0].name}”."
+
+
+def _count_passages(speakers: Sequence[FileSpeaker]) -> str:
+    count = sum(each.messages for each in speakers)
+    noun = "passage" if count == 1 else "passages"
+    names = ["you" if each.is_person and each.name == SELF else each.name for each in speakers]
+    return f"{count:,} {noun} by {_shorten(names, 'people')}"
+
+
+def _shorten(names: Sequence[str], plural: str) -> str:
+    if len(names) <= _MAX_NAMES:
+        return join_phrases(names)
+    shown = _MAX_NAMES - 1
+    return join_phrases([*names[:shown], f"{len(names) - shown:,} other {plural}"])
+
+
+@dataclass(frozen=True)
+class ProfileDifference:
+    """The effect of some files on a profile.
+
+    Attributes:
+        learned: The most important entries. A hard constraint is listed even if another source states it too.
+        totals: Sentences that count everything else.
+        ended: The entries that would hold without the files.
+    """
+
+    learned: list[ProfileEntry]
+    totals: list[str]
+    ended: list[ProfileEntry]
+
+
+def _list_file_entries(profile: Profile, files: Set[str]) -> list[ProfileEntry]:
+    """Return the current and superseded entries that quote one of the files with these SHA-256 hashes."""
+    return [entry for entry in profile.entries if entry.span and entry.span.document in files]
+
+
+def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> ProfileDifference:
+    """Compare a profile without (`before`) and with (`after`) the entries of these files. A repetition counts once."""
+    known = set(map(identify_claim, before.current))
+    holding = set(map(identify_claim, after.current))
+    stated = {identify_claim(entry): entry for entry in _list_file_entries(after, files) if not entry.is_ending}
+    current = _sort_by_importance(entry for claim, entry in stated.items() if claim in holding)
+    hard = [entry for entry in current if entry.value.is_hard]
+    soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
+    counts = {
+        "More hard constraints in your profile": len(hard[_MAX_HARD:]),
+        "More preferences, ratings and facts in your profile": len(soft[_MAX_SOFT:]),
+        "Busy times": sum(each.busy.span.document in files for each in after.busy if each.busy.span),
+        "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
+        "Statements that have expired, or that newer ones replace": len(stated) - len(current),
+    }
+    ended = [entry for entry in before.current if identify_claim(entry) not in holding]
+    return ProfileDifference(
+        learned=hard[:_MAX_HARD] + soft[:_MAX_SOFT],
+        totals=[f"{label}: {count:,}." for label, count in counts.items() if count],
+        ended=_sort_by_importance(ended),
+    )
+
+
+def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
+    """Put hard constraints first, among them those on food and access, and then the latest."""
+
+    def rank(entry: ProfileEntry) -> tuple[bool, bool, float]:
+        return entry.value.is_hard, isinstance(entry.value, Allergy | AccessNeed | Diet), entry.stated_at.timestamp()
+
+    return sorted(entries, key=rank, reverse=True)
+
+
+async def describe_authorship(services: Services, person: str, sha256: str) -> FileAuthorship:
+    """List the authors of a person's file. Samples are read from the journal, so they show nothing that was erased."""
+    found = await services.adapters.documents.find_speakers(person, sha256) or FileVoices()
+    samples = await _load_samples(services, person, sha256, found)
+    speakers: list[FileSpeaker] = []
+    for voice in sorted(found.voices, key=lambda each: (not each.is_own, -each.messages, each.name)):
+        sample = " ".join(samples.get(voice.sample, "").split())[:_SAMPLE_CHARS]
+        speakers.append(FileSpeaker(name=voice.name, messages=voice.messages, sample=sample, is_person=voice.is_own))
+    return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
+
+
+async def _load_samples(services: Services, person: str, sha256: str, found: FileVoices) -> dict[str, str]:
+    """Return the text of each `FileVoice.sample`."""
+    journal, stream = services.adapters.journal, twin_address(person)
+    if ids := [voice.sample for voice in found.voices if voice.sample]:
+        items = select_events(await journal.read_items(stream, ids), ItemImported)
+        return {item.revision.item: item.text for item in items}
+    first = await journal.find(stream, f"chunk:{sha256}:0")
+    return {"": first.event.text} if first and isinstance(first.event, ChunkImported) else {}

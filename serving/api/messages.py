@@ -1,0 +1,433 @@
+"""Messages in a project's conversation or a room's debate. None of them is a vote, or binds anything."""
+
+import asyncio
+from collections.abc import AsyncGenerator, Sequence
+from datetime import datetime
+
+from pydantic import ConfigDict, Field
+
+from actors.twin_memory import TwinMemory
+from ingestion.events.chunking import find_provenance
+from memory.journal.project_context import MessageStore, StoredMessage
+from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
+from negotiation.journal import build_submission_events
+from negotiation.messages import (
+    build_comment_events,
+    build_reply_error,
+    compose_message,
+    write_comment,
+    write_note,
+    write_position,
+    write_withdrawal,
+)
+from negotiation.state import RoomHistory
+from negotiation.understanding import describe_understanding
+from parley.errors import ClosingConflict, RequestError
+from parley.events.base import ByteRange
+from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
+from parley.identity import PersonId, RoomId, new_transaction, project_address, room_address
+from parley.journal import NewEvent, StoredEvent, has_event, select, select_events
+from parley.people import Person
+from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_events, build_withdrawal_events
+from parley.profile.extraction import Author, SourceText
+from parley.rooms.config import RoomConfig
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
+from parley.rooms.public import PublicMessage, publish_message
+from parley.rooms.submissions import NoteCorrected, PassRequested
+from serving.api.choices import next_event_time
+from serving.api.operation import operation, route
+from serving.api.projects import require_member
+from serving.api.room_setup import configure_room, require_group
+from serving.api.rooms import RoomOut, create_room, load_history
+from serving.api.schema import FreeText, Limit, Offset, Schema, StreamEvent, Uid
+from serving.auth.access import Access
+from serving.auth.rules import ANY_PERSON, SIGNED_IN, if_present, in_project, in_room, is_self
+from serving.services import Services
+
+_EVENTS_PER_READ = 200
+
+
+class MessageTextIn(Schema):
+    """A person's own words."""
+
+    model_config = ConfigDict(
+        str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "I meant that it is too far on foot."}]}
+    )
+    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
+
+
+class MessageIn(MessageTextIn):
+    """A message. It is shown with the person's name, even in a secret poll."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Is there a bus back?", "person": "ana"}]})
+    person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
+    replies_to: str | None = Field(None, description="The ID of an earlier message in the same conversation.")
+
+
+class PositionIn(Schema):
+    """The position to post. Everybody in the room sees it, with your name."""
+
+    model_config = ConfigDict(
+        str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "I would rather meet outdoors."}, {}]}
+    )
+    text: FreeText | None = Field(
+        None, min_length=1, max_length=MAX_MESSAGE_LENGTH, description="By default, what your twin last wrote."
+    )
+
+
+class RoomNoteIn(Schema):
+    """What the mediator is told in confidence. Give each limit or wish without its cause."""
+
+    model_config = ConfigDict(str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "At most €40."}]})
+    text: FreeText = Field(max_length=MAX_MESSAGE_LENGTH, description="Leave it empty to tell the mediator nothing.")
+
+
+class ProjectMessage(PublicMessage):
+    """A message in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
+
+    at: datetime
+    number: int = Field(description="Orders the project's messages. There are gaps.")
+    rooms: tuple[RoomId, ...] = ()
+
+
+class MessagePage(Schema):
+    """Consecutive messages, oldest first."""
+
+    messages: list[ProjectMessage]
+    older: int | None = Field(description="Pass it as `offset` for the previous page. Null if there is none.")
+    last_event_id: int = Field(description="Pass it as `Last-Event-ID` to follow the conversation from now on.")
+
+
+class MessageQuestionIn(Schema):
+    """How a message is put to all members."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"wait_for_people": True}]})
+    question: FreeText | None = Field(
+        None,
+        min_length=3,
+        max_length=MAX_QUESTION_LENGTH,
+        description="Defaults to the message, after the one that it replies to.",
+    )
+    wait_for_people: bool = Field(False, description="Keep the room open until all members have answered.")
+    secret: bool = Field(False, description="A secret poll shows nobody's vote.")
+
+
+@route("POST /projects/{id}/messages", status=201, errors=[404, 409])
+@operation(in_project("id") & if_present(is_self, "body.person"), limit="messages")
+async def post_message(
+    services: Services, access: Access, id: Uid, body: MessageIn, idempotency_key: str | None = None
+) -> ProjectMessage:
+    """Write to all members and planners. Your twin learns from it.
+
+    A message that has no member as its person appears as the planner's.
+    Repeating the conversation's latest message, or a request with the same `Idempotency-Key`, adds nothing.
+    """
+    members = (await services.adapters.registry.get_project(id)).members
+    if body.person is None and access.caller.person in members:
+        body = MessageIn(text=body.text, person=access.caller.person, replies_to=body.replies_to)
+    events = await _write_message(id, body, idempotency_key, services, access)
+    stored = await services.adapters.journal.append(events, new_transaction())
+    return (await _publish(id, select(stored, MessagePosted), services, access))[0]
+
+
+@route("GET /projects/{id}/messages", errors=[404])
+@operation(in_project("id"))
+async def list_messages(
+    services: Services, access: Access, id: Uid, limit: Limit = 50, offset: Offset = 0
+) -> MessagePage:
+    """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
+    await services.adapters.registry.get_project(id)
+    head = await services.adapters.journal.head(project_address(id))
+    latest = await MessageStore(services.adapters.postgres, id).list_latest(limit + 1, offset=offset)
+    messages = await _publish(id, latest[-limit:], services, access)
+    older = offset + limit if len(latest) > limit else None
+    return MessagePage(messages=messages, older=older, last_event_id=head)
+
+
+@route("GET /projects/{id}/messages/{message}", errors=[404])
+@operation(in_project("id"))
+async def get_message(services: Services, access: Access, id: Uid, message: str) -> ProjectMessage:
+    """Get one message, such as the one that a reply or a room's `from_message` names."""
+    stored = await MessageStore(services.adapters.postgres, id).find(message)
+    if stored is None:
+        raise RequestError("There is no such message.", 404, f"Use an ID from GET /projects/{id}/messages.")
+    return (await _publish(id, [stored], services, access))[0]
+
+
+@route("GET /projects/{id}/events", errors=[404], streams=True)
+@operation(in_project("id"))
+async def stream_messages(services: Services, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
+    """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
+    await services.adapters.registry.get_project(id)
+    return _follow_messages(id, after, services, access)
+
+
+@route("DELETE /projects/{id}/messages/{message}", status=204, errors=[404])
+@operation(SIGNED_IN)
+async def withdraw_message(services: Services, access: Access, id: Uid, message: str) -> None:
+    """Take back your message, also after you have left. Your twin forgets what it learned from it."""
+    stored = await _load_own_message(id, message, services, access)
+    events = build_withdrawal_events(stored, services.adapters.clock.now())
+    await services.adapters.journal.append(events, new_transaction())
+    await _take_from_rooms(stored, services)
+
+
+@route("PUT /projects/{id}/messages/{message}", errors=[404, 409])
+@operation(in_project("id"), limit="messages")
+async def correct_message(
+    services: Services, access: Access, id: Uid, message: str, body: MessageTextIn
+) -> ProjectMessage:
+    """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
+    stored = await _load_own_message(id, message, services, access)
+    correction = MessageIn(text=body.text, person=stored.event.by, replies_to=stored.event.message.replies_to)
+    events = await _write_message(id, correction, message, services, access, before=stored.version)
+    withdrawal = build_withdrawal_events(stored, services.adapters.clock.now())
+    await services.adapters.journal.append_if_new(withdrawal + events, new_transaction())
+    posted = await MessageStore(services.adapters.postgres, id).find(str(events[0].id))
+    if posted is None:
+        raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
+    await _take_from_rooms(stored, services)
+    return (await _publish(id, [posted], services, access))[0]
+
+
+async def _take_from_rooms(withdrawn: StoredMessage, services: Services) -> None:
+    """A twin that catches up tells the rooms in which it used the message. After a crash, the projector starts it."""
+    if withdrawn.event.by:
+        await services.twin(withdrawn.event.by).call(TwinMemory.refresh)
+
+
+@route("POST /projects/{id}/messages/{message}/question", status=202, errors=[400, 404, 409])
+@operation(in_project("id"), limit="rooms")
+async def raise_question(services: Services, access: Access, id: Uid, message: str, body: MessageQuestionIn) -> RoomOut:
+    """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
+    said = await get_message(services, access, id, message)
+    question = body.question or await _quote_exchange(id, said, services, access)
+    if said.is_withdrawn:
+        raise RequestError("This message has been withdrawn.", 409, "Ask a question of your own: POST /rooms.")
+    if len(question) > MAX_QUESTION_LENGTH:
+        raise RequestError("This message is too long for a question.", 422, "Give a shorter `question`.")
+    for room in said.rooms:
+        history = await load_history(room, services)
+        config = history.get_config()
+        is_same = config.proposal.question.split() == question.split() and config.is_secret == body.secret
+        if is_same and history.status != "cancelled":
+            await services.hosts.start_room(room)
+            return _describe_room(config)
+    members = (await services.adapters.registry.get_project(id)).members
+    expected = len(members) if body.wait_for_people else None
+    request = RoomRequest(project=id, question=question, participants=members, expected=expected, secret=body.secret)
+
+    async def configure(room: str) -> RoomConfig:
+        return (await configure_room(room, require_group(request), services)).replace(from_message=said.id)
+
+    head = await services.adapters.journal.head(project_address(id))  # equal for a double click
+    return _describe_room(await create_room(body, configure, services, access, f"{said.id}:{head}"))
+
+
+async def _quote_exchange(project: str, said: ProjectMessage, services: Services, access: Access) -> str:
+    """A reply such as "Shall we do that?" needs the message that it answers, unless that was taken back."""
+    if not (said.replies_to and await MessageStore(services.adapters.postgres, project).find(said.replies_to)):
+        return said.text.strip()
+    answered = await get_message(services, access, project, said.replies_to)
+    return f"{answered.text}\n{said.text}".strip()
+
+
+def _describe_room(config: RoomConfig) -> RoomOut:
+    proposal = config.proposal
+    return RoomOut(room_id=proposal.room, proposal_id=proposal.id, understanding=describe_understanding(config))
+
+
+async def _write_message(
+    project: str, body: MessageIn, key: str | None, services: Services, access: Access, before: int | None = None
+) -> list[NewEvent]:
+    """A correction is understood in the context `before` the version of the message that it replaces."""
+    store = MessageStore(services.adapters.postgres, project)
+    recent = await store.list_latest(CONTEXT_MESSAGES, before)
+    latest = None
+    if recent and not await _is_withdrawn(recent[-1], store):
+        latest = recent[-1].event.message
+    context = await _list_thread(body.replies_to, store) if body.replies_to else recent
+    speaker = body.person or access.author
+    said = compose_message(project, speaker, body.text, body.replies_to, key, latest)
+    message = MessagePosted(message=said, by=body.person)
+    if body.person is None:
+        return build_message_events(project, message, services.adapters.clock.now())
+    await require_member(services, body.person, project)
+    person = await services.adapters.registry.get_person(body.person)
+    at = await next_event_time(services, person.uid)
+    pasted = await asyncio.to_thread(_find_pasted, body.text, person, at)
+    return build_message_events(project, message, at, [str(each.id) for each in context], pasted)
+
+
+async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:
+    """Return a message that is answered, after what that one answers or follows."""
+    answered = await store.find(id)
+    if answered is None or str(answered.id) != id:
+        raise build_reply_error()
+    parent = await store.find(answered.event.message.replies_to or "")
+    earlier = [parent] if parent else await store.list_latest(CONTEXT_MESSAGES - 1, answered.version)
+    return [*earlier, answered]
+
+
+async def _is_withdrawn(message: StoredMessage, store: MessageStore) -> bool:
+    return bool(select(await store.list_updates([message]), MessageWithdrawn))
+
+
+async def _load_own_message(project: str, id: str, services: Services, access: Access) -> StoredMessage:
+    """Anybody may ask, so a missing message and somebody else's get the same answer."""
+    stored = await MessageStore(services.adapters.postgres, project).find(id)
+    if stored is None or not (access.caller.owner or stored.event.message.person == access.author):
+        raise RequestError("You have no such message.", 404, "Use the ID of a message that you wrote.")
+    return stored
+
+
+async def _publish(
+    project: str, messages: Sequence[StoredMessage], services: Services, access: Access
+) -> list[ProjectMessage]:
+    updates = await MessageStore(services.adapters.postgres, project).list_updates(messages)
+    withdrawn = {each.message for each in select_events(updates, MessageWithdrawn)}
+    questions = select_events(updates, QuestionRaised)
+    people = await services.adapters.registry.list_people([each.event.by or "" for each in messages])
+    names = {each.uid: each.name for each in people}
+    published = []
+    for message in messages:
+        id, by = str(message.id), message.event.by
+        is_erased = message.event.text.isspace()
+        said, name = message.event.message.replace(id=id), names.get(by, by) if by else PLANNER
+        shown = publish_message(said, name, access.author, is_withdrawn=is_erased or id in withdrawn)
+        if by is None:
+            shown = shown.replace(author="", voice="planner")
+        rooms = tuple(each.room for each in questions if each.message == id)
+        published.append(ProjectMessage(**dict(shown), at=message.occurred_at, number=message.version, rooms=rooms))
+    return published
+
+
+async def _follow_messages(project: str, after: int, services: Services, access: Access) -> AsyncGenerator[StreamEvent]:
+    """Each event has its message as it is now, so a replay shows no withdrawn words."""
+    address, store = project_address(project), MessageStore(services.adapters.postgres, project)
+    async for _ in services.notifier.watch(address):
+        while True:
+            events = await services.adapters.journal.read(address, after=after, limit=_EVENTS_PER_READ)
+            try:
+                await access.require(in_project("id"), id=project)
+            except RequestError:
+                return
+            if not events:
+                break
+            changed = await _list_changed(events, store)
+            messages = await _publish(project, list(changed.values()), services, access)
+            for version, message in zip(changed, messages, strict=True):
+                yield StreamEvent("message", message.model_dump(mode="json"), str(version))
+            after = events[-1].version
+
+
+async def _list_changed(events: Sequence[StoredEvent], store: MessageStore) -> dict[int, StoredMessage]:
+    """Return the message that each event concerns, if any, by the event's version."""
+    changed = dict[int, StoredMessage]()
+    for stored in events:
+        if has_event(stored, MessagePosted):
+            changed[stored.version] = stored
+        elif isinstance(stored.event, MessageWithdrawn | QuestionRaised):
+            message = await store.find(stored.event.message)
+            if message:
+                changed[stored.version] = message
+    return changed
+
+
+def _find_pasted(text: str, person: Person, at: datetime) -> tuple[ByteRange, ...]:
+    """Return the parts of a person's text, written `at` this time, that quote other people."""
+    author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
+    return tuple(find_provenance(SourceText(text=text, written_at=at), author, at.date()).others or ())
+
+
+@route("POST /rooms/{id}/messages", status=201, errors=[404, 409])
+@operation(ANY_PERSON & in_room("id") & if_present(is_self, "body.person"), limit="comments")
+async def post_room_message(
+    services: Services, access: Access, id: Uid, body: MessageIn, idempotency_key: str | None = None
+) -> PublicMessage:
+    """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
+
+    Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
+    """
+    person = body.person or access.caller.person
+    if person is None:
+        raise RequestError("Nobody is signed in, so the message has no author.", 422, "Give `person`.")
+    history = await _load_as_participant(id, person, services)
+    return await _post(write_comment(history, person, body.text, body.replies_to, idempotency_key), history, services)
+
+
+@route("DELETE /rooms/{id}/messages/{message}", status=204, errors=[404])
+@operation(ANY_PERSON)
+async def withdraw_room_message(services: Services, access: Access, id: Uid, message: str) -> None:
+    """Take back what you or your twin wrote, also after you have left or the room has ended.
+
+    What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
+    """
+    history = RoomHistory(await services.adapters.journal.read_room(room_address(id)))
+    await _append(write_withdrawal(history, message, access.caller.person), history, services)
+
+
+@route("PUT /rooms/{id}/positions/{uid}", errors=[404, 409])
+@operation(is_self("uid") & in_room("id"), limit="comments")
+async def send_position(services: Services, access: Access, id: Uid, uid: Uid, body: PositionIn) -> PublicMessage:
+    """Post your position under your name, as your twin wrote it or in your own words.
+
+    It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
+    """
+    history = await _load_as_participant(id, uid, services)
+    return await _post(write_position(history, uid, body.text), history, services)
+
+
+@route("PUT /rooms/{id}/notes/{uid}", status=204, errors=[404, 409])
+@operation(is_self("uid") & in_room("id"), limit="comments")
+async def correct_note(services: Services, access: Access, id: Uid, uid: Uid, body: RoomNoteIn) -> None:
+    """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
+    history = await _load_as_participant(id, uid, services)
+    await _append(write_note(history, uid, body.text), history, services)
+
+
+@route("POST /rooms/{id}/passes", status=204, errors=[404, 409])
+@operation(in_room("id"), limit="rooms")
+async def request_pass(services: Services, access: Access, id: Uid) -> None:
+    """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
+
+    Any participant may ask. After three passes, only the organiser may.
+    """
+    if await access.manages_room(id):
+        await _append(PassRequested(), await load_history(id, services), services)
+    else:
+        history = await _load_as_participant(id, access.caller.person, services)
+        await _append(PassRequested(person=access.caller.person), history, services)
+
+
+async def _load_as_participant(room: str, person: str | None, services: Services) -> RoomHistory:
+    history = await load_history(room, services)
+    if person not in history.get_config().proposal.participants:
+        raise RequestError(
+            "Only the room's participants take part in its debate.", 409, "Join it, or ask its organiser."
+        )
+    return history
+
+
+async def _post(message: Message, history: RoomHistory, services: Services) -> PublicMessage:
+    await _append(message, history, services)
+    return publish_message(message, history.get_config().proposal.get_name(message.person), message.person)
+
+
+async def _append(
+    said: Message | NoteCorrected | Withdrawal | PassRequested, history: RoomHistory, services: Services
+) -> None:
+    room, clock = history.get_config().proposal.room, services.adapters.clock
+    if isinstance(said, PassRequested):
+        events = build_submission_events(history, said, f"pass:{len(history.debate.passes)}:{bool(said.person)}", clock)
+    else:
+        events = build_comment_events(history, said, clock)
+    if not events:
+        return
+    try:
+        await services.adapters.journal.append(events, new_transaction())
+    except ClosingConflict:
+        await _append(said, await load_history(room, services), services)
+    else:
+        if said.kind != "comment":  # That waits for the next pass.
+            await services.hosts.start_room(room)

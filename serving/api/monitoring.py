@@ -1,0 +1,256 @@
+"""The health check, and operations for operators: metrics, evaluation results and reconciliation reports."""
+
+import asyncio
+import math
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from importlib.metadata import version
+from itertools import groupby
+from typing import Annotated, Literal, override
+
+from prometheus_client import generate_latest
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, HistogramMetricFamily, Metric
+from prometheus_client.registry import Collector
+from pydantic import ConfigDict, Field
+
+from memory.jobs import count_jobs
+from memory.metrics import EvaluationMetric, MetricsStore, RequestCount, SelftestResult
+from parley.errors import ErrorCode, SyncError, TwinError
+from parley.identity import UID_PATTERN
+from parley.llm.traffic import BudgetStatus, LlmState
+from serving.api.operation import operation, route
+from serving.api.profiles import TWIN_GAUGES, load_faithfulness
+from serving.api.schema import Schema
+from serving.auth.access import Access
+from serving.auth.rules import OPERATOR, PUBLIC
+from serving.request_counter import BUCKETS_S, RequestCounter
+from serving.services import Services
+from serving.workers.periodic import PERIODIC_TASKS
+
+_VERSION = version("parley")
+_MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
+_PROBE_TIMEOUT_S = 3.0
+_PROBE_SHA256 = "0" * 64
+_HOST_TIMEOUT_S = 3.0
+_BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
+
+
+class ProjectionLag(Schema):
+    """How far the memory store and the graph are behind the journal."""
+
+    rows: int = Field(description="Outbox rows not yet projected.")
+    oldest_s: float = Field(description="Age of the oldest such row, in seconds.")
+    attempts: int = Field(0, description="The highest failure count of any row. Rows are retried indefinitely.")
+    error: str | None = Field(None, description="The code of that row's last failure. Details are in the log.")
+
+
+class Health(Schema):
+    """The server's health. `stores` says which stores responded."""
+
+    status: Literal["ok", "degraded"]
+    lag: ProjectionLag
+    stores: dict[str, bool]
+    model: str = Field(description="The LLM's name, or `composed` in offline mode.")
+    llm: LlmState | None = Field(description="Null if it could not be read in time.")
+    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
+    version: str
+    last_success: dict[str, datetime | None] = Field({}, description="When each periodic task last succeeded.")
+
+
+class EvaluationIn(Schema):
+    """Evaluation results to publish in /metrics."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"measure": "entity_f1", "values": {"place": 0.8}}]})
+    measure: EvaluationMetric
+    values: dict[Annotated[str, Field(pattern=UID_PATTERN)], Annotated[float, Field(ge=0, le=1)]] = Field(
+        max_length=100, description="Scores by twin UID or by entity type."
+    )
+
+
+@route("GET /metrics")
+@operation(OPERATOR)
+async def get_metrics(services: Services, access: Access, requests: RequestCounter) -> bytes:
+    """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
+    figures = MetricsStore(services.adapters.postgres)
+    await requests.flush(figures)
+    return await render_server_metrics(services, figures)
+
+
+@route("PUT /metrics/evaluations", status=204, errors=[404])
+@operation(OPERATOR)
+async def publish_evaluation(services: Services, access: Access, body: EvaluationIn) -> None:
+    """Publish evaluation results, which /metrics shows until they are replaced."""
+    for subject, value in body.values.items():
+        await MetricsStore(services.adapters.postgres).record_evaluation(body.measure, subject, value)
+
+
+@route("GET /healthz")
+@operation(PUBLIC)
+async def get_health(services: Services, access: Access) -> Health:
+    """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
+
+    Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
+    """
+    adapters, stores = services.adapters, services.stores
+    probing_llm = asyncio.create_task(probe_llm(services))
+    lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
+        _probe(adapters.outbox.measure_lag()),
+        _probe(MetricsStore(adapters.postgres).get_last_successes()),
+        _probe(adapters.streams.is_alive()),
+        _probe(stores.graph.list_facts("project-healthz", adapters.clock.now())),
+        _probe(services.probe_memories()),
+        _probe(adapters.originals.read_variants(_PROBE_SHA256)),
+    )
+    llm, budget = await probing_llm
+    available = {
+        "postgres": lag is not None,
+        "redis": bool(redis),
+        "graph": graph is not None,
+        "memories": memories is not None,
+    }
+    if services.settings.s3.bucket:
+        available["originals"] = originals is not None
+    if lag is None:  # Without Postgres nothing can be stored.
+        unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
+        raise SyncError(f"No answer from: {unavailable}", retryable=True)
+    model = adapters.llm.name or "composed"
+    is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
+    lacks_llm = budget == "spent" or (llm is not None and llm.status == "down")
+    return Health(
+        status="ok" if all(available.values()) and not is_lagging and not lacks_llm else "degraded",
+        lag=ProjectionLag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
+        stores=available,
+        model=model,
+        llm=llm,
+        llm_budget=budget,
+        version=_VERSION,
+        last_success={task: (succeeded or {}).get(task) for task in PERIODIC_TASKS},
+    )
+
+
+async def probe_llm(services: Services) -> tuple[LlmState | None, BudgetStatus | None]:
+    """Return the LLM's state and that of the server's budget, each None if its store does not answer."""
+    llm = services.adapters.llm
+    return await asyncio.gather(_probe(llm.read_state()), _probe(llm.read_budget()))
+
+
+async def _probe[T](request: Awaitable[T]) -> T | None:
+    """Return the result, or None on failure or timeout."""
+    try:
+        async with asyncio.timeout(_PROBE_TIMEOUT_S):
+            return await request
+    except (TwinError, TimeoutError):
+        return None
+
+
+# --- Server metrics for Prometheus. The dashboard and alerts in deploy/ depend on their names.
+
+
+@dataclass
+class _StaticCollector(Collector):
+    families: list[Metric]
+
+    @override
+    def collect(self) -> list[Metric]:
+        return self.families
+
+
+async def render_server_metrics(services: Services, store: MetricsStore) -> bytes:
+    """Render request, worker, usage and quality metrics in Prometheus text format."""
+    families = list(_collect_requests(await store.list_request_counts()))
+    for part in (
+        _collect_workers(services, store),
+        _collect_usage(services, store),
+        _collect_llm(services),
+        _collect_quality(services, store),
+    ):
+        families += [family async for family in part]
+    return generate_latest(_StaticCollector(families))
+
+
+def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
+    seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
+    for path, group in groupby(counts, lambda each: each.route):
+        rows = list(group)
+        buckets = [(name, sum(row.requests for row in rows if row.bucket <= le)) for le, name in _BUCKET_LABELS.items()]
+        seconds.add_metric([path], buckets, sum(row.seconds for row in rows))
+    yield seconds
+    errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])
+    for code in sorted({*ErrorCode, "INTERNAL", *(count.code for count in counts)} - {""}):
+        errors.add_metric([code], sum(count.requests for count in counts if count.code == code))
+    yield errors
+
+
+async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    adapters = services.adapters
+    lag, jobs = await adapters.outbox.measure_lag(), await adapters.postgres.run(count_jobs)
+    yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
+    yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
+    yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
+    letters = await store.count_dead_letters()
+    yield _build_gauge("dead_letters", "Permanently failed jobs", sum(letters.values()))
+    routines = {task: letters.get(task, 0) for task in PERIODIC_TASKS}
+    yield _build_labelled_gauge("routine_dead_letters", "Permanently failed periodic jobs", "task", routines)
+    times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
+    yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
+    try:
+        active = await asyncio.wait_for(services.directory.count_active(), _HOST_TIMEOUT_S)
+    except TimeoutError:
+        active = math.nan
+    yield _build_gauge("twins_active", "Twins loaded in memory", active)
+
+
+async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    usage = await store.get_usage(services.adapters.clock.now())
+    yield _build_gauge("people", "People who have a twin", usage.people)
+    yield _build_gauge("projects", "Projects", usage.projects)
+    yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
+    yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)
+
+
+async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
+    state, cost = await services.adapters.llm.read_state(), await services.adapters.ledger.get_server_cost()
+    statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
+    yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
+    calls = {"waiting": state.waiting, "running": state.running}
+    yield _build_labelled_gauge("model_calls", "Unfinished LLM calls", "state", calls)
+    yield _build_gauge("model_calls_today", "Requests to the language model since midnight UTC", cost.calls)
+    yield _build_gauge("model_refusals_today", "Calls that a budget stopped since midnight UTC", cost.over_budget)
+    tokens = {"read": cost.tokens_read, "written": cost.tokens_written}
+    yield _build_labelled_gauge("model_tokens_today", "LLM tokens since midnight UTC", "direction", tokens)
+    yield _build_gauge("model_cached_tokens_today", "Input tokens that the provider had cached", cost.tokens_cached)
+    yield _build_gauge(
+        "model_budget_tokens", "The server's daily budget", services.settings.model.server_tokens_per_day
+    )
+    yield _build_gauge("model_cost_today", "US dollars since midnight UTC, where prices are known", cost.dollars or 0)
+
+
+async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    twins = await load_faithfulness(services.adapters.postgres)
+    for name, (description, read) in TWIN_GAUGES.items():
+        values = {uid: value for uid, twin in twins.items() if (value := read(twin)) is not None}
+        yield _build_labelled_gauge(f"twin_{name}", description, "twin", values)
+    for name, field in SelftestResult.model_fields.items():
+        yield _build_labelled_gauge(name, field.description or "", "twin", await store.get_evaluations(name))
+    yield _build_labelled_gauge(
+        "entity_f1", "F1 in the last `evals ner --publish`", "type", await store.get_evaluations("entity_f1")
+    )
+    differences = Counter[str]()
+    for each in await store.list_reconciliations():
+        differences.update(mem0=each.mem0.missing + each.mem0.stray, graph=each.graph.missing + each.graph.stray)
+    yield _build_labelled_gauge(
+        "view_differences", "Entries that the last reconciliation found missing or stray", "view", differences
+    )
+
+
+def _build_gauge(name: str, description: str, value: float) -> Metric:
+    return GaugeMetricFamily(f"parley_{name}", description, value)
+
+
+def _build_labelled_gauge(name: str, description: str, label: str, values: Mapping[str, float]) -> Metric:
+    family = GaugeMetricFamily(f"parley_{name}", description, labels=[label])
+    for key, value in sorted(values.items()):
+        family.add_metric([key], value)
+    return family

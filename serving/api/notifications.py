@@ -1,0 +1,202 @@
+"""Operations for a person's inbox and e-mail settings."""
+
+import re
+import secrets
+from datetime import datetime
+from typing import Annotated
+
+from pydantic import ConfigDict, Field
+
+from memory.notifications.inbox import NOTIFICATION_KINDS, AddressStore, ConflictStore, InboxStore, NotificationKind
+from parley.errors import RequestError, VoteError
+from parley.identity import UID_PATTERN, parse_owner
+from parley.people import Person
+from parley.settings.groups import EMAIL_PATTERN
+from parley.text.quotation import sanitise_name
+from serving.api.conflicts import check_room
+from serving.api.operation import operation, route
+from serving.api.schema import FreeText, Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC, is_self
+from serving.notifications.content import NotificationContent, describe_notification
+from serving.notifications.mailer import Mailer
+from serving.room_index import ListedRoom, load_listed_rooms
+from serving.runtime.record import find_base_url
+from serving.services import Services
+
+MAX_ID = 2**53
+
+UnsubscribeToken = Annotated[str, Field(pattern=r"^[A-Za-z0-9-]{1,100}$")]
+
+_CONFIRMATION = """This address was entered for the Parley account of "{name}".
+If that was you, confirm it within 24 hours:
+
+{base_url}/#/confirm-email/{token}
+
+If not, ignore this message. You will get no notifications.
+"""
+
+
+class NotificationOut(Schema):
+    """Something that concerns a person."""
+
+    id: int
+    kind: NotificationKind
+    project: str
+    room_id: str | None = Field(description="Null if it is about the project.")
+    heading: str = Field(examples=["Decided"])
+    title: str = Field(description="The room's question, or the project's title.")
+    text: str
+    link: str = Field(description="The URL fragment of the web page to open.")
+    created_at: datetime
+    read: bool
+
+
+class Inbox(Schema):
+    """A page of notifications, newest first."""
+
+    unread: int = Field(description="In the whole inbox. 100 means that many or more.")
+    notifications: list[NotificationOut]
+
+
+class MarkReadIn(Schema):
+    """Which notifications to mark as read. An empty object means all."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"up_to": 12}]})
+
+    up_to: int | None = Field(None, ge=0, le=MAX_ID, description="Only those up to and including this ID.")
+    room_id: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this room.")
+
+
+class EmailSettingsIn(Schema):
+    """A change to a person's e-mail settings. Omitted fields are unchanged."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"address": "ana@example.org", "kinds": ["decided"]}]})
+    address: Annotated[FreeText, Field(max_length=254)] | None = Field(
+        None, description="Gets a confirmation link, and applies once that is used. Null removes the address."
+    )
+    kinds: list[NotificationKind] | None = Field(None, description="What is sent, also of what is already waiting.")
+
+
+class EmailTokenIn(Schema):
+    """The token at the end of a confirmation link."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"token": "from-the-link"}]})
+
+    token: FreeText = Field(max_length=100)
+
+
+class EmailSettingsOut(Schema):
+    """A person's e-mail settings."""
+
+    available: bool = Field(description="Whether this server can send e-mail.")
+    address: str | None = Field(description="The confirmed address.")
+    pending_address: str | None = Field(description="Replaces `address` once it is confirmed.")
+    kinds: list[NotificationKind] = Field(description="What is sent by e-mail. The inbox gets everything.")
+    last_error: str | None = Field(description="Why the latest delivery failed, if it did.")
+
+
+@route("GET /people/{uid}/notifications", errors=[404])
+@operation(is_self("uid"))
+async def list_notifications(
+    services: Services,
+    access: Access,
+    uid: Uid,
+    limit: Annotated[int, Field(ge=0, le=50, description="0 returns only the unread count.")] = 20,
+    offset: Offset = 0,
+) -> Inbox:
+    """List a person's notifications. Answered questions and replaced results are left out."""
+    adapters = services.adapters
+    person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
+    latest, notifications = await inbox.list_latest(uid, limit, offset), []
+    listed = await load_listed_rooms(adapters.journal, list({each.stream for each in latest if each.stream}))
+    rooms = {each.stream: each for each in listed}
+    for each in latest:
+        room = rooms.get(each.stream or "")
+        content = await describe_notification(each, room, adapters.registry, person.timezone)
+        if content and room and each.kind == "conflict":
+            content = await _name_conflict(content, uid, room, services)
+        if content:
+            fields = each.model_dump(include={"id", "kind", "project", "created_at", "read"}) | content.model_dump()
+            notifications.append(NotificationOut(**fields, room_id=each.stream and parse_owner(each.stream)))
+    return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
+
+
+async def _name_conflict(
+    content: NotificationContent, person: str, room: ListedRoom, services: Services
+) -> NotificationContent | None:
+    """Add the words that e-mail leaves out. An erasure or the passing of time may have ended the conflict."""
+    try:
+        conflict = await check_room(room, person, services)
+    except VoteError:
+        return content
+    if conflict is None:
+        await ConflictStore(services.adapters.postgres).remove(person, room.stream)
+        return None
+    return content.replace(text=conflict.describe())
+
+
+@route("POST /people/{uid}/notifications/read", status=204, errors=[404])
+@operation(is_self("uid"))
+async def mark_notifications_read(services: Services, access: Access, uid: Uid, body: MarkReadIn) -> None:
+    """Mark notifications as read."""
+    await services.adapters.registry.get_person(uid)
+    await InboxStore(services.adapters.postgres).mark_read(uid, body.up_to, body.room_id)
+
+
+async def load_email_settings(services: Services, uid: str) -> EmailSettingsOut:
+    """Return a person's e-mail address and what is sent to it."""
+    stored = await AddressStore(services.adapters.postgres).load(uid)
+    return EmailSettingsOut(
+        available=Mailer(services.settings).is_configured,
+        address=stored.address,
+        pending_address=stored.pending_address,
+        kinds=[kind for kind in NOTIFICATION_KINDS if kind not in stored.muted],
+        last_error=stored.last_error,
+    )
+
+
+@route("PATCH /people/{uid}/email", errors=[404, 409])
+@operation(is_self("uid"))
+async def change_email_settings(
+    services: Services, access: Access, uid: Uid, body: EmailSettingsIn
+) -> EmailSettingsOut:
+    """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
+    person, addresses = await services.adapters.registry.get_person(uid), AddressStore(services.adapters.postgres)
+    if body.address is not None:
+        await access.spend("emails")
+        await _request_confirmation(services, person, body.address.strip())
+        await services.sessions.record_address(access.caller.session, body.address.strip())
+    elif "address" in body.model_fields_set:
+        await addresses.remove(uid)
+    if body.kinds is not None:
+        await addresses.set_muted(uid, set(NOTIFICATION_KINDS) - set(body.kinds))
+    return await load_email_settings(services, uid)
+
+
+async def _request_confirmation(services: Services, person: Person, address: str) -> None:
+    if not re.fullmatch(EMAIL_PATTERN, address):
+        raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
+    await services.limiter.spend(f"confirmation to {address.lower()}", "emails")
+    name, token = sanitise_name(person.name, person.uid), secrets.token_urlsafe(32)
+    text = _CONFIRMATION.format(name=name, base_url=find_base_url(services.settings), token=token)
+    await Mailer(services.settings).send(address, "Confirm your e-mail address for Parley", text)
+    await AddressStore(services.adapters.postgres).request(person.uid, address, token)
+
+
+@route("POST /email/confirm", status=204, errors=[404])
+@operation(PUBLIC)
+async def confirm_email_address(services: Services, access: Access, body: EmailTokenIn) -> None:
+    """Confirm an address. This signs nobody in."""
+    if not await AddressStore(services.adapters.postgres).confirm(body.token):
+        raise RequestError("This link has expired or was replaced.", 404, "Ask for a new one in your Parley inbox.")
+
+
+@route("POST /email/unsubscribe/{token}", status=204, errors=[404])
+@operation(PUBLIC)
+async def unsubscribe(services: Services, access: Access, token: UnsubscribeToken) -> None:
+    """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
+    if not await AddressStore(services.adapters.postgres).unsubscribe(token):
+        raise RequestError(
+            "This link is no longer valid.", 404, "Use the link in a newer message, or your Parley inbox."
+        )

@@ -1,0 +1,81 @@
+"""Ties a function to its access rule and its HTTP address."""
+
+import inspect
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
+from typing import Concatenate
+
+from parley.llm.cause import bind_cause
+from serving.auth.access import Access, AccessRule
+from serving.auth.payers import build_request_cause
+from serving.auth.rate_limits import RateName
+from serving.auth.rules import PUBLIC
+from serving.services import Services
+
+type ServiceFunction[**P, R] = Callable[Concatenate[Services, Access, P], Awaitable[R]]
+
+
+class Operation[**P, R]:
+    """A service function that runs only for callers whom its rule allows."""
+
+    def __init__(self, function: ServiceFunction[P, R], rule: AccessRule, limit: RateName | None) -> None:
+        self._function, self.rule, self.limit = function, rule, limit
+        self.name, self.description = function.__name__, inspect.getdoc(function)
+        self.module, self.signature = function.__module__, inspect.signature(function)
+        self.route: route | None = None
+
+    async def __call__(self, services: Services, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Check the rule against the very arguments that the function gets, then run it at the caller's expense.
+
+        Raises:
+            RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429).
+        """
+        call = self.signature.bind(services, access, *args, **kwargs)
+        call.apply_defaults()
+        if self.rule is not PUBLIC:
+            await access.require(self.rule, **call.arguments)
+        if self.limit:
+            await access.spend(self.limit)
+        with bind_cause(build_request_cause(access.caller, call.arguments.get("uid"))):
+            return await self._function(services, access, *args, **kwargs)
+
+
+@dataclass(frozen=True)
+class operation:
+    """Decorator that makes an `Operation` of a function whose first parameters are `services` and `access`.
+
+    Attributes:
+        rule: Who may call it.
+        limit: The rate limit against which each allowed call counts.
+    """
+
+    rule: AccessRule
+    limit: RateName | None = None
+
+    def __call__[**P, R](self, function: ServiceFunction[P, R]) -> Operation[P, R]:
+        """Guard the function."""
+        return Operation(function, self.rule, self.limit)
+
+
+@dataclass(frozen=True)
+class route:
+    """Decorator that gives an operation its HTTP address. Its name, docstring and signature describe it in OpenAPI.
+
+    Attributes:
+        address: The method and the path, such as "GET /rooms/{id}".
+        status: The status of a success.
+        errors: Error statuses beyond those that every route has.
+        streams: The request can take long, so it holds one of the caller's stream slots.
+        core: It is one of the few that docs/reference/api.md teaches, and is also listed under "core".
+    """
+
+    address: str
+    status: int = 200
+    errors: Sequence[int] = ()
+    streams: bool = False
+    core: bool = False
+
+    def __call__[**P, R](self, served: Operation[P, R]) -> Operation[P, R]:
+        """Record the address, at which `serving.http.routes` serves the operation."""
+        served.route = self
+        return served

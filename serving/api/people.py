@@ -1,0 +1,224 @@
+"""People: their settings and their membership of projects."""
+
+from datetime import date
+from typing import Annotated
+
+from pydantic import ConfigDict, Field, ValidationError
+
+from negotiation.state import RoomHistory
+from parley.cost import Cost
+from parley.errors import RequestError
+from parley.identity import MAX_MEMBERS, PersonId, Title, new_transaction
+from parley.people import Person, Project
+from parley.rooms.submissions import Left, Removed, RoomCancelled
+from serving.api.notifications import EmailSettingsOut, load_email_settings
+from serving.api.operation import operation, route
+from serving.api.participants import vacate_seat
+from serving.api.projects import ProjectOut, describe_project
+from serving.api.schema import FreeText, Schema, Uid, convert_validation_error
+from serving.api.submissions import submit
+from serving.auth.access import Access
+from serving.auth.rules import ANY_PERSON, LOCAL_OWNER, is_self, owns_project
+from serving.room_index import read_rooms
+from serving.services import Services
+
+_Discard = Annotated[
+    bool,
+    Field(
+        description="On removal: also discard their vetoes, and cancel the rooms that they opened with any bookings."
+    ),
+]
+
+
+class PersonIn(Schema):
+    """A person. `aliases` are other names under which they appear in their files."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"name": "Ana Sousa", "aliases": ["Ana"], "timezone": "Europe/Lisbon"}]}
+    )
+    name: Title = Field(max_length=120)
+    aliases: list[Annotated[Title, Field(max_length=120)]] = Field(default_factory=list, max_length=20)
+    timezone: str = Field("UTC", description="IANA time zone, used for times that have none in the person's files.")
+
+
+class PersonOut(PersonIn):
+    """A stored person."""
+
+    uid: PersonId
+
+
+class ProjectIn(Schema):
+    """A group of people who decide together."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Summer barbecue", "members": ["ana", "ben"]}]})
+    title: Title = Field(max_length=200)
+    description: FreeText | None = Field(
+        None,
+        max_length=2000,
+        description="What the project is about. Twins and the mediator write proposals from it, which a room's guests "
+        'see too. Omit it to keep it; "" erases it.',
+    )
+    members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
+
+
+class PromotionIn(Schema):
+    """Which guests become members."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"guests": ["cleo"]}]})
+    guests: list[PersonId] | None = Field(None, max_length=MAX_MEMBERS, description="Omit it for all of them.")
+
+
+class OwnerIn(Schema):
+    """The member who owns a project from now on."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"owner": "ben"}]})
+    owner: PersonId
+
+
+class ModelUsage(Schema):
+    """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
+
+    tokens_per_day: int = Field(description="The budget. Once it is spent, they cannot use the LLM until 00:00 UTC.")
+    tokens_left: int
+    today: Cost
+    days: dict[date, Cost] = Field(description="Usage over the last 31 days. Days without any are omitted.")
+
+
+class AccountOut(PersonOut):
+    """A person, with what only they may see."""
+
+    email: EmailSettingsOut
+    usage: ModelUsage
+
+
+_ALL_GUESTS = PromotionIn(guests=None)
+
+
+@route("PUT /projects/{id}", errors=[404], core=True)
+@operation(ANY_PERSON)  # The store checks under a lock that the ID is unused or the caller's.
+async def put_project(services: Services, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
+    """Create a project or, as its owner, update its title, description and members.
+
+    A member who is left out is removed.
+    A signed-in caller can only invite others, who join with PUT /projects/{id}/members/{uid}. Without sign-in,
+    existing people are added directly, and the first of them owns the project.
+    """
+    if not (await access.load_rights()).may_create_projects and not await access.can_access("membership", [id]):
+        raise RequestError("You may not create projects on this server.", 403, "Ask its operator to allow it.")
+    project, caller = Project(id=id, title=body.title, members=tuple(body.members)), access.caller.person
+    if caller is None:
+        members = await services.adapters.registry.put_project(project, new_transaction())
+    else:
+        members = await services.memberships.put_project(project, by=caller)
+    if body.description is not None:
+        await describe_project(id, body.description.strip(), caller, services)
+    wanted = {caller, *body.members}
+    for person in members:
+        if person not in wanted:
+            await remove_from_project(id, Removed(person=person), services)
+    kept = [person for person in members if person in wanted]
+    return ProjectOut(id=id, title=body.title, members=kept, invited=sorted({*body.members} - {*members}))
+
+
+@route("POST /projects/{id}/members", status=204, errors=[404, 409])
+@operation(owns_project("id"))
+async def promote_guests(services: Services, access: Access, id: Uid, body: PromotionIn = _ALL_GUESTS) -> None:
+    """Make members of the guests of the project's rooms. They are told, and can leave."""
+    await services.adapters.registry.get_project(id)
+    await services.memberships.promote(id, body.guests)
+
+
+@route("PUT /projects/{id}/owner", status=204, errors=[404, 409])
+@operation(owns_project("id"))
+async def transfer_project(services: Services, access: Access, id: Uid, body: OwnerIn) -> None:
+    """Make another member the project's owner. You stay a member."""
+    await services.adapters.registry.get_project(id)
+    await services.memberships.transfer(id, body.owner)
+
+
+@route("DELETE /projects/{id}/members/{uid}", status=204, errors=[404])
+@operation(is_self("uid") | owns_project("id"))
+async def leave_project(services: Services, access: Access, id: Uid, uid: Uid, discard: _Discard = False) -> None:
+    """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
+
+    The person's links, invitations, webhooks and planner admissions end; what they shared stays until they erase it.
+    A removal also revokes the project's links, and makes those to its rooms need approval. Safe to repeat.
+    """
+    if access.caller.person == uid or (access.caller.owner and not discard):
+        await _depart(id, Left(person=uid), services)
+    else:
+        await remove_from_project(id, Removed(person=uid, discards_vetoes=discard), services)
+
+
+async def remove_from_project(project: str, removal: Removed, services: Services) -> None:
+    """Remove a member, guest or invitee, and close their way back in. Raises RequestError (404).
+
+    If the removal discards their vetoes, it also cancels the rooms that they opened, and signs out the accounts that
+    only their links gave a place.
+    """
+    members = (await services.adapters.registry.get_project(project)).members
+    is_guest = removal.person in await services.memberships.list_guests(project)
+    if is_guest or removal.person in members:
+        await services.links.restrict(project)
+    await _depart(project, removal.replace(from_project=not is_guest), services)
+    if removal.discards_vetoes:
+        await services.sessions.end_invited(project, inviter=removal.person)
+
+
+async def _depart(project: str, departure: Left | Removed, services: Services) -> None:
+    """The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin."""
+    await _leave_rooms(project, departure, services)
+    await services.memberships.leave(project, departure.person, is_removed=isinstance(departure, Removed))
+    await _leave_rooms(project, departure, services)  # those that they entered or opened meanwhile
+
+
+async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
+    cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
+    journal, person = services.adapters.journal, departure.person
+    streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
+    async for events in read_rooms(journal, streams):
+        history = RoomHistory(events)
+        if cancels_own_rooms and history.get_config().opened_by == person:
+            await submit(RoomCancelled(), history, services)
+        else:
+            await vacate_seat(departure, history, services)
+
+
+@route("PUT /people/{uid}", core=True)
+@operation(is_self("uid"))
+async def put_person(services: Services, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
+    """Create a person, or update their name, aliases and time zone."""
+    try:
+        person = Person(uid=uid, name=body.name, aliases=tuple(body.aliases), timezone=body.timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+    await services.adapters.registry.put_person(person, new_transaction())
+    return PersonOut(uid=uid, **body.model_dump())
+
+
+@route("GET /people/{uid}", errors=[404])
+@operation(is_self("uid"))
+async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut:
+    """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+    person = await services.adapters.registry.get_person(uid)
+    return AccountOut(
+        uid=uid,
+        name=person.name,
+        aliases=list(person.aliases),
+        timezone=person.timezone,
+        email=await load_email_settings(services, uid),
+        usage=await _load_usage(services, uid),
+    )
+
+
+async def _load_usage(services: Services, uid: str) -> ModelUsage:
+    ledger, budget = services.adapters.ledger, services.settings.model.tokens_per_day
+    today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
+    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
+
+
+@route("GET /people", errors=[404])
+@operation(LOCAL_OWNER)
+async def list_people(services: Services, access: Access) -> list[Person]:
+    """List everybody on the server."""
+    return await services.adapters.registry.list_people()

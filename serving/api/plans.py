@@ -1,0 +1,380 @@
+"""What a planner does: get a brief, ask the twins, and submit a plan or its revision."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from typing import Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.brief import COMPARE_VIEWS, BriefPoint, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
+from actors.twin import Twin
+from memory.journal.project_context import ProjectNote
+from negotiation.config import RoomRequest, distinguish_names
+from parley.attributes import Price, Topic
+from parley.context import ProjectDecision
+from parley.decisions import ExplainedDecision, LoggedDecision
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
+from parley.identity import PersonId, ProjectId, RoomId, Title
+from parley.issues.plan import MAX_PLAN_ITEMS
+from parley.issues.request import ItemRequest, PlanRequest
+from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
+from parley.rooms.public import PlanReview
+from parley.schedule import Period, Timestamp
+from parley.text.quotation import quote_text, sanitise_name
+from serving.api.decisions import explain_decisions
+from serving.api.operation import operation, route
+from serving.api.projects import list_context, require_member
+from serving.api.proposals import OpenProposal, list_open_proposals
+from serving.api.room_setup import configure_plan, load_plan_proposal
+from serving.api.rooms import create_room, load_room
+from serving.api.schema import FreeText, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import if_present, in_project, shares_project
+from serving.decision_log import ProjectLog
+from serving.services import Services
+
+MAX_ASKED = 50
+
+_NO_ANSWER = "Their twin could not answer. Try again."
+_MODES = {
+    "show_me_first": "Has not chosen “Speak for me”, so only what they posted here can appear.",
+    "only_vote": "Chose “Only vote”. Their twin says nothing, but reviews every plan.",
+}
+_HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their twin and choose “Speak for me”."
+
+_MAX_DECISIONS = 20
+
+
+class BriefIn(Schema):
+    """What is being planned."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"topic": "A summer holiday"}]})
+    topic: FreeText = Field("", max_length=2000, description="Defaults to the project's title and description.")
+    period: Period | None = Field(None, description="The days of the work, over which members' hours are added up.")
+
+
+class BriefFacts(Schema):
+    """The typed parts of a brief."""
+
+    description: str
+    context: list[ProjectNote] = Field(description="The project's latest budget, shortlist, facts and notes.")
+    decisions: list[ExplainedDecision] = Field(description="Those that stand. Of many, the most relevant.")
+    decisions_left_out: int | None = Field(description="Null if the decision log could not be read.")
+    open_questions: list[OpenProposal]
+    agreements: list[BriefPoint]
+    differences: list[BriefPoint]
+    members: list[MemberBrief]
+
+
+class ReportItem(Schema):
+    """One statement, with the lines that support it."""
+
+    text: str
+    details: list[str] = Field(default_factory=list)
+    room_id: str | None = None
+
+
+class ReportSection(Schema):
+    """One part of a brief, in words."""
+
+    title: str
+    items: list[ReportItem]
+    note: str = Field(description="Why it is empty or incomplete, and what would fill it.")
+
+
+class Brief(BriefFacts):
+    """What a planner should know before drafting a plan."""
+
+    sections: list[ReportSection] = Field(description="All parts in words, for a person or an LLM.")
+
+
+class InquiryIn(Schema):
+    """A question for the twins of a project's members."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"question": "Who could build the backend?"}]})
+    question: FreeText = Field(min_length=3, max_length=500)
+    people: list[PersonId] = Field([], max_length=MAX_ASKED, description="Defaults to all members.")
+
+
+class InquiryOut(Schema):
+    """The twins' answers."""
+
+    answers: list[TwinAnswer]
+    items: list[ReportItem] = Field(description="The answers in words, for a person or an LLM.")
+
+
+class PlanIn(Schema):
+    """A whole proposal, as text, as typed terms, or both."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn, €15 each"}]}]
+        }
+    )
+    project: ProjectId
+    title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
+    text: FreeText = Field("", max_length=20_000, description="It needs an LLM. Without one, give `items`.")
+    items: list[ItemRequest] = Field(
+        [], max_length=MAX_PLAN_ITEMS, description="Features, tasks, journeys or meals that are not in `text`."
+    )
+    start: Timestamp | None = None
+    end: Timestamp | None = None
+    period: Period | None = Field(
+        None, description="When its work is done. Unlike from `start` to `end`, nobody has to be free throughout."
+    )
+    price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
+    participants: list[PersonId] = Field(
+        [], max_length=MAX_PARTICIPANTS, description="Defaults to those of the revised plan, or else to all members."
+    )
+    topics: list[Topic] | None = Field(None, max_length=2, description="As for a room.")
+    revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
+    deadline_s: float | None = Field(
+        None, gt=0, le=86_400, description="Seconds for each count. Then twins do without their LLM, or are absent."
+    )
+
+    @model_validator(mode="after")
+    def _require_content(self) -> Self:
+        if not (self.text.strip() or self.items):
+            raise ValueError("give the plan's `text`, or its `items`")
+        return self
+
+
+def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:
+    """Put each part of a brief into words. With `is_offline`, no LLM has compared the members' views."""
+    names = {each.person: each.name for each in brief.members}
+    background = [brief.description, *(each.text for each in brief.context if not each.is_description)]
+    no_points = _explain_no_points(brief.members, is_offline=is_offline)
+    return [
+        _build_section(
+            "The project",
+            [ReportItem(text=each) for each in background if each],
+            "It has no description or notes yet. Its owner can describe it, and any member can add context.",
+        ),
+        ReportSection(
+            title="Standing decisions", items=list(map(_word_decision, brief.decisions)), note=_explain_decisions(brief)
+        ),
+        _build_section(
+            "Open questions",
+            [ReportItem(text=each.question, room_id=each.room_id) for each in brief.open_questions],
+            "No room is open. A question is listed here while it waits for people.",
+        ),
+        _build_section("Where members agree", [_word_point(each, names) for each in brief.agreements], no_points),
+        _build_section("Where members differ", [_word_point(each, names) for each in brief.differences], no_points),
+        _build_work_section(brief.members),
+        ReportSection(
+            title="What else members say",
+            items=_word_members(brief),
+            note="This is only what members let their twins repeat. A plan's review also counts the rest.",
+        ),
+    ]
+
+
+def word_answer(answer: TwinAnswer) -> ReportItem:
+    """Put a twin's answer into words, with its quotes."""
+    if not answer.available:
+        return ReportItem(text=f"{answer.name}: {_NO_ANSWER}")
+    if not answer.citations:
+        return ReportItem(text=f"{answer.name}: Their twin does not know, or may not say.")
+    text = answer.text or "Their closest words are:"
+    return ReportItem(text=f"{answer.name}: {text}", details=[quote_text(each.text) for each in answer.citations])
+
+
+def _build_section(title: str, items: list[ReportItem], if_empty: str) -> ReportSection:
+    return ReportSection(title=title, items=items, note="" if items else if_empty)
+
+
+def _word_decision(decision: ExplainedDecision) -> ReportItem:
+    status = "Decided" if decision.binding else "Result, which does not bind"
+    details = [f"{status}: {decision.result}", decision.wording, *decision.items]
+    details += [f"Reason: {each}" for each in decision.reasons]
+    return ReportItem(text=decision.question, details=[each for each in details if each], room_id=decision.room_id)
+
+
+def _explain_decisions(brief: BriefFacts) -> str:
+    if brief.decisions_left_out is None:
+        return "The decision log could not be read, so there may be some. Try again."
+    if brief.decisions_left_out:
+        return f"Left out as less relevant: {brief.decisions_left_out}. They hold too: search the decision log."
+    if not brief.decisions:
+        return "No decision stands yet. A room's result is listed here once it closes."
+    return ""
+
+
+def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
+    details = []
+    for side in point.sides:
+        holders = ", ".join(dict.fromkeys(names[each.person] for each in side.quotes))
+        details.append(f"{side.view} ({holders})")
+        details += [f"{names[each.person]}: {quote_text(each.text)}" for each in side.quotes]
+    if point.settled_by:
+        details.append("A standing decision settles this.")
+    elif point.question:
+        details.append(f"To settle it, ask: {point.question}")
+    return ReportItem(text=point.subject, details=details)
+
+
+def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> str:
+    if sum(bool(each.list_sources()) for each in members) < 2:
+        return f"Fewer than two members have words on this that may be repeated. {_HOW_TO_SPEAK}"
+    if is_offline:
+        return "None found. Without an LLM, only views on subjects with the same words are compared."
+    return "None found in what members let their twins repeat. To learn more, ask the twins or open a room."
+
+
+def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
+    items, notes = [], []
+    for member in members:
+        details = [each.words for each in (*member.skills, *member.hours)]
+        if member.hours_in_period is not None:
+            details.append(f"Up to {member.hours_in_period:g} hours in the period, less any absence that is not listed")
+        if details:
+            items.append(ReportItem(text=member.name, details=details))
+    without_skills = [each.name for each in members if not each.skills]
+    without_hours = [each.name for each in members if not each.hours]
+    for part, names in ("skills", without_skills), ("hours", without_hours):
+        if names:
+            notes.append(f"No {part} shared: {', '.join(names)}.")
+    if notes:
+        notes.append("Members can let the group hear these in their profile, and choose “Speak for me”.")
+    return ReportSection(title="Skills and hours", items=items, note=" ".join(notes))
+
+
+def _word_members(brief: BriefFacts) -> list[ReportItem]:
+    """List each member's constraints, and those of their other words that no point has quoted."""
+    sides = [side for point in (*brief.agreements, *brief.differences) for side in point.sides]
+    quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
+    items = []
+    for member in brief.members:
+        said = [*(each.words for each in member.wants), *(each.text for each in member.posts)]
+        details = [f"Hard limit: {each.words}" for each in member.needs]
+        details += [quote_text(each) for each in dict.fromkeys(said) if (member.person, each) not in quoted]
+        details += _explain_gaps(member)
+        if details:
+            items.append(ReportItem(text=member.name, details=details))
+    return items
+
+
+def _explain_gaps(member: MemberBrief) -> list[str]:
+    if not member.available:
+        return [_NO_ANSWER]
+    notes = []
+    if member.left_out:
+        notes.append(f"Statements left out as less relevant: {member.left_out}.")
+    if member.mode in _MODES:
+        notes.append(_MODES[member.mode])
+    elif not (member.left_out or member.list_sources()):
+        notes.append("The group may hear nothing of theirs yet. They can tell their twin more.")
+    return notes
+
+
+@route("POST /projects/{id}/brief", errors=[404])
+@operation(in_project("id"), limit="rooms")
+async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) -> Brief:
+    """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+
+    It has only what members let their twins repeat. They see in their disclosure log what was included.
+    """
+    project, model = await services.adapters.registry.get_project(id), services.adapters.model
+    description = await services.context.store.get_description(id)
+    topic = body.topic.strip() or f"{project.title}. {description}"
+    members = await ask_each(
+        project.members, lambda uid: services.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, services
+    )
+    log = await services.adapters.decisions.open(id)
+    decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
+    views = ComparisonRequest(topic, description, members, decisions)
+    compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
+    notes = await list_context(services, access, id)
+    facts = BriefFacts(
+        description=description,
+        context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
+        decisions=await explain_decisions(log, decisions, services, access),
+        decisions_left_out=left_out,
+        open_questions=await list_open_proposals(services, access, id),
+        agreements=[each for each in compared.points if len(each.sides) == 1],
+        differences=[each for each in compared.points if len(each.sides) > 1],
+        members=[each.leave_out(compared.unrelated) for each in members],
+    )
+    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
+
+
+@route("POST /projects/{id}/inquiries", errors=[404])
+@operation(in_project("id"), limit="rooms")
+async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
+    """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+    It decides nothing. Members see it in their disclosure log.
+    """
+    people = body.people or (await services.adapters.registry.get_project(id)).members
+    if len(people) > MAX_ASKED:
+        raise RequestError(f"At most {MAX_ASKED} twins can be asked at once.", 422, "Set `people`, or open a room.")
+    for person in body.people:
+        await require_member(services, person, id)
+
+    async def ask(uid: str) -> TwinAnswer:
+        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
+
+    answers = await ask_each(people, ask, TwinAnswer, services)
+    return InquiryOut(answers=answers, items=list(map(word_answer, answers)))
+
+
+async def ask_each[R: (MemberBrief, TwinAnswer)](
+    uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], services: Services
+) -> list[R]:
+    """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
+    people = await services.adapters.registry.list_people(list(uids))
+    names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
+    slots = asyncio.Semaphore(services.settings.room.concurrent_twins)
+
+    async def ask_one(uid: str) -> R:
+        try:
+            async with slots:
+                return (await ask(uid)).replace(name=names[uid])
+        except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
+            return kind(person=uid, name=names[uid], available=False)
+
+    return await asyncio.gather(*map(ask_one, names))
+
+
+async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
+    """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
+    selected, left_out = await log.list_held(now, _MAX_DECISIONS + 1), 0
+    if len(selected) > _MAX_DECISIONS:
+        try:
+            selected = list(await log.search(topic, now, _MAX_DECISIONS))
+        except RetrievalError:
+            return [], None
+        left_out = await log.count_standing() - len(selected)
+    return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out
+
+
+@route("POST /plans", status=202, errors=[400, 404])
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def submit_plan(
+    services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None
+) -> PlanReview:
+    """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
+    `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    config = await create_room(body, partial(_configure, body, services), services, access, idempotency_key)
+    review = (await load_room(config.proposal.room, services, access)).build_state().review
+    assert review is not None
+    return review
+
+
+async def _configure(body: PlanIn, services: Services, room: str) -> RoomConfig:
+    members = (await services.adapters.registry.get_project(body.project)).members
+    previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
+    people = body.participants or [each for each in members if previous is None or each in previous.participants]
+    request = RoomRequest(
+        project=body.project,
+        question=body.title,
+        participants=tuple(people),
+        **body.model_dump(include={"deadline_s", "topics"}),
+    )
+    plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
+    return await configure_plan(room, request, plan, previous, services)

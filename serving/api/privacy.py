@@ -1,0 +1,322 @@
+"""Operations for disclosure settings, the disclosure log and private notices."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Literal
+
+from pydantic import ConfigDict, Field
+
+from actors.profile.disclosure import DisclosureOut
+from actors.profile_editor import ProfileEditor
+from actors.twin import Twin
+from actors.twin_memory import TwinMemory
+from negotiation.audit import is_journal_id
+from negotiation.state import RoomHistory, RoundRecord
+from parley.attributes import ConstraintStatus
+from parley.events.twin import Disclosed
+from parley.identity import PersonId, ProjectId, RoomId, new_transaction, room_address, sanitize_title
+from parley.journal import StoredEvent
+from parley.options import NO_OPINION, Option
+from parley.profile.description import capitalise
+from parley.profile.entries import Profile
+from parley.profile.estimates import MIN_CLEAR_CONFIDENCE, Basis
+from parley.records import Evidence
+from parley.rooms.ballots import BaseRating, Rating
+from parley.rooms.debate import BRIEF_PREFIX, DisclosureChange, SpeakingMode
+from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.recommendations import RecommendationRecord
+from serving.api.operation import operation, route
+from serving.api.profile_view import load_evidence
+from serving.api.projects import require_member_or_guest
+from serving.api.room_view import RoomView
+from serving.api.schema import Limit, Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import is_self
+from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
+from serving.services import Services
+
+_SURE = 0.8
+_BASES = {"stated": "From what you told me", "inferred": "Inferred from what I know of you"}
+
+_MAX_CHECKED_ROOMS = 10
+_UNDESCRIBED = "A post of yours, an appointment, or something since removed"
+
+
+class DisclosureIn(Schema):
+    """How your twin represents you in a project."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"mode": "speak_for_me"}]})
+    mode: SpeakingMode
+
+
+class OwnReason(Schema):
+    """One piece of evidence behind a score."""
+
+    description: str = Field(description="The profile entry in words; empty for a passage or an appointment.")
+    evidence: Evidence
+
+
+class OwnRating(Schema):
+    """A twin's score for one candidate, with the reasons."""
+
+    issue: str
+    candidate: str
+    label: str
+    score: float = Field(description="From 0 to 5; 2.5 is no opinion.")
+    basis: Basis
+    confidence: float
+    certainty: str = Field(description="`basis` and `confidence` in plain words.")
+    explanation: str = Field(description="The twin's reason. Forgetting or an erasure empties it until the next count.")
+    status: ConstraintStatus
+    reasons: list[OwnReason]
+
+
+class OwnVeto(Schema):
+    """One of your vetoes. Nobody else learns whose it is. `evidence` is null if you vetoed in person."""
+
+    option: str
+    label: str
+    evidence: Evidence | None
+
+
+class LoggedDisclosure(Schema):
+    """What a twin disclosed in one room, over all of its rounds."""
+
+    room_id: RoomId
+    project: ProjectId
+    at: datetime
+    question: str | None = Field(description="Null if the room was deleted.")
+    brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
+    audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
+    named: list[str] = Field(description="The entries that were read to write a position, note, reply or brief.")
+    checked: list[str] = Field(description="The constraints that options were checked against, without being named.")
+
+
+class Notice(Schema):
+    """A warning that only this person can see.
+
+    `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
+    `overruled`: a room chose an option against their veto.
+    """
+
+    kind: Literal["conflict", "overruled"]
+    room_id: RoomId
+    project: ProjectId
+    entry: str = Field(description="The ID of the constraint.")
+    text: str
+
+
+def describe_certainty(rating: BaseRating) -> str:
+    """Say, as the twin, what a score rests on and how sure it is."""
+    if rating.basis == "unknown" and rating.score == NO_OPINION:
+        return "I don't know what you think of this."
+    if rating.basis == "unknown":
+        return "Only a guess: I don't know what you think of this."
+    if rating.confidence < MIN_CLEAR_CONFIDENCE or rating.is_disputed:
+        return f"{_BASES[rating.basis]}, but I am not sure."
+    degree = "confident" if rating.confidence >= _SURE else "fairly sure"
+    return f"{_BASES[rating.basis]}, and I am {degree}."
+
+
+def summarise_advice(record: RecommendationRecord) -> str:
+    """Say, as the twin, what it recommends or why it recommends nothing, and what it lacks."""
+    lacking = "; ".join(record.request.suggested.lacking)
+    return f"{_state_result(record)} What I lack: {lacking}." if lacking else _state_result(record)
+
+
+def _state_result(record: RecommendationRecord) -> str:
+    best = record.recommended
+    if not record.advice and record.request.suggested.candidates:
+        return "Your limits, your calendar or the project rule out all my ideas. Name some options, and I'll rank them."
+    if not record.advice:
+        return "I have nothing to propose yet, but I can rank options that you name."
+    if record.needs_rating:
+        return "I don't know which you would prefer. Please rate the options, and I'll learn from it."
+    if best is None:
+        return "All of these are ruled out."
+    drops = record.request.goal == "give_up"
+    name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
+    if best.rating.unknown_constraints:
+        return f"I would choose {name}, but please check first that it works for you."
+    if record.request.options and (best.rating.score <= NO_OPINION or best.rating.basis == "unknown"):
+        wish = "like to drop" if drops else "like"
+        return f"I know of nothing here that you would {wish}. {capitalise(name)} has the least against it."
+    if not best.rating.is_clear or best.rating.score <= NO_OPINION:
+        return f"My best guess is {name}."
+    return f"I recommend {name}."
+
+
+@route("GET /people/{uid}/projects/{id}/disclosure", errors=[404])
+@operation(is_self("uid"))
+async def get_disclosure(services: Services, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
+    """Get your mode in a project, and what the group and the mediator may hear."""
+    await services.adapters.registry.get_person(uid)
+    return await services.twin(uid).call(ProfileEditor.get_disclosure, id)
+
+
+@route("PATCH /people/{uid}/projects/{id}/disclosure", errors=[404])
+@operation(is_self("uid"))
+async def change_disclosure(services: Services, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
+    """Choose how your twin represents you in a project.
+
+    With `speak_for_me` it posts your position, and planners may read your `group` entries. With `show_me_first` only
+    the mediator reads your position until you send it. With `only_vote` your twin only casts sealed ballots.
+    """
+    await services.adapters.registry.get_person(uid)
+    if body.mode == "speak_for_me":
+        await require_member_or_guest(services, uid, id)  # Somebody who has left may only restrict.
+    twin = services.twin(uid)
+    await twin.call(ProfileEditor.change_disclosure, DisclosureChange(project=id, mode=body.mode), new_transaction())
+    return await twin.call(ProfileEditor.get_disclosure, id)
+
+
+async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list[OwnRating]:
+    """List a twin's score for each candidate, with its evidence, for its own person alone."""
+    history = view.history
+    record = history.last_count
+    if uid not in record.ballots:
+        return []
+    ratings = record.ballots[uid].index_ratings()
+    ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
+    evidence = await load_evidence(services.adapters, uid, sorted(ids))
+    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
+    evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
+    hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)
+    explanations = await services.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
+    reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
+    return [
+        _present_rating(
+            issue.name, candidate.label, ratings[issue.name, candidate.id], reasons, explanations.get(issue.name, {})
+        )
+        for issue in history.build_proposal(record).issues
+        for candidate in issue.candidates
+        if (issue.name, candidate.id) in ratings and candidate.id not in lost
+    ]
+
+
+async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[OwnVeto]:
+    """List a person's vetoes in the latest result, with the file and quote behind each, for them alone."""
+    counted = view.history.published
+    if counted is None or counted.result is None:
+        return []
+    hidden = {each.id for each in counted.options if view.shown.publish_option(each) is None}
+    hidden.update(view.history.find_lost_candidates(counted))
+    own = [each for each in counted.result.certificate.vetoes if each.person == uid and each.option not in hidden]
+    ids = filter(is_journal_id, {each.veto.evidence_id for each in own})
+    evidence = {each.id: each for each in await load_evidence(services.adapters, uid, ids)}
+    return [OwnVeto(option=each.option, label=each.label, evidence=evidence.get(each.veto.evidence_id)) for each in own]
+
+
+@route("GET /people/{uid}/disclosures", errors=[404])
+@operation(is_self("uid"))
+async def list_disclosures(
+    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+) -> list[LoggedDisclosure]:
+    """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
+    await services.adapters.registry.get_person(uid)
+    by_room, ids = dict[str, list[StoredEvent[Disclosed]]](), set[str]()
+    for logged in await services.feedback.list_disclosures(uid, limit, offset):
+        by_room.setdefault(logged.event.record.room, []).append(logged)
+        ids.update(logged.event.record.named, logged.event.record.checked)
+    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
+    rooms = await load_listed_rooms(services.adapters.journal, [room_address(id) for id in by_room])
+    questions = {each.asked.room: each.asked.question for each in rooms}
+    return [_summarise_room(events, descriptions, questions.get(id)) for id, events in by_room.items()]
+
+
+@route("GET /people/{uid}/notices", errors=[404])
+@operation(is_self("uid"))
+async def list_notices(services: Services, access: Access, uid: Uid) -> list[Notice]:
+    """List the decisions that went against your veto or an unused constraint."""
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(TwinMemory.profile, ())
+    journal, notices = services.adapters.journal, list[Notice]()
+    for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
+        if room.closings and room.is_current(services.adapters.clock.now()):
+            notices += await _list_room_notices(uid, room, profile, services)
+    return notices
+
+
+def _describe_entries(profile: Profile) -> dict[str, str]:
+    entries = {entry.id: entry.describe(profile.timezone, profile.titles) for entry in profile.entries}
+    return entries | {id: decision.description for id, decision in profile.decisions.items()}
+
+
+def _collect_evidence(rating: Rating) -> set[str]:
+    return {*rating.evidence, *rating.obstacles, *rating.joint_constraints}
+
+
+def _present_rating(
+    issue: str, label: str, rating: Rating, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
+) -> OwnRating:
+    ids = _collect_evidence(rating)
+    return OwnRating(
+        issue=issue,
+        candidate=rating.option,
+        label=label,
+        score=rating.score,
+        basis=rating.basis,
+        confidence=rating.confidence,
+        certainty=describe_certainty(rating),
+        explanation=explanations.get(rating.option, ""),
+        status=rating.status,
+        reasons=[reason for reason in reasons if reason.evidence.id in ids],
+    )
+
+
+def _summarise_room(
+    events: Sequence[StoredEvent[Disclosed]], descriptions: dict[str, str], question: str | None
+) -> LoggedDisclosure:
+    records = [each.event.record for each in events]
+
+    def describe(ids: Iterable[str]) -> list[str]:
+        return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
+
+    return LoggedDisclosure(
+        room_id=records[0].room,
+        project=records[0].project,
+        at=events[0].occurred_at,
+        question=question or records[0].question or None,
+        brief=records[0].room.startswith(BRIEF_PREFIX),
+        audience=sorted({person for record in records for person in record.audience}),
+        named=describe(id for record in records for id in record.named),
+        checked=describe(id for record in records for id in record.checked),
+    )
+
+
+async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
+    closing = room.closings[-1]
+    proposal, winner, notices = closing.proposal, closing.winner, list[Notice]()
+    if winner is None or not (uid in closing.not_attending or any(each.unused for each in profile.entries)):
+        return []
+    descriptions = _describe_entries(profile)
+    if uid in closing.not_attending:
+        record = RoomHistory(await read_listed_room(services.adapters.journal, room.stream)).decision
+        if record and uid in record.list_vetoers(winner):
+            notices.append(await _report_overruled(uid, record, proposal, winner, services))
+    for entry in await services.twin(uid).call(Twin.check_unused, proposal, winner):
+        text = (
+            f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
+            f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
+            "If you let your twin use it again, you may reopen the decision."
+        )
+        notices.append(
+            Notice(kind="conflict", room_id=proposal.room, project=proposal.project, entry=entry.id, text=text)
+        )
+    return notices
+
+
+async def _report_overruled(
+    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, services: Services
+) -> Notice:
+    ballot = record.counted.get(uid)
+    rating = ballot and ballot.find_rating(winner.id)
+    entry = rating.veto.evidence_id if rating and rating.veto else ""
+    descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
+    cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
+    text = (
+        f"On “{sanitize_title(proposal.question, 'a question')}”, "
+        f"the room chose “{format_option(winner, proposal.issues)}”, which is not possible for you{cause}. "
+        "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the vote."
+    )
+    return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)

@@ -1,0 +1,227 @@
+"""Converts profile entries, calendar routines and journal events to their API form."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from functools import partial
+from itertools import pairwise
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from actors.profile.citations import cite_decision, cite_statement, cite_value
+from actors.profile.memories import as_stored, build_memories, cite_memory
+from parley.events.chat import MessageAnswered, MessageSent
+from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
+from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked, ValueStated, ValuesWritten
+from parley.identity import twin_address
+from parley.journal import StoredEvent
+from parley.profile import entries as typed
+from parley.profile.base import Audience
+from parley.profile.calendars import KnownBusy
+from parley.profile.claims import identify_claim, restore_reasons
+from parley.profile.decisions import Decision
+from parley.profile.description import format_period
+from parley.profile.entries import EntryOrigin, EntryStatus, Profile
+from parley.profile.values import ProfileValue
+from parley.records import Evidence
+from serving.api.schema import Schema
+from serving.composition import Adapters
+
+PROJECT_DESCRIPTION = "The ID of the only project in which it holds. Allergies, diets and access needs hold in all."
+OCCASION_DESCRIPTION = (
+    "The only kind of occasion that it is for, such as `lunch`. Allergies and access needs hold for all."
+)
+
+_UNCONFIRMED_PENALTY = 0.14  # Of an entry that was extracted once and never confirmed.
+_MIN_ROUTINE_WEEKS = 3
+
+
+class EntryChoice(Schema):
+    """The option that a person rated highest in one decision."""
+
+    label: str
+    score: float = Field(description="From 0 to 5, where 2.5 means no opinion.")
+    weight: float = Field(description="How much the choice counts, from 0 to 1. Corrections change it.")
+
+
+class ProfileEntryOut(Schema):
+    """A statement, a choice or a calendar routine."""
+
+    id: str
+    value: ProfileValue | None = Field(default=None, description="Null for a choice or a calendar routine.")
+    description: str
+    status: EntryStatus
+    origin: EntryOrigin | Literal["choice", "calendar"]
+    choice: EntryChoice | None = None
+    hard: bool = Field(default=False, description="Whether the value can rule an option out.")
+    confidence: float = Field(
+        description="A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."
+    )
+    confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
+    reason: str | None = Field(default=None, description="Why, in the person's words.")
+    project: str | None = Field(default=None, description=PROJECT_DESCRIPTION)
+    occasion: str | None = Field(default=None, description=OCCASION_DESCRIPTION)
+    audience: Audience = Field(default="self", description="Who may hear `wording`.")
+    wording: str = Field(default="", description="All that the group or the mediator would get of it.")
+    private: bool = Field(description="Its sentence is withheld even from a project with which its file is shared.")
+    unused: bool = Field(False, description="Its person said not to use it, so it counts in no room.")
+    valid_from: datetime
+    begins_later: bool = Field(default=False, description="It was announced before `valid_from`.")
+    valid_until: datetime | None = None
+    dated_by: str
+    superseded: bool
+    superseded_at: datetime | None
+    evidence: Evidence
+
+    def is_valid_at(self, at: datetime) -> bool:
+        """Return whether the entry had begun and was not yet superseded at this time."""
+        return self.valid_from <= at and (self.superseded_at is None or at < self.superseded_at)
+
+
+def find_routines(profile: Profile, now: datetime) -> Iterator[ProfileEntryOut]:
+    """Yield a read-only entry for each weekly appointment with the same title, weekday and time.
+
+    A routine whose last occurrence ended before `now` is marked as superseded.
+    """
+    zone = ZoneInfo(profile.timezone)
+    by_label: dict[str, list[KnownBusy]] = defaultdict(list)
+    for appointment in (each for each in profile.busy if not (each.busy.unsure or each.is_booking)):
+        start, end = (
+            at if appointment.busy.all_day else at.astimezone(zone)
+            for at in (appointment.busy.start, appointment.busy.end)
+        )
+        hours = "" if appointment.busy.all_day else f" {start:%H:%M} to {end:%H:%M}"
+        by_label[f"{start:%A}s{hours} ({appointment.busy.title})"].append(appointment)
+    for label, series in by_label.items():
+        weekly = [b.busy for a, b in pairwise(series) if round((b.busy.start - a.busy.start) / timedelta(weeks=1)) == 1]
+        if len(weekly) >= _MIN_ROUTINE_WEEKS - 1:
+            yield _present_routine(label, series[0], weekly[-1].end if weekly[-1].end <= now else None)
+
+
+def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> ProfileEntryOut:
+    busy = first.busy
+    return ProfileEntryOut(
+        id=first.evidence_id,
+        description=f"Busy {label}",
+        status="confirmed",
+        origin="calendar",
+        confidence=1.0,
+        confirmed=False,
+        private=True,  # As for any appointment, the time counts but the title is never shown.
+        valid_from=busy.start,
+        dated_by="calendar",
+        superseded=ended is not None,
+        superseded_at=ended,
+        evidence=Evidence(
+            id=first.evidence_id,
+            source="calendar",
+            whose="record",
+            quote=label,
+            source_file=busy.source_file,
+            valid_from=busy.start,
+            span=busy.span,
+        ),
+    )
+
+
+def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
+    """List the statements, then the choices, including superseded ones."""
+    mentions = Counter(map(identify_claim, profile.entries))
+    statements = [
+        present_entry(entry, profile, mentions[identify_claim(entry)], entry.id in profile.corrected)
+        for entry in restore_reasons(profile).entries
+    ]
+    return statements + [_present_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
+
+
+def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntryOut:
+    return ProfileEntryOut(
+        id=id,
+        description=decision.description,
+        status="confirmed",
+        origin="choice",
+        valid_until=decision.valid_until,
+        choice=EntryChoice(label=decision.best.label, score=decision.best.score, weight=decision.strength),
+        confidence=1.0,
+        confirmed=confirmed,
+        private=decision.private,
+        valid_from=decision.at,
+        dated_by="message",
+        superseded=decision.valid_until is not None,
+        superseded_at=decision.valid_until,
+        evidence=cite_decision(id, decision),
+    )
+
+
+def present_entry(
+    entry: typed.ProfileEntry, profile: Profile, mentions: int = 1, corrected: bool = False
+) -> ProfileEntryOut:
+    """Convert an entry of a profile, which the person stated `mentions` times, to its API form.
+
+    An entry that they `corrected` counts as confirmed.
+    """
+    confirmed = corrected or entry.status == "confirmed"
+    return ProfileEntryOut(
+        **entry.model_dump(
+            include={"id", "status", "origin", "private", "unused", "valid_from", "valid_until", "dated_by"}
+        ),
+        value=entry.value,
+        description=entry.describe(profile.timezone, profile.titles),
+        confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
+        confirmed=confirmed,
+        audience=entry.audience,
+        wording=entry.wording,
+        hard=entry.value.is_hard,
+        reason=entry.reason,
+        begins_later=entry.begins_later,
+        project=entry.scope.project,
+        occasion=entry.scope.occasion,
+        superseded=entry.superseded_at is not None,
+        superseded_at=entry.superseded_at,
+        evidence=cite_statement(entry.id, entry),
+    )
+
+
+async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:
+    """Load the evidence for event or passage IDs, in order, skipping those that are not this person's."""
+    found, journal, stream = list[Evidence](), adapters.journal, twin_address(uid)
+    zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
+    for id in ids:
+        stored = await journal.find_by_id(id.split(":", 1)[0])
+        if stored is not None and stored.stream == stream:
+            passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [stored])]
+            if isinstance(stored.event, ValuesWritten):
+                passages = [cite_value(each) for each in stored.event.statements]
+            passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
+            found.append(passage or _cite_event(stored, zone))
+    return found
+
+
+def _cite_event(stored: StoredEvent, zone: ZoneInfo) -> Evidence:
+    evidence_id, event = str(stored.id), stored.event
+    cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
+    cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=stored.occurred_at)
+    match event:
+        case PreferenceStated(statement=statement):
+            return cite_statement(evidence_id, statement)
+        case ChoiceMade(decision=decision):
+            return cite_decision(evidence_id, decision)
+        case ValueStated():
+            return Evidence(id=evidence_id, source="profile", whose="own", quote=event.text)
+        case AppointmentImported(busy=busy):
+            quote = f"{busy.title}: {format_period(busy.start, busy.end, zone)}"
+            return cite_calendar(quote=quote, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
+        case TimeBooked(booking=booking):
+            return cite_calendar(quote=booking.title)
+        case CalendarCovered():
+            quote = f"Your calendar covers {format_period(event.start, event.end, zone)}"
+            return cite_calendar(quote=quote, source_file=event.name)
+        case MessageSent() | MessageAnswered():
+            return cite_text(source="chat", quote=event.content)
+        case ChunkImported() | ItemImported():
+            written_at = None if event.dated_by == "upload" else stored.occurred_at
+            return cite_text(source="document", quote=event.text, source_file=event.name, valid_from=written_at)
+        case _:
+            return cite_text(source="document", quote="")

@@ -1,0 +1,464 @@
+"""Profiles: read, edit and correct one, and rate and test a twin."""
+
+import asyncio
+from collections.abc import Callable
+from datetime import datetime
+from statistics import fmean
+from typing import Annotated, Any, Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.profile.forms import Form
+from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
+from actors.profile.plain_views import release_plain_view
+from actors.profile.voice import estimate_manner, measure_manner
+from actors.profile_editor import ProfileEditor
+from actors.rating.conflicts import may_cause_conflict
+from actors.rating.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
+from actors.twin import Twin
+from actors.twin_memory import TwinMemory
+from ingestion.extraction.privacy import is_private_entry
+from memory.journal.listings import FeedbackStore
+from memory.metrics import MetricsStore, SelftestResult
+from memory.postgres import Postgres
+from parley.attributes import Phrase
+from parley.errors import RequestError
+from parley.events.chat import AnswerRated, MessageAnswered
+from parley.events.twin import ChoiceMade
+from parley.identity import PersonId, ProjectId, SessionId, make_chat_key, new_transaction, twin_address
+from parley.journal import NewEvent, select_events
+from parley.profile.base import Audience
+from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
+from parley.profile.entries import Change, Statement
+from parley.profile.scope import Scope
+from parley.profile.tastes import Leaning
+from parley.profile.time import Availability
+from parley.profile.unread import UnreadSentence
+from parley.profile.value_summary import ValueStatement
+from parley.profile.values import ProfileValue
+from parley.rooms.outcomes import Question
+from parley.schedule import Timestamp
+from parley.text.style import compute_style_metrics, describe_style
+from serving.api.conflicts import report_conflicts
+from serving.api.operation import operation, route
+from serving.api.profile_view import (
+    OCCASION_DESCRIPTION,
+    PROJECT_DESCRIPTION,
+    ProfileEntryOut,
+    find_routines,
+    list_entries,
+    present_entry,
+)
+from serving.api.schema import FreeText, Schema, ShortText, Uid
+from serving.auth.access import Access
+from serving.auth.rules import is_self
+from serving.services import Services
+
+_YEARS = range(1900, 2200)
+EXAMPLE_VALUES: list[dict[str, Any]] = [
+    {"type": "allergy", "allergen": "peanut"},
+    {"type": "diet", "name": "vegetarian"},
+    {"type": "access_need", "need": "step_free"},
+    {"type": "availability", "recurrences": [{"rrule": "FREQ=WEEKLY;BYDAY=MO,TH", "start_time": "18:00:00"}]},
+    {"type": "availability", "intervals": [{"start": "2027-01-08T00:00:00Z", "end": "2027-01-21T00:00:00Z"}]},
+    {"type": "price_limit", "amount": "80", "currency": "EUR", "per": "night", "category": "lodging"},
+    {"type": "capacity", "amount": 5, "unit": "hours", "per": "week"},
+    {"type": "skill", "name": "welding", "level": "expert"},
+    {"type": "preference", "subject": "Thai food", "score": 0.6},
+    {"type": "opinion", "statement": "Meetings should be short", "agreement": 1},
+    {"type": "relationship", "relation": "sister", "name": "Wenke"},
+    {"type": "conditional", "subject": "the lake", "condition": "somebody drives me"},
+    {"type": "constraint", "text": "No flying", "topic": "travel", "excludes": ["flying"]},
+    {"type": "fact", "text": "Lives in Lisbon", "attribute": "home"},
+]
+MAX_SELFTEST_FACTS = 50
+
+ValueId = Annotated[str, Field(min_length=1, max_length=64)]
+Stars = Annotated[int, Field(ge=1, le=5)]
+
+TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
+    "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
+    "top1_agreement": ("Share of decisions whose top option the twin predicted", lambda twin: twin.top1),
+    "kendall_tau": ("Mean tau-b of the twin's scores and its person's", lambda twin: twin.kendall_tau),
+    "calibration_error": ("Expected calibration error of its first option", lambda twin: twin.calibration_error),
+    "likeness": ("Mean correlation of its scores with other twins'", lambda twin: twin.likeness),
+    "drift": ("Earlier agreement minus recent agreement", lambda twin: twin.drift),
+    "drift_alert": ("1 when agreement fell by more than chance", lambda twin: twin.has_alert("drift")),
+    "likeness_alert": ("1 when likeness is above .65", lambda twin: twin.has_alert("likeness")),
+    "content_rating": ("Mean rating of its answers' content, 1 to 5", lambda twin: twin.ratings.content),
+    "voice_rating": ("Mean rating of its answers' voice, 1 to 5", lambda twin: twin.ratings.voice),
+}
+
+
+class ProfileStats(Schema):
+    """Counts of what a twin knows."""
+
+    entries: int
+    superseded: int
+    documents: int
+    chat_turns: int
+    busy_times: int
+    position: int = Field(description="Journal events projected to both the memory store and the graph.")
+    head: int = Field(description="Total events in the person's journal.")
+
+
+class ProfileOut(Schema):
+    """What a twin knows about its person."""
+
+    person: PersonId
+    name: str
+    voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
+    style: dict[str, Any] = Field(description="Measurements of their writing style.")
+    entries: list[ProfileEntryOut]
+    unread: list[UnreadSentence] = Field(
+        description="Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."
+    )
+    values: list[ValueStatement] = Field(description="The current account of their values and trade-offs.")
+    manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
+    tendencies: list[str] = Field(description="Patterns in their own decisions.")
+    faithfulness: Faithfulness
+    selftest: SelftestResult
+    stats: ProfileStats
+
+
+class ValueIn(Schema):
+    """A statement of the person's values, in their own words."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I would rather pay more than travel far."}]})
+    text: Phrase
+    replaces: ValueId | None = Field(None, description="To rewrite a statement: its ID.")
+
+
+class ValuesOut(Schema):
+    """The summary of a person's values and trade-offs."""
+
+    values: list[ValueStatement]
+
+
+class CorrectionIn(Schema):
+    """A correction to a profile entry.
+
+    `not_me`: it was never true. `not_any_more`: it was true until now. `confirm`: it is true, or true again.
+    """
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"change": "not_any_more"}]})
+    change: Change
+
+
+class CorrectionOut(Schema):
+    """The result of a correction."""
+
+    id: str
+    change: Change
+    entry: ProfileEntryOut | None = Field(description="The updated entry, or null if it was removed.")
+    conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
+
+
+class RatingIn(Schema):
+    """Ratings of an answer from 1 to 5: `content` for accuracy, `voice` for sounding like the person.
+
+    `style_change` requests a change of style. A later rating of the same answer replaces the earlier one.
+    """
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"session_id": "s1", "message_id": "m1", "content": 5, "voice": 2, "style_change": "shorter"}]
+        }
+    )
+    session_id: SessionId
+    message_id: SessionId
+    content: Stars | None = None
+    voice: Stars | None = None
+    style_change: VoiceRequest | None = None
+    rewrite: ShortText | None = Field(None, description="How the person would have worded it.")
+
+    @model_validator(mode="after")
+    def _require_any(self) -> Self:
+        if not (self.content or self.voice or self.style_change or self.rewrite):
+            raise ValueError("give content, voice, style_change or rewrite")
+        return self
+
+
+class RatingOut(Schema):
+    """A recorded rating."""
+
+    id: str
+    manner: Manner = Field(description="The twin's updated speaking style.")
+
+
+class SelftestIn(Schema):
+    """The facts to test a twin on."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"facts": [{"question": "Which fish do you like?", "said": "love sardines"}]}]}
+    )
+    facts: list[GoldenFact] | None = Field(
+        None, max_length=MAX_SELFTEST_FACTS, description="Defaults to the latest confirmed entries."
+    )
+
+
+class EntryIn(Schema):
+    """A typed value, and where and when it holds."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"value": EXAMPLE_VALUES[0]}]})
+    value: ProfileValue
+    reason: ShortText | None = Field(None, description="Why they hold this view. Only their own twin reads it.")
+    project: ProjectId | None = Field(None, description=PROJECT_DESCRIPTION)
+    occasion: Phrase | None = Field(None, description=OCCASION_DESCRIPTION)
+    valid_from: Timestamp | None = Field(None, description="Defaults to now.")
+    valid_until: Timestamp | None = Field(None, description="Exclusive. Defaults to no end.")
+    audience: Audience | None = Field(
+        None,
+        description="Who may hear it. By default: `mediator` for a hard limit, `group` for a plain taste, skill or "
+        "opinion, and otherwise `self`. An edit then gets no wider audience than the entry that it replaces.",
+    )
+    wording: FreeText = Field("", max_length=1000, description="What that audience gets. By default, the bare value.")
+
+    @model_validator(mode="after")
+    def _check_wording(self) -> Self:
+        if self.wording and self.audience is None:
+            raise ValueError("choose the `audience` that may hear this `wording`")
+        return self
+
+    @model_validator(mode="after")
+    def _check_reason(self) -> Self:
+        if self.reason and not isinstance(self.value, Leaning):
+            raise ValueError("only a preference or an opinion has a `reason`: leave it out")
+        return self
+
+    @model_validator(mode="after")
+    def _check_dates(self) -> Self:
+        intervals = (*self.value.intervals, *self.value.exceptions) if isinstance(self.value, Availability) else ()
+        times = [self.valid_from, self.valid_until, *(at for each in intervals for at in (each.start, each.end))]
+        if any(at.year not in _YEARS for at in times if at):
+            raise ValueError(f"use dates in the years {_YEARS[0]} to {_YEARS[-1]}")
+        if self.valid_from and self.valid_until and self.valid_until <= self.valid_from:
+            raise ValueError("`valid_until` must be after `valid_from`")
+        return self
+
+
+class EntriesIn(Schema):
+    """Entries to add together."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"entries": [{"value": v} for v in EXAMPLE_VALUES]}]})
+    entries: list[EntryIn] = Field(min_length=1, max_length=100)
+    replaces: Uid | None = Field(None, description="To edit an entry: its ID. It ends, and stays in the history.")
+
+    @model_validator(mode="after")
+    def _check_conflicts(self) -> Self:
+        if self.replaces and len(self.entries) > 1:
+            raise ValueError("replace an entry with exactly one entry")
+        seen: dict[tuple[object, ...], int] = {}
+        for index, entry in enumerate(self.entries):
+            scope = Scope(project=entry.project, occasion=entry.occasion).conditions
+            first = seen.setdefault((entry.value.key, entry.valid_from, entry.valid_until is None, scope), index)
+            if self.entries[first] != entry:
+                raise ValueError(f"entries {first} and {index} would replace each other: send only one of them")
+        return self
+
+
+class EntriesOut(Schema):
+    """The saved entries, in the order of the request."""
+
+    entries: list[ProfileEntryOut]
+    conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
+
+
+async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
+    """Return faithfulness by UID, for `person` or for everybody with a choice, rating or self-test.
+
+    It is measured once after each change to those, and stored.
+    """
+    twins = {person: measure_faithfulness((), (), None)} if person else {}
+    for uid, revision, stored, likeness in await postgres.fetch_all("faithfulness", person=person):
+        if stored:
+            twins[uid] = Faithfulness.model_validate_json(stored)
+            continue
+        feedback = await FeedbackStore(postgres).list_feedback(uid)
+        decisions = {each.decision.subject: each.decision for each in select_events(feedback, ChoiceMade)}
+        ratings = {each.rating.evidence: each.rating for each in select_events(feedback, AnswerRated)}
+        twins[uid] = await asyncio.to_thread(measure_faithfulness, decisions.values(), [*ratings.values()], likeness)
+        await FeedbackStore(postgres).save_faithfulness(uid, revision, twins[uid].model_dump_json())
+    return twins
+
+
+@route("GET /twin/{uid}/profile", errors=[404], core=True)
+@operation(is_self("uid"))
+async def get_profile(
+    services: Services,
+    access: Access,
+    uid: Uid,
+    as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
+) -> ProfileOut:
+    """Get a twin's profile entries and values with their evidence, its writing style and its accuracy."""
+    person = await services.adapters.registry.get_person(uid)
+    stored = await services.twin(uid).call(TwinMemory.profile)
+    entries, stream = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())], twin_address(uid)
+    documents, chat_turns = await services.adapters.journal.count_sources(stream)
+    stats = ProfileStats(
+        entries=len(entries),
+        superseded=sum(entry.superseded for entry in entries),
+        documents=documents,
+        chat_turns=chat_turns,
+        busy_times=len(stored.busy),
+        position=await services.adapters.leases.get_position(stream),
+        head=await services.adapters.journal.head(stream),
+    )
+    style = await services.twin(uid).call(TwinMemory.voice)
+    return ProfileOut(
+        person=uid,
+        name=person.name,
+        voice=describe_style(style, person.name),
+        style=dict(compute_style_metrics(style)),
+        entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
+        unread=list(stored.unread),
+        values=list(stored.value_summary),
+        manner=estimate_manner(style, stored.tuning),
+        tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
+        faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
+        selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
+        stats=stats,
+    )
+
+
+@route("POST /twin/{uid}/profile/entries", errors=[404, 409], core=True)
+@operation(is_self("uid"))
+async def add_entries(services: Services, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
+    """Add confirmed entries atomically. Safe to retry.
+
+    Each replaces any entry about the same thing with the same scope. A narrower or temporary one only stands in for it.
+    """
+    registry, twin, now = services.adapters.registry, services.twin(uid), services.adapters.clock.now()
+    person = await registry.get_person(uid)
+    if {entry.project for entry in body.entries if entry.project} - await registry.get_memberships(uid):
+        raise RequestError("You are not a member of that project.", 422, "Choose one of your projects, or none.")
+    form = Form(
+        statements=tuple(_build_statement(entry, person.timezone, now) for entry in body.entries),
+        transaction=new_transaction(),
+        replaces=body.replaces,
+        sets_audience=all(entry.audience for entry in body.entries),
+    )
+    saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile, ())
+    entries = [present_entry(entry, profile) for entry in saved]
+    limits = {each.id for each in saved if may_cause_conflict(each.value)}
+    return EntriesOut(
+        entries=entries, conflicts=await report_conflicts(services, access, uid, limits) if limits else []
+    )
+
+
+def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
+    if entry.valid_until and entry.valid_until <= now:
+        raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
+    scope = Scope(project=entry.project, occasion=entry.occasion)
+    description = scope.qualify(entry.value.describe(timezone))
+    statement = Statement(
+        value=entry.value,
+        quote=description,
+        status="confirmed",
+        origin="form",
+        stated_at=now,
+        valid_from=entry.valid_from or now,
+        valid_until=entry.valid_until,
+        reason=entry.reason,
+    )
+    statement = statement.limit_to(scope).restate(timezone)
+    if statement.scope.project != entry.project or (entry.occasion and statement.is_vital):
+        rule = "Allergies and access needs hold everywhere and for every occasion, and diets in every project."
+        raise RequestError(rule, 422, "Save it without that restriction.")
+    if is_private_entry(description):
+        statement = statement.make_private()
+    if entry.audience is None:
+        return release_plain_view(statement)
+    if entry.audience == "self" or (entry.audience == "mediator" and not entry.value.is_hard):
+        statement = statement.make_private(confidential=True)
+    return statement.replace(audience=entry.audience, wording=entry.wording)
+
+
+@route("PATCH /twin/{uid}/profile/{entry}", errors=[404])
+@operation(is_self("uid"))
+async def correct_entry(services: Services, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
+    """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
+    is_limit = any(each.id == entry and may_cause_conflict(each.value) for each in profile.current)
+    return CorrectionOut(
+        id=entry,
+        change=body.change,
+        entry=next((each for each in list_entries(profile) if each.id == entry), None),
+        conflicts=await report_conflicts(services, access, uid, {entry}) if is_limit else [],
+    )
+
+
+@route("POST /twin/{uid}/values", errors=[404])
+@operation(is_self("uid"))
+async def add_value(services: Services, access: Access, uid: Uid, body: ValueIn) -> ValuesOut:
+    """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.edit_values, body.replaces, body.text, new_transaction())
+    return ValuesOut(values=list(profile.value_summary))
+
+
+@route("DELETE /twin/{uid}/values/{id}", errors=[404])
+@operation(is_self("uid"))
+async def delete_value(services: Services, access: Access, uid: Uid, id: ValueId) -> ValuesOut:
+    """Delete a statement of your values. Your twin does not write it again."""
+    await services.adapters.registry.get_person(uid)
+    profile = await services.twin(uid).call(ProfileEditor.edit_values, id, None, new_transaction())
+    return ValuesOut(values=list(profile.value_summary))
+
+
+@route("POST /twin/{uid}/values/refresh", errors=[404], streams=True)
+@operation(is_self("uid"))
+async def refresh_values(services: Services, access: Access, uid: Uid) -> ValuesOut:
+    """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
+    await services.adapters.registry.get_person(uid)
+    twin = services.twin(uid)
+    await twin.call(ProfileEditor.refresh_values, force=True)
+    return ValuesOut(values=list((await twin.call(TwinMemory.profile, ())).value_summary))
+
+
+@route("POST /twin/{uid}/ratings", errors=[404])
+@operation(is_self("uid"))
+async def rate_answer(services: Services, access: Access, uid: Uid, body: RatingIn) -> RatingOut:
+    """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
+    adapters, stream, transaction = services.adapters, twin_address(uid), new_transaction()
+    await adapters.registry.get_person(uid)
+    answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
+    if answer is None or not isinstance(answer.event, MessageAnswered):
+        raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
+    ratings = body.model_dump(exclude={"session_id", "message_id"})
+    rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
+    new = NewEvent(
+        stream=stream,
+        key=f"rating:{transaction}",
+        occurred_at=adapters.clock.now(),
+        event=AnswerRated(rating=rating),
+    )
+    await adapters.journal.append([new], transaction)
+    twin = services.twin(uid)
+    return RatingOut(
+        id=str(new.id),
+        manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile, ())).tuning),
+    )
+
+
+@route("POST /twin/{uid}/selftest", errors=[404], streams=True)
+@operation(is_self("uid"))
+async def run_selftest(services: Services, access: Access, uid: Uid, body: SelftestIn) -> list[GoldenFactResult]:
+    """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
+
+    Only the recall rate is stored, for /metrics.
+    """
+    await services.adapters.registry.get_person(uid)
+    twin = services.twin(uid)
+    facts = (
+        build_golden_set(await twin.call(TwinMemory.profile))[-MAX_SELFTEST_FACTS:]
+        if body.facts is None
+        else body.facts
+    )
+    results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
+    if results:
+        await MetricsStore(services.adapters.postgres).record_evaluation(
+            "golden_recall", uid, fmean(result.recalled for result in results)
+        )
+    return results

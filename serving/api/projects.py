@@ -1,0 +1,308 @@
+"""Projects: their members and planners, and the context that binds their rooms and recommendations."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Annotated, NamedTuple, Self
+from urllib.parse import urljoin
+
+from pydantic import ConfigDict, Field, model_validator
+
+from memory.journal.events import EventQuery
+from memory.journal.listings import list_invitees
+from memory.journal.membership import Planner, PlannerStore
+from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
+from memory.notifications.subscriptions import Webhook, WebhookStore
+from negotiation.config import distinguish_names
+from negotiation.journal import build_submission_event
+from negotiation.state import RoomHistory
+from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
+from parley.errors import ClosingConflict, RequestError
+from parley.events.project import NoteAdded
+from parley.identity import UID_PATTERN, PersonId, ProjectId, derive_id, new_transaction, project_address
+from parley.journal import NewEvent, select
+from parley.people import Project
+from parley.posts import PLANNER
+from parley.rooms.submissions import ContextChanged
+from serving.api.operation import operation, route
+from serving.api.schema import FreeText, Limit, Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.room_index import read_rooms
+from serving.services import Services
+
+PlannerId = Annotated[
+    str,
+    Field(pattern=r"^[!-~]{1,255}$", description="`planner_id` in the planner's own GET /me.", examples=["bot"]),
+]
+
+
+class ProjectOut(Schema):
+    """A stored project."""
+
+    id: ProjectId
+    title: str
+    members: list[PersonId] = Field(description="The owner, and then the others in order of succession.")
+    invited: list[PersonId] = Field(
+        [], description="Pending invitations, shown to members. Omit one in a PUT to withdraw it."
+    )
+
+
+class ProjectSummary(ProjectOut):
+    """A project in a list."""
+
+    owner: PersonId | None = Field(description="Null if everybody has left.")
+    names: dict[str, str] = Field(description="The members' names by UID.")
+
+
+class ProjectDetails(ProjectSummary):
+    """A project with its guests, and the programs that it lets in."""
+
+    description: str
+    guests: dict[str, str] = Field(description="The names, by UID, of those who take part in single rooms.")
+    planners: list[Planner]
+    webhooks: list[Webhook] = Field(description="Without the paths of their URLs, which may be secret.")
+
+
+class ContextIn(Schema):
+    """An entry that all members can read: free `text`, which needs an LLM to bind, a typed `value`, or both."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Ana's garden seats eight people."}]})
+    text: FreeText | None = Field(None, min_length=1, max_length=20_000, description="What results quote.")
+    value: ContextValue | None = None
+    supersedes: str | None = Field(None, pattern=UID_PATTERN, description="The ID of an entry that this one replaces.")
+
+    @model_validator(mode="after")
+    def _check(self) -> Self:
+        if not (self.text or self.value):
+            raise ValueError("give text or value")
+        if self.value and len(self.text or "") > 500:
+            raise ValueError("the text of a typed entry can have at most 500 characters")
+        if self.value and "\\u0000" in self.value.model_dump_json():
+            raise ValueError("remove the NUL character from value")
+        return self
+
+
+class ContextOut(Schema):
+    """The ID of a stored note."""
+
+    id: str
+
+
+@route("GET /people/{uid}/projects", errors=[404])
+@operation(is_self("uid"))
+async def list_projects(services: Services, access: Access, uid: Uid) -> list[ProjectSummary]:
+    """List a person's projects with their members."""
+    registry = services.adapters.registry
+    await registry.get_person(uid)
+    return [await _summarise_project(each, services, access) for each in await registry.list_person_projects(uid)]
+
+
+@route("GET /projects/{id}", errors=[404], core=True)
+@operation(in_project("id"))
+async def get_project(services: Services, access: Access, id: Uid) -> ProjectDetails:
+    """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
+    postgres = services.adapters.postgres
+    summary = await _summarise_project(await services.adapters.registry.get_project(id), services, access)
+    webhooks = await WebhookStore(postgres).list_for_project(id)
+    guests = await services.adapters.registry.list_people(await services.memberships.list_guests(id))
+    return ProjectDetails(
+        **dict(summary),
+        description=await services.context.store.get_description(id),
+        guests=distinguish_names({each.uid: each.name for each in guests}, taken=summary.names.values()),
+        planners=await PlannerStore(postgres).list_admitted(id),
+        webhooks=[each.replace(url=urljoin(each.url, "/")) for each in webhooks],
+    )
+
+
+async def _summarise_project(project: Project, services: Services, access: Access) -> ProjectSummary:
+    people = await services.adapters.registry.list_people(list(project.members))
+    names = {person.uid: person.name for person in people}
+    members = [uid for uid in project.members if uid in names]
+    invited = []
+    if access.caller.owner or access.caller.person in members:
+        invited = await list_invitees(services.adapters.postgres, project.id)
+    return ProjectSummary(
+        id=project.id,
+        title=project.title,
+        members=members,
+        owner=project.owner,
+        names=distinguish_names({uid: names[uid] for uid in members}),
+        invited=invited,
+    )
+
+
+@route("PUT /projects/{id}/planners/{planner:path}", errors=[404, 409])
+@operation(owns_project("id"))
+async def admit_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> Planner:
+    """Let a planner open and read the project's rooms, and ask its twins about shared data.
+
+    The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project, unless
+    its next owner has repeated it.
+    """
+    await services.adapters.registry.get_project(id)
+    return await PlannerStore(services.adapters.postgres).admit(id, planner, by=access.caller.person)
+
+
+@route("DELETE /projects/{id}/planners/{planner:path}", status=204, errors=[404])
+@operation(owns_project("id"))
+async def remove_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> None:
+    """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
+    await services.adapters.registry.get_project(id)
+    await PlannerStore(services.adapters.postgres).remove(id, planner)
+
+
+async def require_member(services: Services, person: str, project: str) -> None:
+    """Check that a person is a member of a project.
+
+    Raises:
+        RequestError: The project does not exist (404), or the person is not a member (403).
+    """
+    if person not in (await services.adapters.registry.get_project(project)).members:
+        raise RequestError(f"{person} is not a member of {project}", 403, f"Add them: PUT /projects/{project}.")
+
+
+async def require_member_or_guest(services: Services, person: str, project: str) -> None:
+    """Like `require_member`, but a guest of one of the project's rooms passes too."""
+    if person not in await services.memberships.list_guests(project):
+        await require_member(services, person, project)
+
+
+@operation(SIGNED_IN)
+async def list_accessible_projects(services: Services, access: Access) -> list[Project]:
+    """List the projects of which the caller is a member or planner, ordered by ID."""
+    return await access.list_projects()
+
+
+@route("POST /projects/{id}/context", status=201, errors=[404, 409])
+@operation(in_project("id"))
+async def add_context(services: Services, access: Access, id: Uid, body: ContextIn) -> ContextOut:
+    """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+
+    A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner may
+    supersede what others wrote. An entry that the owner repeats becomes theirs.
+    """
+    await services.adapters.registry.get_project(id)
+    text = body.text or (describe_context_value(body.value) if body.value else "")
+    editor = await _identify_editor(id, access)
+    note = NoteAdded(text=text, value=body.value, slot=_derive_slot(text, body.value), by=editor.id)
+    return ContextOut(id=await _store_entry(id, note, body.supersedes, editor, services))
+
+
+async def describe_project(project: str, text: str, author: str | None, services: Services) -> None:
+    """Replace a project's description for the rooms that open from now on. An empty `text` erases it."""
+    if text:
+        note = NoteAdded(text=text, slot=DESCRIPTION, by=author, is_description=True)
+        await _store_entry(project, note, None, _Editor(author, is_owner=True), services)
+        return
+    for entry in await services.context.store.list_descriptions(project):
+        await services.hosts.erase(ErasureTarget(what="context", of=project, name=str(entry.id)))
+
+
+@route("GET /projects/{id}/context", errors=[404])
+@operation(in_project("id"))
+async def list_context(
+    services: Services,
+    access: Access,
+    id: Uid,
+    limit: Limit = 50,
+    offset: Offset = 0,
+    superseded: Annotated[bool, Field(description="Include the entries that were replaced.")] = False,
+) -> list[ProjectNote]:
+    """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+    await services.adapters.registry.get_project(id)
+    entries = (await services.context.store.list_entries(id, limit, offset, superseded=superseded))[::-1]
+    people = await services.adapters.registry.list_people([each.by for each in entries if each.by])
+    names = {each.uid: each.name for each in people}
+    return [each.replace(author=each.by and names.get(each.by, PLANNER)) for each in entries]
+
+
+@route("DELETE /projects/{id}/context/{note}", errors=[404])
+@operation(in_project("id"), limit="erasures")
+async def erase_context(services: Services, access: Access, id: Uid, note: Uid) -> ErasureReceipt:
+    """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
+
+    Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase what others
+    wrote, or every entry with the `note` "all".
+    """
+    if note == "all":
+        await access.require(owns_project("id"), id=id)
+    editor = await _identify_editor(id, access)
+    await editor.require_may_remove(project_address(id), [note], services.adapters.journal.query_events)
+    receipt = await services.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
+    while True:
+        with suppress(ClosingConflict):
+            await services.adapters.journal.append(await _build_recounts(id, services), new_transaction())
+            return receipt
+
+
+class _Editor(NamedTuple):
+    """Who changes the context. `id` is as in `NoteAdded.by`."""
+
+    id: str | None
+    is_owner: bool
+
+    async def require_may_remove(self, stream: str, ids: list[str], query: EventQuery) -> None:
+        """Raise RequestError (403) unless they own the project, or wrote these entries and their earlier versions."""
+        if ids and not self.is_owner and await has_other_author(query, stream, ids, self.id):
+            problem = "This would replace or erase an entry that somebody else wrote."
+            raise RequestError(problem, 403, "Ask its author or the project's owner to change it.")
+
+
+async def _identify_editor(project: str, access: Access) -> _Editor:
+    if access.caller.owner:
+        return _Editor(None, is_owner=True)
+    return _Editor(access.author, await access.can_access("ownership", [project]))
+
+
+async def _store_entry(
+    project: str, note: NoteAdded, supersedes: str | None, editor: _Editor, services: Services
+) -> str:
+    """Commit a note with the recounts, and return its ID or that of the entry which says the same already.
+
+    The project's stream is locked from reading the entries to the commit, so concurrent changes take turns.
+    """
+    stream, transaction = project_address(project), new_transaction()
+    new = NewEvent(stream=stream, key=f"context:{transaction}", occurred_at=services.adapters.clock.now(), event=note)
+    recounts = [] if note.is_description else await _build_recounts(project, services)
+
+    async def decide(query: EventQuery) -> Sequence[NewEvent]:
+        current = select(await query("current_notes", stream=stream, slot=note.slot, id=supersedes), NoteAdded)
+        for each in current:
+            if _is_copy(note, each.event, editor) and supersedes in (None, str(each.id), *each.event.replaces):
+                return [each]  # Appending it again changes nothing.
+        replaced = [str(each.id) for each in current if each.event.is_description == note.is_description]
+        if supersedes and supersedes not in replaced:
+            advice = "Load the project's context again, and change a current entry."
+            raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
+        await editor.require_may_remove(stream, replaced, query)
+        return [new.replace(event=note.replace(replaces=replaced)), *recounts]
+
+    try:
+        return str((await services.adapters.journal.transact(stream, decide, transaction))[0].id)
+    except ClosingConflict:
+        return await _store_entry(project, note, supersedes, editor, services)
+
+
+def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
+    """Another's entry does not stand in for the owner's, because its author could remove it."""
+    is_same = (stored.slot, stored.text, stored.value) == (note.slot, note.text, note.value)
+    return is_same and (stored.by == editor.id or not editor.is_owner)
+
+
+def _derive_slot(text: str, value: ContextValue | None) -> str:
+    match value:
+        case ProjectBudget():
+            return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
+        case ProjectShortlist() | ProjectDecision():
+            return derive_id("options", (value.topic or "").casefold()).hex
+        case _:
+            return derive_id("text", text, value.model_dump_json() if value else "").hex
+
+
+async def _build_recounts(project: str, services: Services) -> Sequence[NewEvent]:
+    """Appending them raises ClosingConflict if one of the rooms has closed meanwhile."""
+    journal, clock, key = services.adapters.journal, services.adapters.clock, new_transaction()
+    rooms = await journal.find_rooms("open_rooms", projects=[project], person=None)
+    histories = [RoomHistory(events) async for events in read_rooms(journal, rooms)]
+    return [build_submission_event(ContextChanged(), key, each, clock) for each in histories if each.status == "open"]

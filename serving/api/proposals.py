@@ -1,0 +1,130 @@
+"""Operations for open proposals, and for their votes as they are stored in the graph."""
+
+from datetime import datetime
+from typing import Annotated
+
+from pydantic import Field
+
+from graph import ontology
+from graph.ontology import Relation
+from parley.errors import RequestError
+from parley.identity import PersonId, ProjectId, RoomId, project_group
+from parley.records import Fact
+from parley.rooms.outcomes import Turnout
+from parley.schedule import Timestamp
+from serving.api.operation import operation, route
+from serving.api.rooms import ReadAs, load_room
+from serving.api.schema import Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import SIGNED_IN, in_proposal
+from serving.room_index import ListedRoom, query_rooms
+from serving.services import Services
+
+
+class OpenProposal(Schema):
+    """The question of an open room."""
+
+    proposal_id: str
+    room_id: RoomId
+    project: ProjectId
+    question: str
+    phase: str
+    closes_at: datetime | None
+    turnout: Turnout | None
+
+
+class VoteOut(Schema):
+    """A vote as stored in the graph, with its period of validity."""
+
+    person: PersonId
+    choice: str
+    label: str
+    confidence: float
+    scores: dict[str, float]
+    valid_from: datetime
+    invalid_at: datetime | None
+
+
+class ProposalStatus(Schema):
+    """A proposal's outcome and visible votes at one point in time."""
+
+    proposal_id: str
+    room_id: RoomId
+    question: str
+    status: str
+    provisional: bool
+    best_guess: bool
+    as_of: datetime
+    votes: list[VoteOut]
+    winner: str | None
+
+
+@route("GET /proposals/open", core=True)
+@operation(SIGNED_IN)
+async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenProposal]:
+    """List the proposals of open rooms, oldest first: in all your projects or in one."""
+    projects = [each.id for each in await access.list_projects() if project in (None, each.id)]
+    rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
+    return [_present_proposal(each) for each in rooms if project in (None, each.asked.project)]
+
+
+@route("GET /proposals/{pid}/status", errors=[404], core=True)
+@operation(in_proposal("pid"))
+async def get_proposal_status(
+    services: Services,
+    access: Access,
+    pid: Uid,
+    as_of: Annotated[Timestamp | None, Field(description="The time of interest. Defaults to now.")] = None,
+    person: ReadAs = None,
+) -> ProposalStatus:
+    """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
+    rooms = await query_rooms(services.adapters.journal, "room_of_proposal", proposal=pid)
+    if not rooms:
+        raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
+    asked = rooms[0].asked
+    view = await load_room(asked.room, services, access, person, with_past=as_of is not None)
+    at = as_of or max(services.adapters.clock.now(), view.events[-1].occurred_at)
+    state = view.rewind_to(max((x.version for x in view.events if x.occurred_at <= at), default=1)).build_state()
+    facts = []
+    if voter := person or access.caller.person:
+        group, source = project_group(asked.project), ontology.twin(voter, voter)
+        facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
+    return ProposalStatus(
+        proposal_id=pid,
+        room_id=asked.room,
+        question=asked.question,
+        status=state.result.outcome if state.result and state.status == "closed" else state.status,
+        provisional=state.result is not None and state.result.provisional,
+        best_guess=state.result is not None and state.result.best_guess,
+        as_of=at,
+        votes=[_present_vote(fact, state.labels) for fact in facts],
+        winner=state.winner,
+    )
+
+
+def _present_proposal(room: ListedRoom) -> OpenProposal:
+    return OpenProposal(
+        proposal_id=room.asked.id,
+        room_id=room.asked.room,
+        project=room.asked.project,
+        question=room.asked.question,
+        phase=room.summary.phase,
+        closes_at=room.summary.closes_at,
+        turnout=room.summary.turnout,
+    )
+
+
+def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
+    attributes = fact.target.attributes
+    choice = str(attributes.get("choice", ""))
+    ids, points = attributes.get("options", []), attributes.get("scores", [])
+    assert isinstance(ids, (list, tuple)) and isinstance(points, (list, tuple))
+    return VoteOut(
+        person=fact.source.key,
+        choice=choice,
+        label=labels.get(choice, "none of the options"),
+        confidence=float(str(attributes.get("confidence", 0.0))),
+        scores={str(id): float(str(score)) for id, score in zip(ids, points, strict=True)},
+        valid_from=fact.valid_at,
+        invalid_at=fact.invalid_at,
+    )

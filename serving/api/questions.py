@@ -1,0 +1,257 @@
+"""One list of whatever waits for a person, and one operation to answer it.
+
+Nothing is stored here. A question is listed for as long as its cause lasts, and its ID names that cause: a room's ID
+or `twin`, and then further parts after colons.
+"""
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Iterator, Sequence
+from textwrap import shorten
+from typing import get_args
+
+from actors.profile_editor import ProfileEditor
+from actors.twin_memory import TwinMemory
+from parley.errors import RequestError, VoteError
+from parley.events.room import PositionWritten
+from parley.journal import select_events
+from parley.records import Evidence
+from parley.rooms.outcomes import PendingReason, Question, QuestionKind
+from serving.api.conflicts import REOPEN, ask_about_conflict, ask_to_reopen, check_room
+from serving.api.decisions import SupersessionIn, confirm_supersession
+from serving.api.import_review import describe_authorship, group_speakers, list_replacements
+from serving.api.messages import PositionIn, send_position, withdraw_room_message
+from serving.api.operation import operation, route
+from serving.api.participants import add_participant, name_waiting, remove_participant
+from serving.api.profile_view import load_evidence
+from serving.api.schema import Limit, Offset, Uid
+from serving.api.submissions import (
+    STALE_NOTICE,
+    AnswerIn,
+    CloseIn,
+    SubmissionOut,
+    answer_room,
+    close_room,
+    find_stale_limits,
+    reopen_room,
+)
+from serving.api.uploads import ReplacementAnswer, SpeakerAnswer, set_replacement, set_speaker
+from serving.auth.access import Access
+from serving.auth.rules import if_present, in_room, is_self
+from serving.room_index import ListedRoom, load_listed_room, query_rooms
+from serving.services import Services
+
+log = logging.getLogger(__name__)
+
+_TWIN = "twin"
+_YES_OR_NO = ("yes", "no")
+_DISMISS, _NOBODY = "dismiss", "none of them"
+_RECENT_UPLOADS = 10
+_UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
+_UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
+
+
+@route("GET /people/{uid}/questions", errors=[404], core=True)
+@operation(is_self("uid") & if_present(in_room, "room"))
+async def list_questions(
+    services: Services, access: Access, uid: Uid, room: Uid | None = None, limit: Limit = 50, offset: Offset = 0
+) -> list[Question]:
+    """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
+    await services.adapters.registry.get_person(uid)
+    journal = services.adapters.journal
+    if room:
+        listed = await load_listed_room(journal, room)
+        return await _ask_in_rooms([listed], [listed.stream], uid, services, access)
+    now = services.adapters.clock.now()
+    rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
+    conflicts = await journal.find_rooms("conflicts_among", person=uid, streams=[each.stream for each in rooms])
+    questions = await _ask_in_rooms(rooms, conflicts, uid, services, access)
+    if offset:
+        return questions
+    questions += [each async for each in _ask_about_uploads(uid, services)]
+    return questions + await _ask_about_unread(uid, services)
+
+
+@route("GET /rooms/{id}/questions/{uid}", errors=[404])
+@operation(is_self("uid") & in_room("id"))
+async def list_room_questions(services: Services, access: Access, id: Uid, uid: Uid) -> list[Question]:
+    """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
+    room = await load_listed_room(services.adapters.journal, id)
+    if uid not in room.summary.participants:
+        raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    return [await _complete(each, room, services) for each in room.list_questions(uid)]
+
+
+@route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)
+@operation(is_self("uid"))
+async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
+    """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
+    await services.adapters.registry.get_person(uid)
+    match body.question.split(":"):
+        case ["twin", "unread", *id]:
+            _choose(body, (_DISMISS,))
+            await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
+        case [room, id] if id not in get_args(QuestionKind):
+            return await answer_room(services, access, room, uid, body)
+        case _:
+            question = await _find_question(body.question, uid, services, access)
+            await _carry_out(question, _choose(body, question.answers), services, access)
+    return SubmissionOut(id=None)
+
+
+# Asking
+
+
+async def _ask_in_rooms(
+    rooms: Sequence[ListedRoom], conflicts: Sequence[str], person: str, services: Services, access: Access
+) -> list[Question]:
+    """The twin checks only the rooms whose addresses are among `conflicts`. Concurrent reads share one statement."""
+    managed = await access.select_managed([each.asked.room for each in rooms])
+    requested = await services.adapters.journal.find_rooms("rooms_with_request", streams=[x.stream for x in rooms])
+
+    async def ask(room: ListedRoom) -> list[Question]:
+        questions = []
+        try:
+            if room.stream in conflicts and (conflict := await check_room(room, person, services)):
+                questions.append(await ask_about_conflict(conflict, person, services, access))
+        except VoteError as error:
+            log.warning("questions are listed without a conflict", exc_info=error)
+        questions += [await _complete(each, room, services) for each in room.list_questions(person)]
+        questions += [each async for each in _ask_to_send(room, person, services)]
+        if room.asked.room in managed:
+            waiting = await name_waiting(room.asked.room, services) if room.stream in requested else {}
+            questions += _ask_organiser(room, person, waiting)
+        return questions
+
+    return [question for asked in await asyncio.gather(*map(ask, rooms)) for question in asked]
+
+
+def _place(question: Question, room: ListedRoom) -> Question:
+    return question.place_in(room.asked.room, room.asked.question)
+
+
+async def _complete(question: Question, room: ListedRoom, services: Services) -> Question:
+    """Add the person's own words to a question of the count. The room never holds them."""
+    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
+    evidence = await load_evidence(services.adapters, question.person, sorted(ids)) if ids else []
+    quotes = " and ".join(dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence))
+    text = question.text
+    if question.kind == "rating":
+        if quotes:
+            text += f" Accept only what is possible for you, with {quotes} in mind."
+        text += f" {room.summary.ballot_notice}"
+    elif quotes:
+        text += f" Please check it against {quotes}"
+        if await find_stale_limits(question, services):
+            text += f" {STALE_NOTICE}"
+    return _place(question.replace(text=text, evidence=evidence), room)
+
+
+async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> AsyncIterator[Question]:
+    """The ID names the message, so that nobody sends words that they have not seen."""
+    if person not in room.summary.unsent or person not in room.summary.participants:
+        return
+    events = await services.adapters.journal.read(room.stream, after=room.summary.unsent[person] - 1, limit=1)
+    for written in select_events(events, PositionWritten):
+        if position := written.opening.position:
+            text = f"{_UNSENT}\n“{position.text}”"
+            id, answers = f"position:{position.id}", ("send", "withdraw")
+            yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
+
+
+def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:
+    def ask(kind: QuestionKind, key: str, text: str, *answers: str) -> Question:
+        return _place(Question(id=f"{kind}:{key}", person=person, kind=kind, text=text, answers=answers), room)
+
+    for uid, name in waiting.items():
+        yield ask("seat", uid, f"{name} wants to take part.", "approve", "decline")
+    for each in room.summary.precedents:
+        key = each.decision if each.item is None else f"{each.decision}:{each.item}"
+        yield ask("supersession", key, each.text, *_YES_OR_NO)
+    for best in room.summary.best_attended[:1]:
+        text = f"No time suits everybody. Do you accept “{best.label}”, which is the best attended?"
+        yield ask("attendance", best.option, text, "accept")
+
+
+async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Question]:
+    def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
+        return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
+
+    doubtful = await services.adapters.documents.list_doubtful_files(person, _RECENT_UPLOADS)
+    files = {each.sha256: each for each in doubtful}
+    unclear = [(x, await describe_authorship(services, person, x.sha256)) for x in files.values() if x.needs_answer]
+    for group in group_speakers(unclear):
+        file = group.files[0]
+        if group.needs_answer:
+            yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, _NOBODY)
+    for each in await list_replacements(services, person, files.keys()) if files else ():
+        if each.state == "asked":
+            text = f"{each.description} Does it replace it?"
+            yield ask("replacement", f"{each.newer}:{each.earlier}", each.name, text, *_YES_OR_NO)
+
+
+async def _ask_about_unread(person: str, services: Services) -> list[Question]:
+    questions = []
+    for each in (await services.twin(person).call(TwinMemory.profile, ())).unread:
+        quote = shorten(each.quote, 600, placeholder="…")
+        others = " Dismissing it also covers further passages that could not be read." if each.failed == "many" else ""
+        question = Question(
+            id=f"{_TWIN}:unread:{each.id}",
+            person=person,
+            kind="unread",
+            title=each.source_file or "One of your messages",
+            text=f"{_UNREAD}{others}\n“{quote}”",
+            answers=(_DISMISS,),
+            evidence=(Evidence(id=each.id, source="profile", quote=each.quote, whose="own"),),
+        )
+        questions.append(question)
+    return questions
+
+
+# Answering
+
+
+async def _find_question(id: str, person: str, services: Services, access: Access) -> Question:
+    origin, _, key = id.partition(":")
+    for question in await list_questions(services, access, person, None if origin == _TWIN else origin) if key else ():
+        if question.id == id:
+            return question
+    raise RequestError("No such question is waiting. It may be settled.", 404, f"See GET /people/{person}/questions.")
+
+
+def _choose(body: AnswerIn, answers: tuple[str, ...]) -> str:
+    if body.answer in answers:
+        return body.answer
+    advice = f"Give one of {list(answers)}." if answers else "Confirm or change your vote instead."
+    raise RequestError("This question does not take that answer.", 422, advice)
+
+
+async def _carry_out(question: Question, answer: str, services: Services, access: Access) -> None:
+    """Each of these operations checks the caller's rights itself."""
+    person = question.person
+    match question.id.split(":"), answer:
+        case [room, "position", _], "send":
+            await send_position(services, access, room, person, PositionIn())
+        case [room, "position", message], _:
+            await withdraw_room_message(services, access, room, message)
+        case [room, "conflict"], _ if answer == REOPEN:
+            await reopen_room(services, access, room)
+        case [room, "conflict"], _:
+            await ask_to_reopen(services, access, room, person)
+        case [room, "seat", newcomer], "approve":
+            await add_participant(services, access, room, newcomer)
+        case [room, "seat", newcomer], _:
+            await remove_participant(services, access, room, newcomer)
+        case [room, "supersession", decision, *item], _:
+            body = SupersessionIn(decision=decision, item=int(item[0]) if item else None, replaces=answer == "yes")
+            await confirm_supersession(services, access, room, body)
+        case [room, "attendance", option], _:
+            await close_room(services, access, room, CloseIn(accept=option))
+        case [_, "speaker", file], _:
+            await set_speaker(
+                services, access, person, file, SpeakerAnswer(names=[] if answer == _NOBODY else [answer])
+            )
+        case [_, "replacement", newer, earlier], _:
+            await set_replacement(services, access, person, newer, earlier, ReplacementAnswer(replaces=answer == "yes"))
+        case _:
+            raise AssertionError(f"nothing answers a {question.kind} question")

@@ -1,0 +1,410 @@
+"""Operations for a twin's recommendations and its person's choices."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Annotated, Literal, Self
+from uuid import uuid4
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.brief import MemberBrief
+from actors.profile.citations import contains_words
+from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
+from actors.twin import Twin
+from actors.twin_memory import TwinMemory
+from negotiation.config import describe_assumption
+from negotiation.context.reader import build_context
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.offline.parser import parse_question
+from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.context import ContextCheck, ContextCitation, ContextRule, ContextSource, describe_checks
+from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
+from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
+from parley.issues import Issue
+from parley.issues.yes_no import YesNoIssue
+from parley.options import NO_OPINION, Goal
+from parley.people import Person
+from parley.profile.answers import record_answer
+from parley.profile.decisions import Decision
+from parley.profile.estimates import Basis
+from parley.records import Evidence
+from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.proposals import Proposal
+from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
+from parley.system.log import bind_scope
+from parley.text.quotation import FIRST_PERSON
+from parley.text.words import split_words
+from serving.api.choices import build_decision_events, next_event_time
+from serving.api.decisions import list_decisions
+from serving.api.operation import operation, route
+from serving.api.plans import MAX_ASKED, ask_each
+from serving.api.privacy import describe_certainty, summarise_advice
+from serving.api.profile_view import load_evidence
+from serving.api.projects import require_member
+from serving.api.schema import FreeText, Schema, ShortText, Uid
+from serving.auth.access import Access
+from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
+from serving.services import Services
+
+_RECENT_DECISIONS, _MEMBER_QUOTES = 3, 5
+
+
+class RecommendationIn(Schema):
+    """A request to rank options for a person. `context` describes the decision."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"person": "ana", "context": "Dinner on Friday", "options": ["Sushi bar", "Pizza at home"]}]
+        }
+    )
+    person: PersonId
+    project: ProjectId | None = None
+    context: FreeText = Field(min_length=1, max_length=4_000)
+    options: list[str] | None = Field(None, max_length=32, description="If omitted, the twin suggests some.")
+    goal: Goal | None = Field(None, description="`give_up` ranks which of the `options` to drop.")
+
+    @model_validator(mode="after")
+    def _require_options_to_drop(self) -> Self:
+        if self.goal == "give_up" and not any(map(str.strip, self.options or ())):
+            raise ValueError("list the options that could be dropped")
+        return self
+
+
+class Recommendation(Schema):
+    """One option, with its score and the evidence for it."""
+
+    option: str
+    proposal: str = Field(description="What to do, if the twin proposed the option and its label does not say all.")
+    explanation: str = Field(description="Why, in the LLM's words or the person's own. Empty if nothing is known.")
+    basis: Basis
+    certainty: str = Field(description="`basis` and `confidence` in plain words.")
+    score: float = Field(ge=0, le=5, description="2.5 means no opinion, and 0 ruled out.")
+    confidence: float = Field(description="The probability that the person is on the same side of 2.5.")
+    reasons: list[str]
+    evidence: list[Evidence]
+    unknowns: list[str]
+    predicted: bool = Field(False, description="Whether it is an LLM's guess from general knowledge.")
+    status: ConstraintStatus = Field("met", description="The worst status in `checks` and `context`.")
+    checks: list[ConstraintCheck] = Field([], description="One per hard constraint and conflicting appointment.")
+    context: list[ContextCheck] = Field([], description="The project context that bears on the option.")
+
+
+class RecommendationsOut(Schema):
+    """A twin's ranking of the options."""
+
+    id: str
+    person: PersonId
+    summary: str = Field(description="What the twin recommends, or why it cannot.")
+    recommended: str | None = Field(description="Null if the twin does not know, or if everything is ruled out.")
+    needs_rating: bool = Field(description="The twin does not know. Send `ratings` as the person's choice.")
+    recommendations: list[Recommendation] = Field(description="By score. Show a winner only if it is `recommended`.")
+    goal: Goal = "take"
+    assumption: str = Field("", description="What coming first means, if in doubt. Set `goal` to reverse it.")
+    importing: bool = Field(False, description="Whether some of the person's text was still waiting to be read.")
+
+
+class ChoiceIn(Schema):
+    """What the person chose: an `option` that was shown, anything in their own `words`, or their `ratings`."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Pizza at home", "why": "I hate queues."}]})
+    option: ShortText | None = None
+    words: ShortText | None = None
+    ratings: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=64, description="By label.")
+    why: FreeText | None = Field(None, max_length=2_000)
+
+    @model_validator(mode="after")
+    def _require_exactly_one(self) -> Self:
+        if sum(map(bool, [(self.option or "").strip(), (self.words or "").strip(), self.ratings])) != 1:
+            raise ValueError("give exactly one of option, words and ratings")
+        return self
+
+
+class ChoiceOut(Schema):
+    """A recorded choice. `matched` is true if it was the twin's top recommendation."""
+
+    id: str = Field(description="The ID of the resulting profile entry.")
+    person: PersonId
+    chosen: str | None = Field(description="Null if the person only rejected options.")
+    recommended: str | None = Field(description="The option that the twin recommended, if any.")
+    matched: bool
+
+
+class OptionAnswerIn(Schema):
+    """Whether an option is possible for the person, despite the constraints that the twin could not check."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Sushi bar", "answer": "yes"}]})
+    option: ShortText
+    answer: Literal["yes", "no"]
+
+
+class OptionAnswerOut(Schema):
+    """A recorded answer."""
+
+    id: str = Field(description="The ID of the resulting profile entry.")
+
+
+class StoredRecommendationsOut(RecommendationsOut):
+    """An earlier ranking, with its context and the option that the person chose, if any."""
+
+    context: str
+    options: tuple[str, ...] | None = Field(description="As they were given. Null if the twin suggested them.")
+    project: ProjectId | None
+    chosen: str | None
+
+
+@route("POST /recommendations/generate", errors=[400, 404, 409], core=True)
+@operation(is_self("body.person") & if_present(is_member, "body.project"))
+async def recommend(services: Services, access: Access, body: RecommendationIn) -> RecommendationsOut:
+    """Rank or propose options for a person, with reasons and evidence that only they may read."""
+    person = await services.adapters.registry.get_person(body.person)
+    if body.project is not None:
+        await require_member(services, body.person, body.project)
+    request = RecommendationRequest(
+        id=uuid4().hex,
+        context=body.context,
+        options=tuple(body.options) if body.options is not None else None,
+        goal=body.goal,
+        is_offline=services.adapters.llm.name is None,
+        project=body.project,
+        asked_at=services.adapters.clock.now(),
+    )
+    with bind_scope(twin=person.uid):
+        sources = await services.context.load_sources(body.project, body.context) if body.project else []
+        request = request.replace(notes=[each.to_citation() for each in sources])
+        if body.project and not request.is_offline:
+            request = request.replace(notes=[*request.notes, *await _describe_project(body.project, services, access)])
+        if request.options is None:
+            request = await _add_suggestions(request, sources, person, services)
+        request = await _parse_options(request, person.timezone, services)
+        request = await _add_project_context(request, sources, person, services)
+    return await _present(await services.twin(person.uid).call(Twin.recommend, request), person.uid, services)
+
+
+@route("GET /recommendations/{id}", errors=[404])
+@operation(owns_recommendation("id"))
+async def get_recommendation(services: Services, access: Access, id: Uid) -> StoredRecommendationsOut:
+    """Get an earlier ranking and the option that the person chose."""
+    uid, record = await _load_record(id, services)
+    decisions = (await services.twin(uid).call(TwinMemory.profile, [record.subject])).decisions.values()
+    return StoredRecommendationsOut(
+        **dict(await _present(record, uid, services)),
+        context=record.request.context,
+        options=record.request.options,
+        project=record.request.project,
+        chosen=next((each.best.label for each in decisions if each.polarity > 0), None),
+    )
+
+
+@route("POST /recommendations/{id}/choice", errors=[404])
+@operation(owns_recommendation("id"))
+async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
+    """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
+    uid, record = await _load_record(id, services)
+    labels = [item.label for item in record.advice]
+    if body.ratings:
+        if not body.ratings.keys() <= set(labels):
+            raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
+        rated = record_scores(record, body.ratings, body.why or "", await next_event_time(services, uid))
+        return await _save_choice(rated, "", record, uid, services)
+    text = " ".join((body.option or body.words or "").split())
+    label = _find_label(text, labels)
+    if label is None and (body.option or record.request.goal == "give_up"):
+        raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
+    if label is None and any(contains_words(text, each) for each in labels):  # such as "anything but pizza"
+        raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
+    decision = record_choice(record, label or text, body.why or "", await next_event_time(services, uid))
+    own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
+    return await _save_choice(decision, own_words, record, uid, services)
+
+
+async def _save_choice(
+    decision: Decision, own_words: str, record: RecommendationRecord, uid: str, services: Services
+) -> ChoiceOut:
+    events = await build_decision_events(services, uid, decision, own_words)
+    await services.adapters.journal.append(events, new_transaction())
+    chosen = decision.best.label if decision.best.score > NO_OPINION else None
+    recommended = record.recommended.label if record.recommended else None
+    matched = chosen is not None and chosen == recommended
+    return ChoiceOut(id=str(events[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
+
+
+@route("POST /recommendations/{id}/answer", errors=[404])
+@operation(owns_recommendation("id"))
+async def answer_recommendation(services: Services, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
+    """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
+    uid, record = await _load_record(id, services)
+    asked = {item.label: item for item in record.advice if item.rating.unknown_constraints}
+    advice = asked.get(body.option)
+    if advice is None or advice.candidate is None:
+        raise RequestError("Nothing was asked about that option.", 422, f"Give one of {list(asked)}.")
+    at, possible = await next_event_time(services, uid), body.answer == "yes"
+    events = await build_decision_events(
+        services, uid, record_answer(advice.candidate, advice.rating.unknown_constraints, at, possible=possible)
+    )
+    await services.adapters.journal.append(events, new_transaction())
+    return OptionAnswerOut(id=str(events[0].id))
+
+
+async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:
+    """Add the options' times, prices and attributes. Their labels stay as they were given."""
+    if not (given := build_candidates(request.options or ())):
+        return request
+    parsed = await services.parser.parse_options(
+        request.context, [each.label for each in given], request.asked_at, timezone
+    )
+    (issue,) = parsed.issues
+    candidates = tuple(
+        plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
+        for plain, typed in zip(given, issue.candidates, strict=True)
+    )
+    return request.replace(
+        candidates=candidates,
+        goal=request.goal or issue.goal,
+        plan=issue.subject if isinstance(issue, YesNoIssue) else None,
+    )
+
+
+async def _add_suggestions(
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
+) -> RecommendationRequest:
+    """Have the twin propose options. Offline, a shortlist supplies them."""
+    twin = services.twin(person.uid)
+    if not request.is_offline:
+        request = await _add_members(request, person, services)
+        return request.replace(suggested=await twin.call(Twin.suggest, request))
+    proposal = _build_named_proposal(request, person)
+    (listed,) = fill_shortlists(proposal.with_context(build_context(proposal, sources, None))).issues
+    if listed.candidates:
+        return request.replace(options=[each.label for each in listed.candidates])
+    return request.replace(suggested=await twin.call(Twin.suggest, request, _find_issues(request, person)))
+
+
+def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Issue]:
+    asked = ParseRequest(question=request.context, asked_at=request.asked_at, timezone=person.timezone)
+    try:
+        return parse_question(asked).issues
+    except RequestError:
+        return ()
+
+
+def _build_named_proposal(request: RecommendationRequest, person: Person) -> Proposal:
+    """Name the only issue as a room would, so that the same topics of the project's context match it."""
+    proposal = build_proposal(request, person.uid, person.timezone)
+    name = " and ".join(each.name for each in _find_issues(request, person))[:80] or ISSUE_NAME
+    return proposal.with_issues((proposal.issues[0].replace(name=name),))
+
+
+async def _add_members(request: RecommendationRequest, person: Person, services: Services) -> RecommendationRequest:
+    """Add who else is in the project, and what a brief would tell of them."""
+    if request.project is None:
+        return request
+    project = await services.adapters.registry.get_project(request.project)
+    others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
+    briefs = await ask_each(
+        others, lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, services
+    )
+    notes = []
+    for brief in briefs:
+        said = brief.replace(wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
+        notes += [ContextCitation(source=each.id, quote=f"{brief.name}: {each.text}") for each in said]
+    names = ", ".join(each.name for each in (person, *briefs))
+    roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
+    return request.replace(notes=[*notes, *request.notes, roster], members=others)
+
+
+async def _add_project_context(
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, services: Services
+) -> RecommendationRequest:
+    """Add what the project's context means for each option."""
+    if not (request.project and sources and (request.options or request.suggested.candidates)):
+        return request
+    members = (await services.adapters.registry.get_project(request.project)).members
+    proposal = _build_named_proposal(request, person).replace(participants=members)
+    context = await services.context.reader.read(proposal, sources)
+    if context.llm_failure:
+        kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
+        raise kind("The LLM could not read the project's context.")
+    contradicted = [each for each in context.precedents if each.judgements]  # Advice overturns nothing.
+    decided = [ContextRule(**dict(x.to_citation()), issues=x.issues, judgements=x.judgements) for x in contradicted]
+    rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
+    return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()))
+
+
+async def _describe_project(project: str, services: Services, access: Access) -> list[ContextCitation]:
+    """Return the latest decisions with their open points, and then the description. They rule nothing out."""
+    notes = []
+    with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
+        for each in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
+            quotes = [f"Still open after “{each.question}”: {point}" for point in each.open_points]
+            quotes.append(f"{each.question} {each.status}: {each.wording or each.result}")
+            notes += [ContextCitation(source=each.id, quote=quote, origin="result") for quote in quotes]
+    entries = await services.context.store.list_entries(project)
+    return notes + [ContextCitation(source=each.id, quote=each.text) for each in entries if each.is_description]
+
+
+async def _present(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:
+    (issue,) = build_proposal(record.request, uid, "UTC").issues
+    is_guessed = bool(record.request.is_offline and record.request.options and record.recommended)
+    return RecommendationsOut(
+        id=record.request.id,
+        person=uid,
+        summary=summarise_advice(record),
+        recommended=record.recommended.label if record.recommended else None,
+        needs_rating=record.needs_rating,
+        goal=issue.goal,
+        assumption=describe_assumption([issue], is_guessed=is_guessed),
+        recommendations=[await _present_advice(item, uid, services) for item in record.advice],
+        importing=record.importing,
+    )
+
+
+async def _present_advice(advice: Advice, uid: str, services: Services) -> Recommendation:
+    rating = advice.rating
+    doubts = describe_checks(each for each in advice.context if each.status == "unknown")
+    is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
+    ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
+    evidence = await load_evidence(services.adapters, uid, ids)
+    evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
+    breaks_context = any(each.status == "violated" for each in advice.context)
+    applied = [each for each in advice.context if each.status != "not_applied"]
+    cited = {each.source: each for each in (*advice.notes, *applied)}
+    return Recommendation(
+        option=advice.label,
+        proposal=advice.proposal,
+        explanation=rating.explanation or _join_reasons(rating.reasons),
+        certainty="From the project's context." if breaks_context else describe_certainty(rating),
+        evidence=[*{each.quote: each for each in evidence}.values(), *map(_cite_context, cited.values())],
+        unknowns=[*(check.question for check in advice.checks if check.question), *rating.unknowns, *doubts],
+        status="violated" if is_violated else "unknown" if doubts else rating.status,
+        context=list(advice.context),
+        checks=list(advice.checks),
+        **rating.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
+    )
+
+
+def _join_reasons(reasons: Sequence[str]) -> str:
+    text = "; ".join(reasons)
+    return f"{text[0].upper()}{text[1:]}." if text else ""
+
+
+def _cite_context(cited: ContextCitation) -> Evidence:
+    return Evidence(id=cited.source, source="context", quote=cited.quote, whose="record", source_file=cited.source_file)
+
+
+def _find_label(text: str, labels: Sequence[str]) -> str | None:
+    """Find the label that equals the text, or else the only one that has all of its words."""
+    exact = [label for label in labels if label.casefold() == text[:300].casefold()]
+    found = exact[:1] or [
+        label for label in labels if split_words(text) and set(split_words(text)) <= set(split_words(label))
+    ]
+    return found[0] if len(found) == 1 else None
+
+
+async def _load_record(id: str, services: Services) -> tuple[str, RecommendationRecord]:
+    """Return the owner's UID and the stored recommendation, or raise a 404."""
+    if (stored := await services.feedback.find_recommendation(id)) is None:
+        raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
+    uid = parse_owner(stored.stream)
+    if await services.twin(uid).call(TwinMemory.has_forgotten_since, stored.version):
+        raise RequestError("That recommendation may rest on something that has been forgotten.", 404, "Ask again.")
+    return uid, stored.event.recommendation

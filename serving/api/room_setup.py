@@ -1,0 +1,172 @@
+"""Build the configuration of a new room, from a question or from a whole plan."""
+
+from statistics import mode
+
+from negotiation.config import (
+    DEADLINE_S,
+    LLM_DEADLINE_S,
+    RoomEnvironment,
+    RoomRequest,
+    build_room_config,
+    make_parse_request,
+)
+from negotiation.context.reader import ContextReader, build_context, fit_prompt, inherit_context, list_decision_ids
+from negotiation.journal import find_opening
+from negotiation.parsing.interface import ParsedQuestion
+from negotiation.parsing.offline.parser import split_proposal
+from negotiation.plans.reading import parse_plan
+from negotiation.state import RoomHistory
+from parley.context import UNCHECKED_DECISIONS, ContextSource
+from parley.errors import RequestError
+from parley.identity import room_address
+from parley.issues.request import PlanRequest
+from parley.rooms.config import RoomConfig
+from parley.rooms.proposals import Proposal
+from serving.project_context import DecisionQuery, add_unnamed
+from serving.room_index import read_stream
+from serving.services import Services
+
+_MAX_CONTEXT_NOTES = 50
+
+
+async def configure_room(room: str, request: RoomRequest, services: Services) -> RoomConfig:
+    """Parse a question. If it is about a whole proposal, the room reviews that. Raises RequestError (400, 404, 422)."""
+    environment = await _load_environment(room, request, services)
+    parse_request = make_parse_request(request, environment)
+    sources = await _load_sources(request, environment, services)
+    parsed = await services.parser.parse(parse_request.replace(context=fit_prompt(sources)))
+    if parsed.intent != "decision":
+        return await _configure_proposal(request, environment, parsed, services)
+    config = build_room_config(request, environment, parsed)
+    if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
+        read = await ContextReader(services.adapters.model).read(config.proposal, sources)
+    else:
+        read = build_context(config.proposal, sources, parsed.context)
+    return config.replace(proposal=config.proposal.with_context(read))
+
+
+async def configure_plan(
+    room: str, request: RoomRequest, plan: PlanRequest, previous: Proposal | None, services: Services
+) -> RoomConfig:
+    """Parse a plan, and build the configuration of the room in which the twins review it.
+
+    Raises RequestError (400, 404, 422).
+
+    Args:
+        room: The room's ID.
+        previous: The proposal of the plan that this one revises, if any.
+    """
+    environment = await _load_environment(room, request, services)
+    parsed = await parse_plan(plan, make_parse_request(request, environment), services.adapters.model, previous)
+    config = _build_review_config(request, environment, parsed)
+    if previous:
+        history = RoomHistory(await read_stream(services.adapters.journal, room_address(previous.room)))
+        config = config.replace(proposal=inherit_context(config.proposal, history.get_config().proposal))
+    await _require_earlier_voters(config, environment, services)
+    return config
+
+
+async def load_plan_proposal(room: str, project: str, services: Services) -> Proposal:
+    """Return the proposal of one of the project's plans. Raises RequestError (404)."""
+    proposal = await _find_plan(room_address(room), services)
+    if proposal is None or proposal.project != project:
+        raise RequestError(f"{project} has no plan {room!r}.", 404, "Give the `room_id` that POST /plans returned.")
+    return proposal
+
+
+def require_group(request: RoomRequest) -> RoomRequest:
+    """Return the request. Raises RequestError (422) for one participant, whose preferences it would only reveal."""
+    if len(request.participants) < 2:
+        raise RequestError(
+            "A room needs at least two people.",
+            422,
+            "Name more participants or invite members, or ask one person's twin: POST /recommendations/generate.",
+        )
+    return request
+
+
+async def _load_sources(request: RoomRequest, environment: RoomEnvironment, services: Services) -> list[ContextSource]:
+    absent = environment.names.keys() - set(request.participants)
+    text = add_unnamed(request.question, (each.label for issue in request.issues for each in issue.options))
+    query = DecisionQuery([text], cited=request.supersedes, absent=absent, with_unsettled=True)
+    sources = await services.context.load_sources(request.project, request.question, query)
+    if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
+        raise RequestError(
+            "`supersedes` must name decisions of rooms that still stand.",
+            409,
+            "Take their IDs from GET /projects/{id}/decisions. A context entry is replaced by a new entry.",
+        )
+    return sources
+
+
+async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironment, services: Services) -> None:
+    """A revision supersedes the accepted version, so it must ask the members who accepted that."""
+    absent = environment.names.keys() - set(config.proposal.participants)
+    first_version = config.proposal.first_version
+    if not absent or first_version == config.proposal.room:
+        return
+    log = await services.adapters.decisions.open(config.proposal.project)
+    for accepted in await log.list_accepted(first_version):
+        if missing := sorted(absent.intersection(accepted.entry.voters)):
+            raise RequestError(
+                "This revision leaves out members who accepted the plan.", 409, f"Add {', '.join(missing)}."
+            )
+
+
+async def _configure_proposal(
+    request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion, services: Services
+) -> RoomConfig:
+    previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, services)
+    if parsed.intent != "feedback":
+        title = parsed.title or (previous.issues[0].name if previous else "The proposal")
+        plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
+        return await configure_plan(environment.room, request, plan, previous, services)
+    if previous is None:
+        raise RequestError("The project has no proposal to ask about.", 400, "Submit one: POST /plans.")
+    return _build_review_config(request, environment, parsed.replace(issues=previous.issues))
+
+
+def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
+    """There is no debate, because it is the planner who amends a plan."""
+    request = request if request.asks_to_wait else require_group(request)
+    return build_room_config(request.replace(mode="poll", issues=()), environment, parsed)
+
+
+async def _find_latest_plan(project: str, services: Services) -> Proposal | None:
+    streams = await services.adapters.journal.find_rooms("latest_plan_room", project=project)
+    return await _find_plan(streams[0], services) if streams else None
+
+
+async def _find_plan(stream: str, services: Services) -> Proposal | None:
+    opening = await find_opening(services.adapters.journal, stream)
+    proposal = opening.event.config.proposal if opening else None
+    return proposal if proposal and proposal.plan else None
+
+
+async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:
+    adapters = services.adapters
+    project = await adapters.registry.get_project(request.project)
+    people = await adapters.registry.list_people([*project.members, *request.participants])
+    known = {person.uid: person for person in people}
+    if unknown := [uid for uid in request.participants if uid not in known]:
+        raise RequestError(f"Unknown person: {unknown[0]}.", 404, f"Create them first: PUT /people/{unknown[0]}")
+    if non_members := [uid for uid in request.participants if uid not in project.members]:
+        raise RequestError(
+            f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
+        )
+    zones = [known[uid].timezone for uid in sorted(request.participants)]
+    entries = await services.context.store.list_entries(project.id, _MAX_CONTEXT_NOTES)
+    notes = [each.text for each in entries if not each.is_description]
+    description = await services.context.store.get_description(project.id)
+    return RoomEnvironment(
+        room=room,
+        names={uid: known[uid].name for uid in project.members if uid in known},
+        asked_at=adapters.clock.now(),
+        timezone=mode(zones),
+        context=(*notes, description, project.title) if description else (*notes, project.title),
+        description=description,
+        answer_s=services.settings.room.answer_s,
+        deadline_s=LLM_DEADLINE_S if adapters.model else DEADLINE_S,
+        concurrent_twins=services.settings.room.concurrent_twins,
+        model=services.adapters.llm.name,
+    )

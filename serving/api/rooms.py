@@ -1,0 +1,500 @@
+"""Rooms: open, read, list, follow and delete them."""
+
+import asyncio
+import uuid
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
+from contextlib import aclosing
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+from typing import Annotated, Self
+
+from pydantic import BaseModel, ConfigDict, Field, model_validator
+
+from actors.twin import Twin
+from memory.journal.listings import RoomTask
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.journal import build_opening
+from negotiation.lifecycle import has_begun
+from negotiation.outcomes.conflicts import find_conflict
+from negotiation.parsing.given import MAX_ISSUES
+from negotiation.record import format_markdown
+from negotiation.state import RoomHistory
+from negotiation.understanding import Understanding, describe_understanding
+from negotiation.visibility import Reader
+from parley.attributes import RoomRules, Topic
+from parley.errors import RequestError
+from parley.events.room import RoomOpened
+from parley.identity import PersonId, ProjectId, RoomId, derive_id, new_transaction, room_address
+from parley.issues.assignment import MAX_TASKS
+from parley.issues.request import IssueRequest
+from parley.journal import StoredEvent
+from parley.llm.cause import bind_cause, current_cause
+from parley.options import Goal
+from parley.posts import build_question_events
+from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig, RoomStatus, RoomTerms
+from parley.rooms.outcomes import Outcome, Turnout
+from parley.rooms.public import DecisionRecord
+from parley.rooms.results import Rule
+from parley.schedule import Period, Timestamp
+from parley.system.log import bind_scope
+from serving.api.operation import operation, route
+from serving.api.room_setup import configure_room, require_group
+from serving.api.room_view import RoomState, RoomView, identify_reader
+from serving.api.schema import FreeText, Limit, Offset, Schema, StreamEvent, Uid
+from serving.auth.access import Access
+from serving.auth.rules import (
+    SIGNED_IN,
+    if_present,
+    in_project,
+    in_room,
+    is_omitted,
+    is_self,
+    manages_room,
+    shares_project,
+)
+from serving.auth.tokens import identify_caller
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.room_index import ListedRoom, query_rooms, read_stream
+from serving.services import Services
+
+GOAL_DESCRIPTION = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
+
+WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
+ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's ballot and note.")]
+_PROGRESS = {
+    "positions": "The twins are writing their positions",
+    "debate": "The twins are debating",
+    "ballots": "The twins are voting",
+    "check": "The twins are checking the mediator's text",
+}
+
+
+class _RoomQuestion(RoomTerms):
+    """What opening a room and previewing it have in common."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [
+                {
+                    "project": "bbq",
+                    "question": "What day should we host the barbecue, and what should be on the menu?",
+                    "participants": ["ana", "ben", "chloe", "dev"],
+                }
+            ]
+        }
+    )
+    question: FreeText = Field(min_length=3, max_length=2_000)
+    participants: list[PersonId] = Field(
+        default_factory=list, min_length=1, max_length=MAX_PARTICIPANTS, description="Defaults to all members."
+    )
+    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
+    goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
+    topics: list[Topic] | None = Field(
+        None,
+        max_length=2,
+        description="Whether it is about `food`, and about a `place` or an activity. Without an LLM, this decides "
+        "which limits people are asked about. By default, the question and its options tell.",
+    )
+    supersedes: list[Uid] = Field(
+        [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
+    )
+    rule: Rule | None = Field(
+        None,
+        max_length=100,
+        description="`star`, `schulze`, `approval`, `plurality`, `borda`, or a plugin from "
+        "GET /server. Defaults to `star`.",
+    )
+    quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the participants.")
+    secret: bool = Field(
+        False,
+        description="A secret poll shows nobody's vote, and no count until it closes. A public one shows its "
+        "participants the votes that were cast by hand.",
+    )
+    admits_guests: bool = Field(
+        False,
+        description="Set it if you will invite people by the room's link. The debate is then written without what "
+        "only members know. Otherwise the first link hides what the twins and the mediator have written so far.",
+    )
+    hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
+        {}, description="The maximum hours that each person has for tasks."
+    )
+    period: Period | None = Field(None, description="The days over which tasks are spread. With it, they get dates.")
+    rules: RoomRules | None = Field(None, description="Take precedence over those in the question.")
+    seed: int | None = Field(None, description="Seed for tie-breaks. By default derived from the room's config.")
+    deadline_s: float | None = Field(
+        None, gt=0, le=86_400, description="Seconds for each count. Then twins do without their LLM, or are absent."
+    )
+
+
+class RoomIn(_RoomQuestion):
+    """A question for a group's twins. Without `issues`, they are parsed from the question."""
+
+    project: ProjectId
+
+
+class PreviewIn(_RoomQuestion):
+    """The body of POST /rooms. Without a project, give only the question, its issues, and yourself as participant."""
+
+    project: ProjectId | None = None
+
+    @model_validator(mode="after")
+    def _check_without_project(self) -> Self:
+        others = self.model_fields_set - {"project", "question", "issues", "participants"}
+        if self.project is None and (others or len(self.participants) != 1):
+            raise ValueError("without a project, give only the question, its issues and one participant")
+        return self
+
+
+class PreviewOut(Schema):
+    """How a question would be understood."""
+
+    title: str
+    asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
+    timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
+    understanding: Understanding
+
+
+class RoomOut(Schema):
+    """An opened room, and how its question was understood."""
+
+    room_id: RoomId
+    proposal_id: str
+    understanding: Understanding
+
+
+class RoomSummary(Schema):
+    """A room in a list."""
+
+    room_id: RoomId
+    project: ProjectId
+    question: str
+    asked_at: datetime
+    status: RoomStatus
+    phase: str
+    outcome: Outcome | None
+    turnout: Turnout | None = None
+    provisional: bool
+    best_guess: bool
+    winner: str | None
+    decision: str = Field(description="The result of its last closing, in the record's words. Empty before the first.")
+
+
+async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> bool:
+    """Return whether the room is closed and the caller may reopen it without having a hard conflict."""
+    if history.status != "closed":
+        return False
+    proposal, person = history.get_config().proposal, access.caller.person
+    if await access.manages_room(proposal.room):
+        return True
+    if person is None or person not in proposal.participants or has_begun(history, now):
+        return False
+    return history.closed_by == "twins" and await access.can_access("project", [proposal.project])
+
+
+async def require_may_reopen(history: RoomHistory, access: Access, services: Services) -> None:
+    """Raise RequestError (403) if the room is closed and the caller may not reopen it."""
+    person, now = access.caller.person or "", services.adapters.clock.now()
+    if history.status != "closed" or await may_reopen(history, access, now):
+        return
+    if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
+        return
+    conflict = await find_conflict(history, person, partial(services.twin(person).call, Twin.find_conflicts), now)
+    if conflict is None or not conflict.is_hard:
+        advice = "Ask its organiser. If its result is not possible for you, tell your twin why: then you may reopen it."
+        raise RequestError("You may not reopen this room.", 403, advice)
+
+
+@route("POST /rooms", status=202, errors=[400, 404], core=True)
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def open_room(services: Services, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
+    """Open a room in which the twins of project members decide a question. Returns immediately.
+
+    Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    config = await create_room(body, partial(_configure, body, services, access), services, access, idempotency_key)
+    understanding = describe_understanding(config)
+    return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
+
+
+@route("POST /rooms/preview", errors=[400, 404])
+@operation(
+    (in_project("body.project") & if_present(shares_project, "body.participants"))
+    | (is_self("body.participants") & is_omitted("body.project")),
+    limit="rooms",
+)
+async def preview_room(services: Services, access: Access, body: PreviewIn) -> PreviewOut:
+    """Show how a question would be understood, without opening a room or asking any twin."""
+    if body.project is None:
+        config = await _configure_without_project(services, body)
+    else:
+        config = await _configure(body, services, access, "preview")
+    return PreviewOut(
+        title=config.title,
+        asked_at=config.proposal.asked_at,
+        timezone=config.proposal.timezone,
+        understanding=describe_understanding(config),
+    )
+
+
+async def _configure(body: RoomIn | PreviewIn, services: Services, access: Access, room: str) -> RoomConfig:
+    """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
+    fields = body.model_dump(exclude={"issues", "rules", "participants"})
+    people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
+    request = RoomRequest(**fields, participants=tuple(people), rules=body.rules, issues=tuple(body.issues or ()))
+    awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
+    return await configure_room(room, request if awaits_others else require_group(request), services)
+
+
+async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
+    [uid] = body.participants
+    person, now = await services.adapters.registry.get_person(uid), services.adapters.clock.now()
+    request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
+    environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
+    parsed = await services.parser.parse(make_parse_request(request, environment))
+    return build_room_config(request, environment, parsed)
+
+
+async def create_room(
+    body: BaseModel,
+    configure: Callable[[str], Awaitable[RoomConfig]],
+    services: Services,
+    access: Access,
+    key: str | None,
+) -> RoomConfig:
+    """Journal and start a room, once per idempotency key and body.
+
+    Args:
+        body: The request's body. With `key` and the caller, it determines the room's ID.
+        configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
+        key: The idempotency key. None always opens a new room.
+    """
+    room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
+    transaction = new_transaction()
+    with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
+        stored = await services.adapters.journal.read(room_address(room), limit=1) if key else []
+        if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
+            config = await configure(room)
+            await access.spend("new rooms")
+            if access.caller.person:
+                config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
+            else:
+                config = config.replace(opener=identify_caller(access.caller))
+            stored = await services.adapters.journal.append(
+                [build_opening(config), *build_question_events(config)], transaction
+            )
+        await services.hosts.start_room(room)
+    return stored[0].narrow(RoomOpened).event.config
+
+
+@route("GET /rooms/{id}", errors=[404], core=True)
+@operation(in_room("id"))
+async def get_room(
+    services: Services,
+    access: Access,
+    id: Uid,
+    as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
+    person: ReadAs = None,
+    wait_s: WaitSeconds = 0,
+) -> RoomState:
+    """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
+    if wait_s:
+        async with access.hold_stream():
+            await wait_for_room(services, access, id, wait_s)
+    view = await load_room(id, services, access, person, with_past=as_of is not None)
+    if as_of:
+        if not (versions := [stored.version for stored in view.events if stored.occurred_at <= as_of]):
+            raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
+        view = view.rewind_to(versions[-1])
+    state = view.build_state()
+    state.may_manage = await access.manages_room(id)
+    if state.may_manage:
+        cost = await services.adapters.ledger.get_room_cost(id)
+        state.cost = cost if access.caller.owner else cost.round_up()
+    state.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
+    if not as_of:
+        if state.status == "closed":
+            state.sequel = await services.adapters.decisions.describe_sequel(
+                view.history.get_config().proposal, with_quotes=not state.is_guest
+            )
+        if not view.history.is_settled:
+            is_slow = (await services.adapters.llm.read_state()).status in ("limited", "down")
+            state.progress = _PROGRESS.get(state.phase, "Counting") + ("; waiting for the LLM." if is_slow else ".")
+    return state
+
+
+@route("GET /rooms/{id}/events", errors=[404], streams=True, core=True)
+@operation(in_room("id"))
+async def stream_room_events(services: Services, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
+    """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
+    reader = await identify_reader((await load_history(id, services)).get_config(), access)
+    return _follow_while_allowed(id, _follow_events(id, after, reader, services), access)
+
+
+@route("DELETE /rooms/{id}", errors=[404])
+@operation(manages_room("id"), limit="erasures")
+async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
+    """Erase a room with its ballots, debate and results."""
+    return await services.hosts.erase(ErasureTarget(what="room", name=id))
+
+
+async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access: Access) -> AsyncGenerator[T]:
+    """Yield a room's events until the caller's token, membership or admission ends."""
+    async with aclosing(events):
+        async for event in events:
+            try:
+                await access.require(in_room("id"), id=room)
+            except RequestError:
+                return
+            yield event
+
+
+async def _follow_events(room: str, after: int, reader: Reader, services: Services) -> AsyncGenerator[StreamEvent]:
+    """Yield events until a result covers all submissions, or the room is deleted."""
+    journal, address, seen = services.adapters.journal, room_address(room), 0
+    async for _ in services.notifier.watch(address):
+        if not (head := await journal.head(address)):
+            return
+        if head == seen or not (events := await read_stream(journal, address)):
+            continue
+        view = RoomView(events, reader)
+        for name, stored in view.list_observable()[after:]:
+            after += 1
+            if (published := view.publish_event(stored)) is not None:
+                yield StreamEvent(name, published.model_dump(mode="json"), str(after))
+        seen = view.history.version
+        if view.history.is_settled:
+            return
+
+
+@operation(in_room("id"))
+async def wait_for_room(services: Services, access: Access, id: str, seconds: float) -> None:
+    """Wait until a room has counted every submission, for about `seconds` at most.
+
+    Args:
+        id: The room's ID.
+        access: The caller's rights, which are checked again after waiting.
+
+    Raises:
+        RequestError: The caller has lost access meanwhile (403).
+    """
+    if not seconds:
+        return
+    now, journal, address = asyncio.get_running_loop().time, services.adapters.journal, room_address(id)
+    deadline = now() + seconds
+    async with aclosing(services.notifier.watch(address, min(seconds, 5))) as changes:
+        async for _ in changes:
+            if now() >= deadline or not await journal.is_counting(address):
+                break
+    await access.require(in_room("id"), id=id)
+
+
+async def load_room(
+    id: str, services: Services, access: Access, person: str | None = None, *, with_past: bool = False
+) -> RoomView:
+    """Return a room as the caller may see it. Raises RequestError (403, 404).
+
+    Args:
+        person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
+        with_past: Also load superseded counts in full, to show the room as it was.
+    """
+    view = RoomView(await load_room_events(id, services, with_past=with_past))
+    view.reader = await identify_reader(view.history.get_config(), access, person)
+    return view
+
+
+async def load_own_room(person: str, id: str, services: Services) -> RoomView:
+    """Return a room as one of its participants may see it. Raises RequestError (404)."""
+    view = RoomView(await load_room_events(id, services), Reader(person, insider=True))
+    if person not in view.history.get_config().proposal.participants:
+        raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    return view
+
+
+async def load_history(id: str, services: Services) -> RoomHistory:
+    """Return a room's whole state, which no reader may see as it is. Raises RequestError (404)."""
+    return RoomHistory(await load_room_events(id, services))
+
+
+async def load_room_events(id: str, services: Services, *, with_past: bool = False) -> list[StoredEvent]:
+    """Return the events of `Journal.read_room` or, `with_past`, all of them. Raises RequestError (404)."""
+    journal, address = services.adapters.journal, room_address(id)
+    events = await (read_stream(journal, address) if with_past else journal.read_room(address))
+    if not events:
+        raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
+    return events
+
+
+@operation(is_self("uid") & in_room("id"))
+async def view_own_room(services: Services, access: Access, id: str, uid: str) -> RoomView:
+    """Return a room with one participant's own ballot."""
+    events = (await load_own_room(uid, id, services)).events
+    is_guest = await access.is_guest(events[0].narrow(RoomOpened).event.config.proposal.project)
+    return RoomView(events, Reader(uid, insider=True, is_guest=is_guest))
+
+
+@operation(in_room("id"))
+async def find_room_task(services: Services, access: Access, id: str) -> RoomTask | None:
+    """Return a room as a task, if it exists."""
+    return await services.receipts.find_task(id)
+
+
+@operation(SIGNED_IN)
+async def list_room_tasks(
+    services: Services, access: Access, filters: Mapping[str, object]
+) -> tuple[list[RoomTask], int]:
+    """Return a page of the tasks in the caller's projects, and their total. `filters` are for the statement `tasks`."""
+    return await services.receipts.list_tasks([each.id for each in await access.list_projects()], **filters)
+
+
+@route("GET /rooms/{id}/record", errors=[404])
+@operation(in_room("id"))
+async def get_record(services: Services, access: Access, id: Uid) -> DecisionRecord:
+    """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
+    return (await load_room(id, services, access)).build_record()
+
+
+@route("GET /rooms/{id}/record.md", errors=[404])
+@operation(in_room("id"))
+async def get_record_markdown(services: Services, access: Access, id: Uid) -> str:
+    """Get a room's decision record as Markdown."""
+    return format_markdown(await get_record(services, access, id))
+
+
+@route("GET /projects/{id}/rooms", errors=[404])
+@operation(in_project("id"))
+async def list_rooms(
+    services: Services, access: Access, id: Uid, limit: Limit = 50, offset: Offset = 0
+) -> list[RoomSummary]:
+    """List a project's rooms, newest first."""
+    await services.adapters.registry.get_project(id)
+    rooms = await query_rooms(services.adapters.journal, "rooms_of_project", project=id, limit=limit, offset=offset)
+    return [_present_room(each) for each in rooms]
+
+
+@route("GET /people/{uid}/rooms", errors=[404])
+@operation(is_self("uid"))
+async def list_own_rooms(
+    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+) -> list[RoomSummary]:
+    """List the rooms in which you have a seat, as a member or as a guest, newest first."""
+    await services.adapters.registry.get_person(uid)
+    rooms = await query_rooms(services.adapters.journal, "rooms_of_person", person=uid, limit=limit, offset=offset)
+    return [_present_room(each) for each in rooms]
+
+
+def _present_room(room: ListedRoom) -> RoomSummary:
+    return RoomSummary(
+        room_id=room.asked.room,
+        project=room.asked.project,
+        question=room.asked.question,
+        asked_at=room.asked.asked_at,
+        status=room.summary.status,
+        phase=room.summary.phase,
+        outcome=room.summary.outcome,
+        turnout=room.summary.turnout,
+        provisional=room.summary.provisional,
+        best_guess=room.summary.is_best_guess,
+        winner=room.summary.winner,
+        decision=room.summary.decision,
+    )

@@ -1,0 +1,165 @@
+"""The base class and field types of the API's schemas, and how every protocol describes an error (RFC 9457)."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Annotated, Any, Protocol, Self
+
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
+
+from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, TwinError
+from parley.identity import UID_PATTERN
+
+STATUS_BY_CODE: dict[ErrorCode, int] = {
+    ErrorCode.INGESTION_ERROR: 422,
+    ErrorCode.NER_ERROR: 502,
+    ErrorCode.RETRIEVAL_ERROR: 503,
+    ErrorCode.LLM_ERROR: 502,
+    ErrorCode.VOTE_ERROR: 409,
+    ErrorCode.SYNC_ERROR: 503,
+}
+CODE_BY_STATUS = {
+    400: "BAD_REQUEST",
+    401: "NOT_SIGNED_IN",
+    403: "FORBIDDEN",
+    404: "NOT_FOUND",
+    405: "METHOD_NOT_ALLOWED",
+    408: "TIMEOUT",
+    409: "CONFLICT",
+    413: "TOO_LARGE",
+    422: "INVALID_INPUT",
+    429: "RATE_LIMITED",
+    500: "INTERNAL",
+    503: "UNAVAILABLE",
+    507: "STORAGE_FULL",
+}
+"""The code of an error that has none of its own."""
+
+_FIELD_SENTENCES = {
+    "missing": "Fill in this field.",
+    "string_too_short": "This is too short.",
+    "string_too_long": "Use at most {max_length} characters.",
+    "string_pattern_mismatch": "This is not in the expected format.",
+    "too_short": "Choose at least {min_length}.",
+    "too_long": "Choose at most {max_length}.",
+}
+
+
+class Schema(BaseModel):
+    """Base class of request and response bodies. Unknown fields are rejected."""
+
+    model_config = ConfigDict(extra="forbid")
+
+
+def _replace_unstorable(text: Any) -> Any:
+    """Replace NUL and lone surrogates, which the stores reject, with U+FFFD."""
+    return re.sub("[\x00\ud800-\udfff]", "\ufffd", text) if isinstance(text, str) else text
+
+
+FreeText = Annotated[str, BeforeValidator(_replace_unstorable)]
+"""Text written by a user, made safe to store."""
+
+
+ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]
+
+
+Uid = Annotated[str, Field(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]
+Limit = Annotated[int, Field(ge=1, le=200, description="The most items to return.")]
+Offset = Annotated[int, Field(ge=0, lt=2**31, description="The number of items to skip.")]
+
+
+@dataclass(frozen=True)
+class StreamEvent:
+    """One event of a streamed response. `data` is sent as JSON unless it is a string."""
+
+    kind: str | None
+    data: object
+    id: str | None = None
+
+
+def get_default_code(status: int) -> str:
+    """Return the error code for an HTTP status."""
+    return CODE_BY_STATUS.get(status, HTTPStatus(status).name)
+
+
+class FieldError(BaseModel):
+    """A sentence to show beside an input. `field` is a path such as `body.members.4`."""
+
+    field: str
+    message: str
+
+
+class _InvalidFieldsError(RequestError):
+    errors: tuple[FieldError, ...] = ()
+
+
+class Problem(BaseModel):
+    """An error, as specified by RFC 9457.
+
+    `code` is for programs: the kind of refusal (NOT_FOUND), why a file or source was rejected (unsupported_type), or
+    the subsystem that failed (LLM_ERROR). `what_to_do` suggests a remedy.
+    """
+
+    type: str = "about:blank"
+    title: str
+    status: int
+    detail: str
+    code: str
+    what_to_do: str = ""
+    errors: tuple[FieldError, ...] = Field(default=(), exclude_if=lambda errors: not errors)
+
+    @classmethod
+    def from_error(cls, error: RequestError | TwinError) -> Self:
+        """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
+        if isinstance(error, RequestError):
+            status, advice = error.status, error.what_to_do
+        elif isinstance(error, LlmUnavailable):
+            status, advice = 503, "Try again when the LLM is back. A vote on options that you list works without it."
+        elif isinstance(error, LlmError):
+            status, advice = STATUS_BY_CODE[error.code], "Try again, or put it in other words."
+        else:
+            status = STATUS_BY_CODE[error.code]
+            advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
+        code = getattr(error, "code", get_default_code(status))
+        return cls(
+            title=HTTPStatus(status).phrase,
+            status=status,
+            detail=str(error),
+            code=code,
+            what_to_do=advice,
+            errors=getattr(error, "errors", ()),
+        )
+
+    @property
+    def summary(self) -> str:
+        """The same error as one line, for an agent."""
+        return f"{self.status} {self.code}: {self.detail} {self.what_to_do}"
+
+    @property
+    def openai_error(self) -> dict[str, str | None]:
+        """This problem in the format of OpenAI's API."""
+        kind = "server_error" if self.status >= 500 else "invalid_request_error"
+        return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
+
+
+class _ValidationFailure(Protocol):
+    """Pydantic's or FastAPI's validation error."""
+
+    def errors(self) -> Sequence[Mapping[str, Any]]: ...
+
+
+def convert_validation_error(
+    error: _ValidationFailure, advice: str = "Correct these fields. See /docs for the schemas."
+) -> RequestError:
+    """Build a 422 error that names the invalid fields without echoing their values."""
+    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
+    invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
+    invalid.errors = tuple(map(_describe_field, error.errors()))
+    return invalid
+
+
+def _describe_field(item: Mapping[str, Any]) -> FieldError:
+    template = _FIELD_SENTENCES.get(item["type"])
+    text = template.format_map(item.get("ctx", {})) if template else item["msg"].removeprefix("Value error, ")
+    return FieldError(field=".".join(map(str, item["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")

@@ -1,0 +1,253 @@
+"""Operations that describe the server and the caller, and those of built-in sign-in."""
+
+import logging
+import re
+import secrets
+import time
+from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Annotated, Literal, NamedTuple
+from unicodedata import normalize
+
+from pydantic import ConfigDict, Field, ValidationError
+
+from memory.accounts.sessions import SignInToken
+from memory.journal.membership import Invitation
+from memory.notifications.inbox import AddressStore
+from negotiation.rules.registry import list_rules
+from parley.errors import RequestError
+from parley.identity import PersonId, Title, derive_id
+from parley.llm.traffic import BudgetStatus, LlmState
+from parley.people import Person
+from parley.settings.groups import EMAIL_PATTERN
+from serving.api.invitations import LinkTokenIn, ScannableLink, draw_qr_code, find_link_base, load_invited_room
+from serving.api.monitoring import probe_llm
+from serving.api.operation import operation, route
+from serving.api.schema import Schema, Uid, convert_validation_error
+from serving.auth.access import Access
+from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
+from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
+from serving.auth.tokens import LOCAL_ISSUER
+from serving.notifications.mailer import Mailer, MailError
+from serving.runtime.record import find_base_url
+from serving.services import Services
+
+_Name = Annotated[Title, Field(max_length=120)]
+
+log = logging.getLogger(__name__)
+
+
+class SignInIn(LinkTokenIn):
+    """The token of a link. An invitation also needs a `name`; a set-up link that, or an existing `person`."""
+
+    link: Literal["sign_in", "invitation"] = "sign_in"
+    person: PersonId | None = None
+    name: _Name | None = None
+    timezone: str = "UTC"
+
+
+class SignInChoices(Schema):
+    """The people whom a sign-in link can sign in: names by UID."""
+
+    is_setup: bool
+    people: dict[str, str]
+
+
+class SignInEmailIn(Schema):
+    """Where to send a sign-in link."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"address": "ana@example.org"}]})
+    address: str = Field(max_length=254, pattern=EMAIL_PATTERN)
+
+
+class CallerOut(Schema):
+    """The caller's identity, roles and projects."""
+
+    person: str | None = Field(description="Your UID. Null for a program or the local owner.")
+    registered: bool = Field(description="If false, call PUT /people/{uid} first.")
+    owner: bool
+    operator: bool
+    may_create_projects: bool
+    may_invite: bool = Field(description="False if the operator forbids you to make invitation links.")
+    plans: list[str] = Field(description="Projects for which you have a `plan:` role and have been admitted.")
+    awaiting_admission: list[str] = Field(description="Projects for which you have the role but no admission yet.")
+    planner_id: str | None = Field(description="The ID under which owners admit you. Null without a `plan:` role.")
+    projects: list[str] = Field(description="Projects that you can access.")
+    invitations: list[Invitation]
+
+
+class AuthSettingsOut(Schema):
+    """How to sign in to this server."""
+
+    required: bool = Field(description="If false, any request from the server's machine has full access.")
+    issuer: str | None = Field(description="The token issuer. `local` means built-in sign-in and `parley token`.")
+    audience: str
+    client_id: str | None = Field(description="The web page's OAuth client ID, for the code flow with PKCE.")
+    has_session: bool = Field(default=False, description="The request has a valid cookie of built-in sign-in.")
+    needs_setup: bool = Field(default=False, description="The server is shared, but nobody has used a set-up link.")
+    sends_email: bool = Field(default=False, description="Sign-in links can be sent by e-mail.")
+
+
+class ServerOut(Schema):
+    """What a client needs to know about this server before anybody signs in."""
+
+    auth: AuthSettingsOut
+    model: str | None = Field(description="The LLM in use. Null in offline mode.")
+    llm: LlmState | None = Field(description="Null if it could not be read in time.")
+    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
+    voting_rules: dict[str, str] = Field(description="Labels by name, including those of the operator's plugins.")
+
+
+class StartedSession(NamedTuple):
+    """Who has signed in, and the ID of their new browser session."""
+
+    person: Person
+    id: str
+
+
+@route("POST /auth/session/preview", errors=[404, 409])
+@operation(PUBLIC)
+async def preview_sign_in(services: Services, access: Access, body: LinkTokenIn) -> SignInChoices:
+    """Show whom a sign-in link is for, without using it up."""
+    services.require_built_in_sign_in()
+    token = read_sign_in_token(services.settings, body.token)
+    await services.sessions.check_token(token)
+    registry = services.adapters.registry
+    people = [await registry.get_person(token.person)] if token.person else await registry.list_people()
+    return SignInChoices(is_setup=token.person is None, people={each.uid: each.name for each in people})
+
+
+@route("POST /auth/session", status=201, errors=[404, 409, 429])
+@operation(PUBLIC)
+async def sign_in(services: Services, access: Access, body: SignInIn) -> StartedSession:
+    """Use a link, and set the cookie. An invitation link always creates a new person."""
+    services.require_built_in_sign_in()
+    if body.link == "invitation":
+        return await _register(body, services)
+    token = read_sign_in_token(services.settings, body.token)
+    uid = token.person or body.person
+    person = await services.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
+    await services.sessions.start(token, person, is_new=uid is None)
+    return StartedSession(person, token.session)
+
+
+async def _register(body: SignInIn, services: Services) -> StartedSession:
+    link = await services.links.get(body.token)
+    await load_invited_room(link, None, services)
+    await services.limiter.spend(f"link {link.id}", "registrations")
+    person, session = _make_person(body.name or "", body.timezone), new_session_id()
+    token = SignInToken(session=session, person=person.uid, issued_at=time.time(), invitation=link.id)
+    await services.sessions.start(token, person, is_new=True)
+    return StartedSession(person, session)
+
+
+@route("DELETE /auth/session", status=204, errors=[404, 409])
+@operation(ANY_PERSON)
+async def sign_out(services: Services, access: Access, others: bool = False) -> None:
+    """End this browser's session or, with `others`, every other way into your account.
+
+    That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted planners,
+    and an e-mail address that this browser has neither entered nor signed in with.
+    """
+    services.require_built_in_sign_in()
+    if others:
+        await services.sessions.end_others(access.caller.person or "", access.caller.session)
+    else:
+        await services.sessions.end(access.caller.session)
+
+
+@route("POST /people/{uid}/sign-in-links", status=201, errors=[404, 409])
+@operation(is_self("uid"))
+async def create_sign_in_link(services: Services, access: Access, uid: Uid, base_url: str) -> ScannableLink:
+    """Create a link that signs you in on another device."""
+    services.require_built_in_sign_in()
+    if not access.caller.session:  # a token could outlast its expiry
+        raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
+    url = issue_sign_in_link(services.settings, find_link_base(services.settings, base_url), uid, access.caller.session)
+    return ScannableLink(url=url, qr_code=draw_qr_code(url))
+
+
+@route("POST /auth/email", status=204, errors=[404, 409, 429])
+@operation(PUBLIC)
+async def request_sign_in_email(
+    services: Services, access: Access, body: SignInEmailIn, *, defer: Callable[[Callable[[], Awaitable[None]]], None]
+) -> None:
+    """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+    services.require_built_in_sign_in()
+    if not Mailer(services.settings).is_configured:
+        raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
+    await services.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
+    defer(partial(_send_sign_in_links, body.address, services))
+
+
+async def _send_sign_in_links(address: str, services: Services) -> None:
+    settings, adapters = services.settings, services.adapters
+    if not (uids := await AddressStore(adapters.postgres).find_people(address)):
+        return
+    links = []
+    for person in await adapters.registry.list_people(uids):
+        url = issue_sign_in_link(settings, find_base_url(settings), person.uid, sent_to=address)
+        links.append(f"Sign in as {person.name}:\n{url}")
+    note = f"A link works once, for {LINK_MINUTES} minutes. If you did not ask for it, ignore this message."
+    try:
+        await Mailer(settings).send(address, "Sign in to Parley", "\n\n".join([*links, note]))
+    except MailError as error:
+        log.warning("a sign-in link was not sent: %s", error)
+
+
+def _make_person(name: str, timezone: str) -> Person:
+    """The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited."""
+    words = re.findall("[a-z0-9]+", normalize("NFKD", name).encode("ascii", "ignore").decode().lower())
+    try:
+        return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+
+
+@route("GET /server")
+@operation(PUBLIC)
+async def get_server(services: Services, access: Access) -> ServerOut:
+    """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+    model = services.adapters.llm.name
+
+    llm, budget = await probe_llm(services)
+    return ServerOut(
+        auth=await _describe_sign_in(services, access),
+        model=model,
+        llm=llm,
+        llm_budget=budget,
+        voting_rules=list_rules(),
+    )
+
+
+async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsOut:
+    auth = services.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
+    if auth["issuer"] == LOCAL_ISSUER:
+        caller = await access.identify()
+        auth |= {
+            "has_session": bool(caller.session),
+            "needs_setup": services.settings.share and not await services.sessions.list_operators(),
+            "sends_email": services.settings.smtp.host is not None,
+        }
+    return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
+
+
+@route("GET /me", core=True)
+@operation(SIGNED_IN)
+async def get_me(services: Services, access: Access) -> CallerOut:
+    """Get your identity, roles, projects and invitations."""
+    caller, adapters = access.caller, services.adapters
+    rights = await access.load_rights()
+    return CallerOut(
+        person=caller.person,
+        registered=bool(await adapters.registry.list_people([caller.person or ""])),
+        owner=caller.owner,
+        operator=caller.operator,
+        may_create_projects=rights.may_create_projects,
+        may_invite=rights.may_invite,
+        plans=sorted(caller.plans),
+        awaiting_admission=sorted(caller.claimed_plans - caller.plans),
+        planner_id=caller.planner_id if caller.claimed_plans else None,
+        projects=[project.id for project in await access.list_projects()],
+        invitations=await services.memberships.list_invitations(caller.person or ""),
+    )

@@ -1,0 +1,374 @@
+"""Uploads: store, follow, review and erase them, and say who wrote a file or which one it replaces."""
+
+import math
+from collections.abc import AsyncGenerator, Collection, Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import Annotated, BinaryIO, Literal
+
+from pydantic import ConfigDict, Field
+
+from actors.profile_editor import ProfileEditor
+from ingestion.extraction.grounding import ExtractionResponse
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, SYSTEM_PROMPT
+from ingestion.parsers.base import RejectedInputError, UnpackedFile
+from memory.journal.listings import Listings
+from memory.journal.text_queue import TextAmount, TextQueue
+from memory.journal.uploads import FileRecord, NewUpload
+from memory.journal.uploads import UploadStatus as StoredUpload
+from parley.cost import Cost, PricedCost
+from parley.errors import RequestError
+from parley.identity import PersonId, new_transaction
+from parley.llm.type_notation import describe_schema
+from parley.people import Person
+from parley.profile.extraction import Author
+from serving.api.import_review import (
+    FileReplacement,
+    UploadReview,
+    build_review,
+    list_replacements,
+    open_replacements,
+    warn_of_replacements,
+)
+from serving.api.operation import operation, route
+from serving.api.projects import require_member
+from serving.api.schema import Limit, Offset, Schema, Uid
+from serving.auth.access import Access
+from serving.auth.rules import if_present, is_member, is_self, owns_upload
+from serving.llm_connection import ActiveLlm
+from serving.services import Services
+from serving.workers.watched_folder import read_parts, store_part
+
+_JOURNAL_S_PER_ITEM, _EMBEDDING_S_PER_ITEM = 0.0005, 0.004
+_LLM_S_PER_CHAR, _OFFLINE_S_PER_CHAR = 1e-3, 1e-5
+_CHARS_PER_TOKEN = 4
+_PROFILE_CHARS = 2_000
+_OUTPUT_PER_CHAR = 0.15
+_OUTPUT_CHARS_PER_REQUEST = 400
+
+MAX_FILES = 200
+
+type NamedFile = tuple[str, BinaryIO]
+
+_EXCERPT_CONTEXT_BYTES = 1_500  # bytes on each side of a quote
+_MAX_QUOTE_BYTES = 100_000
+
+
+_BytePosition = Annotated[int, Field(ge=0, lt=2**31)]
+
+
+class SpeakerAnswer(Schema):
+    """Which of a file's speakers the uploader is."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"names": ["Ana S."]}]})
+    names: list[str] = Field(max_length=20, description="Empty if they are none of them.")
+
+
+class ReplacementAnswer(Schema):
+    """Whether a file replaces an earlier one."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"replaces": False}]})
+    replaces: bool = Field(description="False keeps both, and restores what was removed.")
+
+
+class UploadOut(Schema):
+    """An accepted upload. Poll GET /uploads/{id} for its progress."""
+
+    upload_id: str
+
+
+class ImportProgress(Schema):
+    """What an import is doing, and a rough estimate of what it still needs."""
+
+    stage: Literal["journal", "extraction", "embedding"] = Field(
+        description="Storing the text, reading it for profile entries, or making it searchable by meaning."
+    )
+    seconds_left: int
+    tokens_left: int = Field(description="LLM input and output tokens. 0 in offline mode.")
+    cost_left: float | None = Field(description="Their price in US dollars. Null if it is unknown.")
+
+
+class FileStatus(Schema):
+    """The ingestion status of one file."""
+
+    name: str
+    state: Literal["queued", "reading", "ingested", "failed", "seen"] = Field(
+        description="`failed`: ingestion failed. `seen`: parsed by a dry run."
+    )
+    code: str | None = Field(None, description="Machine-readable cause of the failure.")
+    reason: str | None = Field(None, description="Why ingestion failed and what to do, or why it waits.")
+    source: str = Field("", description="The detected source kind. Empty until the file is parsed.")
+    items: int = Field(0, description="Number of items to store: messages, chunks, events or fields.")
+    done: int = Field(0, description="Number of items stored in the journal.")
+    found: int | None = Field(None, description="Number of messages, events, fields or passages. Null until parsed.")
+    owned: int | None = Field(None, description="How many of those the person wrote.")
+    since: datetime | None = Field(None, description="Time of the earliest item.")
+    until: datetime | None = Field(None, description="Time of the latest item.")
+    left_out: list[str] = Field([], description="Parts that were skipped, with reasons.")
+    needs_answer: bool = Field(default=False, description="It is unclear which of its authors the person is.")
+    warning: str | None = Field(
+        None, description="Set if nothing was extracted, a question is open, or something was removed or not read."
+    )
+    progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
+
+
+class UploadStatus(Schema):
+    """The status of an upload and each of its files."""
+
+    upload_id: str | None = Field(description="Null for a dry run, which stores nothing.")
+    person: PersonId
+    done: bool = Field(description="Whether every file has been ingested or has failed.")
+    left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
+    files: list[FileStatus]
+    cost: PricedCost = PricedCost()
+
+
+class Excerpt(Schema):
+    """A quote with its surrounding text. "…" marks where the file continues."""
+
+    name: str
+    before: str
+    quote: str
+    after: str
+
+
+def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
+    """Return a `share` of the tokens for reading these files together, without thinking and retries."""
+    chars = sum(each.chars for each in files)
+    batches = (each.chars / (MAX_HISTORY_BATCH_CHARS if each.is_bulk else MAX_BATCH_CHARS) for each in files)
+    requests = math.ceil(sum(batches))
+    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content) + _PROFILE_CHARS
+    read = (chars + requests * overhead) / _CHARS_PER_TOKEN
+    written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN
+    return Cost(tokens_read=int(read * share), tokens_written=int(written * share))
+
+
+def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: ActiveLlm) -> ImportProgress | None:
+    """Return a file's stage and remaining work. None unless it is parsed, unfinished, and not waiting for the LLM.
+
+    Args:
+        waiting: All of its person's waiting text, by the SHA-256 of its file.
+    """
+    if file.state != "reading" or not file.items or file.reason:
+        return None
+    chars = waiting[file.sha256].chars if file.sha256 in waiting else 0
+    unjournaled = file.items - file.done
+    seconds = chars * (_LLM_S_PER_CHAR if llm.name else _OFFLINE_S_PER_CHAR) + unjournaled * _JOURNAL_S_PER_ITEM
+    seconds += (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
+    cost = Cost()
+    if llm.name and chars:
+        cost = estimate_cost(waiting.values(), share=chars / sum(each.chars for each in waiting.values()))
+    later_stage = "extraction" if chars else "embedding"
+    return ImportProgress(
+        stage="journal" if unjournaled else later_stage,
+        seconds_left=round(seconds),
+        tokens_left=cost.tokens,
+        cost_left=llm.compute_dollars(cost),
+    )
+
+
+@route("POST /upload", status=202, errors=[404, 415, 507], core=True)
+@operation(is_self("person") & if_present(is_member, "project"), limit="uploads")
+async def upload(
+    services: Services, access: Access, person: str, files: Sequence[NamedFile], project: str | None, dry_run: bool
+) -> UploadOut | UploadStatus:
+    """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
+
+    An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
+    """
+    if len(files) > MAX_FILES:
+        raise RequestError(f"Too many files: {len(files)}.", 413, f"Send at most {MAX_FILES} per upload.")
+    owner = await services.adapters.registry.get_person(person)
+    if project is not None:
+        await require_member(services, person, project)
+    received = _ReceivedFiles(files, services.settings.serve.max_upload_mb * 1024 * 1024)
+    if dry_run:
+        previews = [await _preview_part(services, owner, part) async for part in received.parts()]
+        return UploadStatus(upload_id=None, person=person, done=True, left_out=received.skipped, files=previews)
+    documents = services.adapters.documents
+    stored = [await store_part(documents, part) async for part in received.parts()]
+    new = NewUpload(person, project, stored, new_transaction(), received.skipped)
+    upload_id = await documents.create_upload(new)
+    return UploadOut(upload_id=upload_id)
+
+
+class _ReceivedFiles:
+    """Unpacks uploads, one file in memory at a time. `skipped` is complete once `parts` has ended."""
+
+    def __init__(self, files: Sequence[NamedFile], limit: int) -> None:
+        self._files, self._limit = files, limit
+        self.skipped: list[str] = []
+
+    async def parts(self) -> AsyncGenerator[UnpackedFile]:
+        """Yield every part. If all were rejected, raise the first error at the end."""
+        from ingestion.unpacking import Unpacker  # A replica starts without importing the parsers.
+
+        errors, any_accepted = list[RejectedInputError](), False
+        for name, file in self._files:
+            unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
+            async for part in read_parts(unpacked):
+                if part.error is None:
+                    any_accepted = True
+                else:
+                    errors.append(part.error)
+                yield part
+            self.skipped += unpacked.left_out
+        if errors and not any_accepted:
+            raise errors[0]
+
+
+async def _preview_part(services: Services, person: Person, part: UnpackedFile) -> FileStatus:
+    from serving.workers.tasks import preview_upload  # A replica starts without importing the parsers.
+
+    try:
+        if part.error is not None:
+            raise part.error
+        source, contents = await preview_upload(services.settings, person, part.name, part.data)
+    except RejectedInputError as error:
+        result = {"state": "failed", "code": error.code, "reason": error.describe()}
+    else:
+        result = {"state": "seen", "source": source, **contents.model_dump()}
+    return FileStatus.model_validate({"name": part.name, **result})
+
+
+@route("GET /uploads/{id}", errors=[404], core=True)
+@operation(owns_upload("id"))
+async def get_upload(services: Services, access: Access, id: str) -> UploadStatus:
+    """Get the status of each file. Once a file is `ingested`, answers take it into account."""
+    stored = await services.adapters.documents.get_upload(id)
+    status = await present_upload(services, stored)
+    if status.done:
+        replacements = await list_replacements(services, stored.person, {file.sha256 for file in stored.files})
+        for file, shown in zip(stored.files, status.files, strict=True):
+            warnings = [*file.list_warnings(), *warn_of_replacements(file.sha256, replacements)]
+            shown.warning = " ".join(warnings) or None
+    return status
+
+
+@route("GET /uploads/{id}/review", errors=[404])
+@operation(owns_upload("id"))
+async def review_upload(services: Services, access: Access, id: str) -> UploadReview:
+    """Show whose words were read, what was learned, skipped or removed, and the open questions.
+
+    DELETE /uploads/{id} undoes the import.
+    """
+    return await build_review(services, await services.adapters.documents.get_upload(id))
+
+
+@route("POST /uploads/{id}/release", errors=[404])
+@operation(owns_upload("id"))
+async def release_upload(services: Services, access: Access, id: str) -> UploadReview:
+    """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
+    upload = await services.adapters.documents.get_upload(id)
+    review = await build_review(services, upload)
+    await services.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
+    return await build_review(services, upload)
+
+
+async def present_upload(services: Services, status: StoredUpload) -> UploadStatus:
+    """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
+    id, done = status.id, status.is_done
+    waiting = {} if done else await TextQueue(services.adapters.postgres, status.person).measure("waiting")
+    files = [
+        FileStatus(
+            **file.model_dump(exclude={"sha256"}),
+            progress=estimate_progress(file, waiting, services.adapters.llm),
+        )
+        for file in status.files
+    ]
+    left_out, cost = list(status.left_out), await services.adapters.ledger.get_upload_cost(id)
+    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
+
+
+@route("PUT /people/{uid}/documents/{sha256}/speaker", status=204, errors=[404, 409])
+@operation(is_self("uid"), limit="uploads")
+async def set_speaker(services: Services, access: Access, uid: Uid, sha256: str, body: SpeakerAnswer) -> None:
+    """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
+
+    The files are read again: see the status of their uploads. A new answer takes back what a wrong one added.
+    """
+    documents = services.adapters.documents
+    speakers = await documents.find_speakers(uid, sha256)
+    if speakers is None:
+        raise RequestError("No such file has been read.", 404, "Wait for its upload, and see the upload's review.")
+    if not speakers.names.issuperset(body.names):
+        raise RequestError("The file has no author of this name.", 422, "Copy the name from the upload's review.")
+    if not await services.adapters.originals.has(sha256):
+        advice = "Undo its import, and upload it again."
+        raise RequestError("Part of this file was erased, so it cannot be read again.", 409, advice)
+    for voice in speakers.voices:
+        if voice.name in body.names and not (voice.is_own or voice.is_label):
+            await _require_free_name(services, uid, voice.name)
+    await documents.save_speaker_answer(uid, sha256, body.names)
+    await services.hosts.reattribute(uid)
+
+
+async def _require_free_name(services: Services, person: str, name: str) -> None:
+    """Refuse another member's name, in each project that would get the lines under it as the person's."""
+    registry = services.adapters.registry
+    for project in await services.adapters.documents.list_projects_with_speaker(person, name):
+        members = await registry.list_people(list((await registry.get_project(project)).members))
+        namesakes = _list_namesakes(members, name)
+        if namesakes and person not in namesakes:
+            raise RequestError("Another member has this name.", 409, "If it is yours too, add it to your aliases.")
+
+
+def _list_namesakes(members: Sequence[Person], name: str) -> list[str]:
+    """Return the IDs of the members who have this very name or, if there are none, its first word."""
+    authors = [Author(uid=each.uid, name=each.name, aliases=each.aliases) for each in members]
+    for wanted in (name.lower(), *name.lower().split()[:1]):
+        namesakes = [author.uid for author in authors if wanted in author.names]
+        if namesakes:
+            return namesakes
+    return []
+
+
+@route("PUT /people/{uid}/documents/{sha256}/replaces/{earlier}", errors=[404])
+@operation(is_self("uid"))
+async def set_replacement(
+    services: Services, access: Access, uid: Uid, sha256: str, earlier: str, body: ReplacementAnswer
+) -> list[FileReplacement]:
+    """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
+
+    Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
+    """
+    store = await open_replacements(services, uid)
+    await store.answer(sha256, earlier, new_transaction(), replaces=body.replaces)
+    if not body.replaces:
+        await TextQueue(services.adapters.postgres, uid).move("replaced", "waiting")
+    return await list_replacements(services, uid, {sha256})
+
+
+@route("GET /people/{uid}/uploads", errors=[404])
+@operation(is_self("uid"))
+async def list_uploads(
+    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+) -> list[UploadStatus]:
+    """List a person's uploads with the status of each file, newest first. See their reviews for replacements."""
+    await services.adapters.registry.get_person(uid)
+    uploads: list[UploadStatus] = []
+    for id in await Listings(services.adapters.postgres, limit, offset).list_uploads(uid):
+        with suppress(RequestError):  # erased since it was listed
+            uploads.append(await present_upload(services, await services.adapters.documents.get_upload(id)))
+    return uploads
+
+
+@route("GET /people/{uid}/documents/{sha256}", errors=[404])
+@operation(is_self("uid"))
+async def get_excerpt(
+    services: Services, access: Access, uid: Uid, sha256: str, start: _BytePosition = 0, end: _BytePosition = 0
+) -> Excerpt:
+    """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
+    documents = await services.adapters.documents.list_documents(uid, sha256)
+    if not documents:
+        raise RequestError("This person has no such file.", 404, "Upload it again to see it.")
+    text = await services.adapters.originals.read_text(sha256)
+    if not start <= end <= min(len(text), start + _MAX_QUOTE_BYTES):
+        raise RequestError(f"Invalid byte range: {start} to {end}.", 422, "Use the `span` of a piece of evidence.")
+    first, last = max(0, start - _EXCERPT_CONTEXT_BYTES), end + _EXCERPT_CONTEXT_BYTES
+    return Excerpt(
+        name=documents[0].name,
+        before=("…" if first else "") + text[first:start].decode(errors="ignore"),
+        quote=text[start:end].decode(errors="replace"),
+        after=text[end:last].decode(errors="ignore") + ("…" if last < len(text) else ""),
+    )

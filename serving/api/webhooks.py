@@ -1,0 +1,92 @@
+"""Operations that manage a project's webhooks. `serving.notifications.webhooks` delivers them."""
+
+import asyncio
+from contextlib import suppress
+
+from pydantic import ConfigDict, Field
+
+from ingestion.connectors.web.ssrf import MAX_URL_LENGTH, AddressGuard, ResolutionError, WebAddress, resolve
+from ingestion.parsers.base import RejectedInputError
+from memory.notifications.subscriptions import WebhookStore
+from parley.errors import RequestError
+from serving.api.operation import operation, route
+from serving.api.schema import FreeText, Schema, Uid
+from serving.api.sources import RedriveOut
+from serving.auth.access import Access
+from serving.auth.rules import owns_project, plans_project
+from serving.services import Services
+
+_MANAGES_WEBHOOKS = owns_project("id") | plans_project("id")
+_MAX_WEBHOOKS = 10
+_DNS_TIMEOUT_S = 3.0
+
+
+class WebhookIn(Schema):
+    """The URL to which decisions are posted."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"url": "https://planner.example/parley"}]})
+    url: FreeText = Field(max_length=MAX_URL_LENGTH)
+
+
+class WebhookOut(WebhookIn):
+    """A registered webhook."""
+
+    id: str
+    secret: str = Field(description="The signing secret, for any Standard Webhooks library.")
+
+
+@route("POST /projects/{id}/webhooks", status=201, errors=[404, 409])
+@operation(_MANAGES_WEBHOOKS)
+async def add_webhook(services: Services, access: Access, id: Uid, body: WebhookIn) -> WebhookOut:
+    """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
+
+    Adding the same URL again returns the same webhook and secret.
+    """
+    await services.adapters.registry.get_project(id)
+    url = await _validate_url(body.url, services.settings.webhooks.networks)
+    webhooks = WebhookStore(services.adapters.postgres)
+    if sum(each.url != url for each in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
+        raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
+    caller = access.caller
+    member, planner = (None, caller.planner_id) if id in caller.plans else (caller.person, None)
+    webhook, secret = await webhooks.add(id, url, caller.subject, member, planner)
+    return WebhookOut(id=webhook, url=url, secret=secret)
+
+
+async def _validate_url(url: str, allowed: str) -> str:
+    """Reject invalid and private URLs (422). Unresolved names pass, as each delivery checks again."""
+    if (address := WebAddress.parse(url)) is None:
+        raise RequestError("The URL is invalid.", 422, "Give it as https://host/path, without user and password.")
+    try:
+        with suppress(ResolutionError, TimeoutError):
+            await asyncio.wait_for(
+                AddressGuard.from_networks(allowed).resolve_allowed(address.host, address.port, resolve), _DNS_TIMEOUT_S
+            )
+    except RejectedInputError as error:
+        advice = "Use a public address, or have its network added to PARLEY_WEBHOOKS__NETWORKS."
+        raise RejectedInputError(error.code, str(error), advice) from None
+    return str(address)
+
+
+@route("POST /projects/{id}/webhooks/{webhook}/redrive", status=202, errors=[404])
+@operation(_MANAGES_WEBHOOKS)
+async def redrive_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
+    """Retry a webhook's undelivered events now."""
+    return RedriveOut(redriven=await (await _require_webhook(id, webhook, services, access)).redrive(webhook))
+
+
+@route("DELETE /projects/{id}/webhooks/{webhook}", status=204, errors=[404])
+@operation(_MANAGES_WEBHOOKS)
+async def remove_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> None:
+    """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
+    await (await _require_webhook(id, webhook, services, access)).delete(webhook)
+
+
+async def _require_webhook(project: str, webhook: str, services: Services, access: Access) -> WebhookStore:
+    """Return the webhook store, if the project has this webhook (404) and it is the caller's to change (403)."""
+    webhooks = WebhookStore(services.adapters.postgres)
+    if not any(each.id == webhook for each in await webhooks.list_for_project(project)):
+        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project} lists them.")
+    if not await webhooks.was_added_by(webhook, access.caller.subject):
+        await access.require(owns_project("id"), id=project)
+    return webhooks

@@ -1,0 +1,1 @@
+"""Serves the operations over HTTP: routes, middleware, sign-in and the web page."""

@@ -1,0 +1,241 @@
+"""Endpoints for the operations that need more of HTTP than JSON: streams, files and cookies."""
+
+from collections.abc import Awaitable, Callable, Iterator
+from functools import partial
+from typing import IO, Annotated, Any, Literal
+
+from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Response, UploadFile
+from fastapi.responses import PlainTextResponse, StreamingResponse
+
+from parley.identity import UID_PATTERN
+from parley.people import Person
+from parley.rooms.public import FailureFrame, Frame, MessageFrame, ResultFrame, RoundFrame, SubmissionFrame
+from serving.api import (
+    calendars,
+    completions,
+    erasure,
+    messages,
+    monitoring,
+    people,
+    projects,
+    rooms,
+    sessions,
+    sources,
+    uploads,
+)
+from serving.api.chat import ChatIn, ChatOut, ChatToken, send_message, stream_message
+from serving.api.completions import Completion, CompletionIn
+from serving.api.erasure import ImportOut
+from serving.api.messages import ProjectMessage
+from serving.api.operation import Operation
+from serving.api.room_view import ActionOut
+from serving.api.schema import Problem, Schema, Uid
+from serving.api.sessions import ServerOut, SignInEmailIn, SignInIn
+from serving.api.uploads import UploadOut, UploadStatus
+from serving.erasure.receipts import ErasureReceipt
+from serving.http.bodies import CHUNK_BYTES
+from serving.http.dependencies import AccessDep, ServicesDep
+from serving.http.sse import EventStream
+
+
+class SentEvent[Name, Data](Schema):
+    """One server-sent event: its name, and its data parsed as JSON."""
+
+    event: Name
+    data: Data
+
+
+type ChatStreamEvent = (
+    SentEvent[Literal["token"], ChatToken] | SentEvent[Literal["done"], ChatOut] | SentEvent[Literal["error"], Problem]
+)
+
+type ProjectStreamEvent = SentEvent[Literal["message"], ProjectMessage]
+
+type RoomStreamEvent = (
+    SentEvent[Literal["opened", "pass", "text"], Frame]
+    | SentEvent[Literal["message"], MessageFrame]
+    | SentEvent[Literal["submission"], SubmissionFrame]
+    | SentEvent[Literal["round"], RoundFrame]
+    | SentEvent[Literal["result"], ResultFrame]
+    | SentEvent[Literal["failure"], FailureFrame]
+    | SentEvent[Literal["action"], ActionOut]
+)
+
+
+class ZipStream(StreamingResponse):
+    """A streamed zip archive."""
+
+    media_type = "application/zip"
+
+
+class CalendarResponse(Response):
+    """An iCalendar file."""
+
+    media_type = "text/calendar"
+
+
+class MarkdownResponse(Response):
+    """A Markdown document."""
+
+    media_type = "text/markdown"
+
+
+async def chat(
+    services: ServicesDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
+) -> Response | ChatOut:
+    """Answer with server-sent events or with JSON."""
+    if stream:
+        return EventStream(await stream_message(services, access, uid, body))
+    return await send_message(services, access, uid, body)
+
+
+async def complete_chat(
+    services: ServicesDep,
+    access: AccessDep,
+    body: CompletionIn,
+    x_openwebui_chat_id: Annotated[
+        str, Header(description="The session. By default derived from the first message.")
+    ] = "",
+    x_openwebui_task: Annotated[str, Header(description="Marks an automatic request, such as for a title.")] = "",
+) -> EventStream | Completion:
+    """Read Open WebUI's headers, and answer with server-sent events or with JSON."""
+    task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
+    answer = await completions.complete_chat(services, access, body, x_openwebui_chat_id, task)
+    return answer if isinstance(answer, Completion) else EventStream(answer)
+
+
+async def stream_room_events(
+    services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0)] = 0
+) -> EventStream:
+    """Send server-sent events."""
+    return EventStream(await rooms.stream_room_events(services, access, id, last_event_id), services.stream_slots)
+
+
+async def stream_messages(
+    services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0
+) -> EventStream:
+    """Send server-sent events."""
+    return EventStream(await messages.stream_messages(services, access, id, last_event_id), services.stream_slots)
+
+
+async def upload(
+    services: ServicesDep,
+    access: AccessDep,
+    response: Response,
+    person: Annotated[str, Form(pattern=UID_PATTERN)],
+    files: Annotated[list[UploadFile], File(description="Files in any supported format, or zips of them.")],
+    project: Annotated[str | None, Form(pattern=UID_PATTERN, description="Share the files with this project.")] = None,
+    dry_run: Annotated[bool, Query(description="Parse and report (200) without storing anything.")] = False,
+) -> UploadOut | UploadStatus:
+    """Read a multipart form."""
+    if dry_run:
+        response.status_code = 200
+    named = [(each.filename or "unnamed", each.file) for each in files]
+    return await uploads.upload(services, access, person, named, project, dry_run)
+
+
+async def import_person(
+    services: ServicesDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
+) -> ImportOut:
+    """Read a multipart form."""
+    return await erasure.import_person(services, access, uid, file.file)
+
+
+async def export_person(services: ServicesDep, access: AccessDep, uid: Uid) -> ZipStream:
+    """Send the archive as a download."""
+    file = await erasure.export_person(services, access, uid)
+    headers = {"Content-Disposition": f'attachment; filename="parley-{uid}.zip"', "Content-Length": str(file.tell())}
+    return ZipStream(_read_chunks(file), headers=headers)
+
+
+def _read_chunks(file: IO[bytes]) -> Iterator[bytes]:
+    with file:
+        file.seek(0)
+        yield from iter(partial(file.read, CHUNK_BYTES), b"")
+
+
+async def disconnect(
+    services: ServicesDep, access: AccessDep, uid: Uid, kind: str, name: str, erase: bool = False
+) -> Response | ErasureReceipt:
+    """Answer with 204 if there is no receipt."""
+    return await sources.disconnect(services, access, uid, kind, name, erase) or Response(status_code=204)
+
+
+async def get_room_calendar(services: ServicesDep, access: AccessDep, id: Uid) -> CalendarResponse:
+    """Send the calendar as a download."""
+    headers = {"Content-Disposition": f'attachment; filename="parley-{id}.ics"'}
+    return CalendarResponse(await calendars.get_room_calendar(services, access, id), headers=headers)
+
+
+async def get_metrics(services: ServicesDep, access: AccessDep, request: Request) -> PlainTextResponse:
+    """Name the version of Prometheus's format."""
+    text = await monitoring.get_metrics(services, access, request.app.state.requests)
+    return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
+
+
+async def get_server(services: ServicesDep, access: AccessDep, request: Request) -> ServerOut:
+    """Renew the cookie."""
+    server = await sessions.get_server(services, access)
+    if server.auth.has_session:
+        request.session["id"] = access.caller.session
+    return server
+
+
+async def sign_in(services: ServicesDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
+    """Set the cookie."""
+    person, session = await sessions.sign_in(services, access, body)
+    request.session.update(id=session, person=person.uid)
+    return person
+
+
+async def sign_out(services: ServicesDep, access: AccessDep, request: Request, others: bool = False) -> None:
+    """Clear the cookie."""
+    await sessions.sign_out(services, access, others)
+    if not others:
+        request.session.clear()
+
+
+async def request_sign_in_email(
+    services: ServicesDep, access: AccessDep, body: SignInEmailIn, tasks: BackgroundTasks
+) -> None:
+    """Send the mail after the response, whose timing would otherwise reveal that the address is known."""
+    await sessions.request_sign_in_email(services, access, body, defer=tasks.add_task)
+
+
+class Adapter:
+    """What an operation needs of HTTP beyond its `route`.
+
+    Args:
+        endpoint: A FastAPI endpoint that calls the operation. Its name and signature replace the operation's.
+        frames: The type of the server-sent events with which it can answer, each as `{event, data}`.
+        **options: Passed on to FastAPI's `add_api_route`.
+    """
+
+    def __init__(
+        self, endpoint: Callable[..., Awaitable[object]] | None = None, frames: object = None, **options: Any
+    ) -> None:
+        self.endpoint, self.frames, self.options = endpoint, frames, options
+
+
+_ALSO_STREAMS = {200: {"content": {EventStream.media_type: {"schema": {"type": "string"}}}}}
+
+ADAPTERS: dict[Operation[..., Any], Adapter] = {
+    calendars.get_room_calendar: Adapter(get_room_calendar, response_class=CalendarResponse),
+    calendars.get_calendar_feed: Adapter(response_model=None, response_class=CalendarResponse),
+    sessions.get_server: Adapter(get_server),
+    sessions.sign_in: Adapter(sign_in),
+    sessions.sign_out: Adapter(sign_out),
+    sessions.request_sign_in_email: Adapter(request_sign_in_email),
+    people.put_project: Adapter(response_model_exclude_defaults=True),
+    projects.list_context: Adapter(response_model_exclude_none=True),
+    messages.stream_messages: Adapter(stream_messages, response_class=EventStream, frames=ProjectStreamEvent),
+    uploads.upload: Adapter(upload, responses={200: {"model": UploadStatus}}),
+    sources.disconnect: Adapter(disconnect, responses={204: {}}, response_model=ErasureReceipt),
+    send_message: Adapter(chat, frames=ChatStreamEvent, response_model=ChatOut),
+    rooms.stream_room_events: Adapter(stream_room_events, response_class=EventStream, frames=RoomStreamEvent),
+    rooms.get_record_markdown: Adapter(response_model=None, response_class=MarkdownResponse),
+    erasure.export_person: Adapter(export_person, response_class=ZipStream),
+    erasure.import_person: Adapter(import_person),
+    monitoring.get_metrics: Adapter(get_metrics, response_class=PlainTextResponse),
+    completions.complete_chat: Adapter(complete_chat, responses=_ALSO_STREAMS, response_model=Completion),
+}

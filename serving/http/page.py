@@ -1,0 +1,73 @@
+"""The web page, and Swagger UI at /docs."""
+
+from fastapi import APIRouter, Request
+from fastapi.responses import HTMLResponse, RedirectResponse, Response
+from fastapi.staticfiles import StaticFiles
+
+from serving.api.notifications import UnsubscribeToken
+
+router = APIRouter(include_in_schema=False)
+
+# The makers' own package, from the CDN that FastAPI uses. The hashes make browsers reject altered files.
+_SWAGGER_UI = "https://cdn.jsdelivr.net/npm/swagger-ui-dist@5.36.0"
+_SWAGGER_STYLE, _SWAGGER_SCRIPT = f"{_SWAGGER_UI}/swagger-ui.css", f"{_SWAGGER_UI}/swagger-ui-bundle.js"
+_DOCS = f"""<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<title>Parley</title>
+<link rel="stylesheet" href="{_SWAGGER_STYLE}" crossorigin="anonymous"
+  integrity="sha384-z/AtSaOHGn5MJ5auAHXUypohywlIWLBZo1jeGmhdpVIbCnFhxAH92cwdV41oyINc">
+</head>
+<body>
+<div id="routes"></div>
+<script src="{_SWAGGER_SCRIPT}" crossorigin="anonymous"
+  integrity="sha384-fUpRgC19yPykTqzdrUbdAg8NTiu16NEKf9U12J+IJWCg8/1mEI8f2+PEIz60Wyd+"></script>
+<script src="docs/show.js"></script>
+</body>
+</html>
+"""
+_SWAGGER_SETUP = (
+    """SwaggerUIBundle({url: "openapi.json", dom_id: "#routes", validatorUrl: null, deepLinking: true})\n"""
+)
+_CONTENT_POLICY = (
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+)
+_TRUSTED_TYPES_POLICY = "require-trusted-types-for 'script'; trusted-types 'none'"
+_FILES = StaticFiles(packages=[("serving", "web")])
+
+
+@router.get("/")
+async def get_index(request: Request) -> Response:
+    """Serve the web page."""
+    return await get_static_file("index.html", request)
+
+
+@router.get("/page/{name:path}")
+async def get_static_file(name: str, request: Request) -> Response:
+    """Serve one of the page's files. Browsers revalidate it, so that two versions never mix."""
+    response = await _FILES.get_response(name, request.scope)
+    response.headers["Cache-Control"] = "no-cache"
+    response.headers["Content-Security-Policy"] = f"{_CONTENT_POLICY}; {_TRUSTED_TYPES_POLICY}"
+    return response
+
+
+@router.get("/docs")
+async def get_docs() -> HTMLResponse:
+    """Serve Swagger UI."""
+    policy = _CONTENT_POLICY.replace("script-src 'self'", f"script-src 'self' {_SWAGGER_SCRIPT}")
+    policy = policy.replace("style-src 'self'", f"style-src {_SWAGGER_STYLE}")
+    return HTMLResponse(_DOCS, headers={"Content-Security-Policy": policy})
+
+
+@router.get("/docs/show.js")
+async def get_docs_script() -> Response:
+    """Serve Swagger UI's set-up script, which the content security policy does not allow inline."""
+    return Response(_SWAGGER_SETUP, media_type="text/javascript")
+
+
+@router.get("/email/unsubscribe/{token}")
+async def open_unsubscribe_page(token: UnsubscribeToken) -> RedirectResponse:
+    """Redirect to the page. A GET changes nothing, because mail scanners follow links."""
+    return RedirectResponse(f"../../#/unsubscribe/{token}", 303)

@@ -1,0 +1,90 @@
+"""Serves the operations over HTTP."""
+
+from collections.abc import Awaitable, Callable
+from http import HTTPStatus
+from importlib import import_module
+from pkgutil import iter_modules
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Depends, Header, Request, Response
+
+import serving.api
+from serving.api.operation import Operation, route
+from serving.auth.rules import PUBLIC
+from serving.http.adapters import ADAPTERS, Adapter
+from serving.http.dependencies import AccessDep, ServicesDep, hold_stream
+from serving.http.sse import FRAMES_PLACEHOLDER
+
+type Endpoint = Callable[..., Awaitable[object]]
+
+
+async def _get_base_url(request: Request) -> str:
+    return str(request.base_url).rstrip("/")
+
+
+_HTTP_PARAMETERS = {
+    "services": ServicesDep,
+    "access": AccessDep,
+    "base_url": Annotated[str, Depends(_get_base_url)],
+    "idempotency_key": Annotated[str | None, Header(max_length=200)],
+}
+"""The parameters of operations that do not come from the path, the query or the body."""
+
+
+def list_routes() -> list[tuple[route, Operation[..., Any]]]:
+    """Return every operation in `serving.api` that has an HTTP address.
+
+    They come by module, in alphabetical order. So `/rooms/{id}.ics` precedes `/rooms/{id}`, which would also match it.
+    """
+    found = []
+    for module in iter_modules(serving.api.__path__, "serving.api."):
+        operations = [each for each in vars(import_module(module.name)).values() if isinstance(each, Operation)]
+        found += [(each.route, each) for each in operations if each.route and each.module == module.name]
+    return found
+
+
+def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -> None:
+    """Serve an operation, and list it in OpenAPI under the name of its module."""
+    adapter = ADAPTERS.get(operation, Adapter())
+    options, errors = dict(adapter.options), list(place.errors)
+    access: dict[str, object] = {"x-who-may": operation.rule.description}
+    if operation.rule is not PUBLIC:
+        access["security"] = [{"bearer": []}]
+        errors += [401, 429]
+    if place.status == HTTPStatus.NO_CONTENT:
+        options["response_class"] = Response
+    if place.streams:
+        options["dependencies"] = [Depends(hold_stream)]
+    options["responses"] = {each: {} for each in errors} | options.get("responses", {})
+    if adapter.frames:
+        options["responses"][FRAMES_PLACEHOLDER] = {"model": adapter.frames}
+    method, path = place.address.split()
+    tag = operation.module.rpartition(".")[2]
+    router.add_api_route(
+        path,
+        adapter.endpoint or _build_endpoint(operation),
+        methods=[method],
+        tags=["core", tag] if place.core else [tag],
+        status_code=place.status,
+        description=operation.description,
+        openapi_extra=access,
+        **options,
+    )
+
+
+def _build_endpoint(operation: Operation[..., Any]) -> Endpoint:
+    """Return a function with the operation's signature, by which FastAPI parses a request.
+
+    Keyword-only parameters are not exposed.
+    """
+
+    async def endpoint(**arguments: Any) -> object:
+        return await operation(**arguments)
+
+    parameters = []
+    for name, parameter in operation.signature.parameters.items():
+        if parameter.kind is not parameter.KEYWORD_ONLY:
+            parameters.append(parameter.replace(annotation=_HTTP_PARAMETERS.get(name, parameter.annotation)))
+    endpoint.__name__ = operation.name
+    vars(endpoint)["__signature__"] = operation.signature.replace(parameters=parameters)
+    return endpoint

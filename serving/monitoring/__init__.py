@@ -1,1 +1,0 @@
-"""Request metrics, Prometheus metrics and the hourly reconciliation."""

@@ -1,0 +1,161 @@
+"""Converts a room's decided times to iCalendar events (RFC 5545 and RFC 7986)."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime, time, timedelta
+from typing import TYPE_CHECKING, Literal
+from zoneinfo import ZoneInfo
+
+from parley.identity import sanitize_title
+from parley.issues import Issue
+from parley.issues.yes_no import YesNoIssue
+from parley.options import Candidate, Choice, Option
+from parley.profile.calendars import build_slot, derive_event_uid
+from parley.rooms.proposals import format_option
+from parley.rooms.summary import Closing
+from parley.schedule import Interval, write_rule
+from serving.room_index import ListedRoom
+
+if TYPE_CHECKING:
+    from icalendar import Calendar
+
+
+@dataclass(frozen=True)
+class FeedEvent:
+    """One calendar event.
+
+    Attributes:
+        start: A date for an all-day event, which must not shift between time zones; otherwise a UTC datetime.
+            A series starts in its own zone, so that it keeps its hour when the clocks change.
+        end: Exclusive, of the same type as `start`. None if unknown.
+        sequence: Increases whenever the event changes.
+        rrule: The RFC 5545 rule of a series.
+    """
+
+    uid: str
+    summary: str
+    description: str
+    start: date
+    end: date | None
+    status: Literal["CONFIRMED", "TENTATIVE", "CANCELLED"]
+    changed_at: datetime = field(compare=False)
+    sequence: int = field(default=0, compare=False)
+    rrule: str | None = None
+
+
+class RoomCalendar:
+    """Every time that a room has decided. Reasons are never included, because third parties store calendars."""
+
+    def __init__(self, room: ListedRoom) -> None:
+        self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
+        for closing in room.closings:
+            decided = list(_build_events(closing, room.asked.title))
+            self._changes.append((closing.at, decided))
+            for departure in closing.departures if decided else ():
+                decided = [(event, people - {departure.person}) for event, people in decided]
+                self._changes.append((departure.at, decided))
+
+    def list_events(self, person: str | None = None) -> list[FeedEvent]:
+        """Return the events that a person attends, or all. Those that no longer apply are cancelled."""
+        return self._replay(person, is_mailed=False)
+
+    def list_invitations(self, person: str) -> list[FeedEvent]:
+        """Return the events to mail. A tentative one is left out, and cancels an invitation only for another time."""
+        return self._replay(person, is_mailed=True)
+
+    def _replay(self, person: str | None, *, is_mailed: bool) -> list[FeedEvent]:
+        known: dict[str, FeedEvent] = {}
+        for sequence, (at, decided) in enumerate(self._changes):
+            current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
+            for event in (event for event, people in decided if person is None or person in people):
+                old = known.get(event.uid)
+                if event.status != "TENTATIVE" or not is_mailed:
+                    current[event.uid] = event
+                elif old and (old.start, old.end, old.rrule) == (event.start, event.end, event.rrule):
+                    current[event.uid] = old
+            for uid, event in current.items():
+                if event != known.get(uid):
+                    known[uid] = replace(event, sequence=sequence, changed_at=at)
+        return list(known.values())
+
+
+def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
+    """Yield a result's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
+    proposal, winner = closing.proposal, closing.winner
+    if winner is None:
+        return
+    positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
+    issues = {issue.name: issue for issue in proposal.issues}
+    times = [
+        (choice.issue, each, _find_first_time(each, winner, zone))
+        for choice in winner.choices
+        for each in _list_attended(choice, issues[choice.issue])
+    ]
+    several = sum(first is not None for _, _, first in times) > 1
+    for issue, candidate, first in times:
+        positions[issue] += 1
+        if first is not None:
+            event = FeedEvent(
+                derive_event_uid(proposal.room, issue, positions[issue]),
+                sanitize_title(issue if several else title or proposal.question, "Decision"),
+                sanitize_title(format_option(winner, proposal.issues), ""),
+                *first,
+                status="TENTATIVE" if closing.is_tentative else "CONFIRMED",
+                changed_at=closing.at,
+                rrule=write_rule(candidate.series, zone) if candidate.series else None,
+            )
+            invited = set(proposal.participants)
+            yield event, invited - closing.list_absent(issue, candidate.id)
+
+
+def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
+    """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
+    if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
+        return [issue.subject]
+    return choice.candidates
+
+
+def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
+    if candidate.start and candidate.end and candidate.start < candidate.end:
+        slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
+        start, end = slot.start, slot.end
+        return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
+    if candidate.start:
+        return candidate.start.astimezone(UTC), None
+    if not (times := candidate.list_times(zone)):
+        return None
+    start, end = times[0].start, times[0].end
+    return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
+
+
+def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
+    """Serialise events as an iCalendar file.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
+    return build_icalendar(events, feed_name).to_ical()
+
+
+def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> "Calendar":
+    """Build a calendar of events.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
+    from icalendar import Calendar, Event, vRecur  # a replica starts without it
+
+    calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
+    if feed_name is not None:
+        calendar.calendar_name = feed_name
+        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
+    for each in events:
+        properties = {name: value for name, value in vars(each).items() if name not in ("changed_at", "rrule")}
+        event = Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at)
+        if each.rrule:
+            event.add("rrule", vRecur.from_ical(each.rrule))
+        calendar.add_component(event)
+    if years := [each.start.year for each in calendar.events if "rrule" in each]:
+        calendar.add_missing_timezones(date(min(years) - 1, 1, 1), date(max(years) + 11, 1, 1))
+    return calendar

@@ -1,0 +1,148 @@
+"""Delivers results to webhooks (Standard Webhooks 1.0): signed, at least once, to public URLs.
+
+Deliveries bypass the job queue, so that imports and slow receivers cannot delay each other.
+"""
+
+import asyncio
+import logging
+from datetime import datetime
+from http import HTTPStatus
+from typing import Literal
+
+from standardwebhooks import Webhook
+
+from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig
+from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
+from ingestion.parsers.base import RejectedInputError
+from memory.journal.events import PostgresJournal
+from memory.notifications.subscriptions import WebhookDelivery, WebhookStore
+from negotiation.journal import find_opening
+from parley import settings
+from parley.clock import SystemClock
+from parley.events.room import ResultReached
+from parley.identity import derive_id
+from parley.journal import StoredEvent
+from parley.options import Choice
+from parley.records import Value
+from parley.rooms.outcomes import Outcome
+from parley.rooms.proposals import Proposal
+from parley.system.concurrency import Backoff
+
+log = logging.getLogger(__name__)
+
+_MAX_CONCURRENT = 16
+_MAX_BACKOFF_S = 86_400.0
+_BACKOFF = Backoff(retries=8, initial_s=5.0, max_s=_MAX_BACKOFF_S, growth=4)
+_TIMEOUT_S = 15.0
+
+
+class DecisionPayload(Value):
+    """A result without anybody's reasons. Of a room's decisions, the highest `round` applies."""
+
+    room_id: str
+    proposal_id: str
+    project: str
+    question: str
+    outcome: Outcome
+    provisional: bool
+    best_guess: bool
+    winner: str | None
+    choices: tuple[Choice, ...]
+    round: int
+
+
+class RoomDecidedEvent(Value):
+    """The body of a webhook request."""
+
+    type: Literal["room.decided"] = "room.decided"
+    timestamp: datetime
+    data: DecisionPayload
+
+
+class WebhookSender:
+    """Sends deliveries, one at a time per receiver. Tests replace the DNS resolver `resolve`."""
+
+    def __init__(
+        self,
+        webhooks: WebhookStore,
+        journal: PostgresJournal,
+        options: settings.WebhookSettings,
+        resolve: Resolver = resolve,
+        backoff: Backoff = _BACKOFF,
+    ) -> None:
+        self._webhooks, self._journal, self._backoff = webhooks, journal, backoff
+        self._fetcher = WebClientConfig(
+            AddressGuard.from_networks(options.networks), resolve, "Parley-Webhooks/1", _TIMEOUT_S
+        )
+        self.sending: dict[str, asyncio.Task[None]] = {}
+
+    async def send_due(self) -> None:
+        """Start the due deliveries in the background. Their tasks are in `sending`, by webhook ID."""
+        free, lease_s = _MAX_CONCURRENT - len(self.sending), 2 * _TIMEOUT_S
+        for delivery in await self._webhooks.claim_deliveries(free, list(self.sending), lease_s):
+            self.sending[delivery.webhook] = asyncio.create_task(self._attempt(delivery))
+
+    async def _attempt(self, delivery: WebhookDelivery) -> None:
+        try:
+            await self._deliver(delivery)
+        except Exception as error:  # it is due again when its lease ends
+            log.warning("webhook delivery failed", extra={"webhook": delivery.webhook}, exc_info=error)
+        finally:
+            del self.sending[delivery.webhook]
+
+    async def _deliver(self, delivery: WebhookDelivery) -> None:
+        """Send one delivery. The body is rebuilt for each attempt, so that erased data is never sent."""
+        result, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
+        opening = await find_opening(self._journal, result.stream) if result else None
+        if result is None or opening is None or address is None:
+            await self._webhooks.record_result(delivery, "The result no longer exists.", None)
+            return
+        body = _build_event(result.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
+        try:
+            async with WebClient(self._fetcher) as pages:
+                response = await pages.post(address, body, _build_signed_headers(delivery, body))
+        except RejectedInputError as refusal:
+            await self._record_failure(delivery, str(refusal))
+        except FetchError as error:
+            await self._record_failure(delivery, f"No answer: {error}.")
+        else:
+            if response.status == HTTPStatus.GONE:
+                await self._webhooks.delete(delivery.webhook)
+            elif 200 <= response.status < 300:
+                await self._webhooks.record_result(delivery, None, None)
+            else:
+                await self._record_failure(delivery, f"Answered with {response.status}.", response.retry_after_s or 0.0)
+
+    async def _record_failure(self, delivery: WebhookDelivery, error: str, retry_after_s: float = 0.0) -> None:
+        delay_s = None
+        if delivery.attempts <= self._backoff.retries:
+            delay_s = max(self._backoff.compute_delay(delivery.attempts - 1), min(retry_after_s, _MAX_BACKOFF_S))
+        await self._webhooks.record_result(delivery, error, delay_s)
+
+
+def _build_event(stored: StoredEvent[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
+    result = stored.event.result
+    decision = DecisionPayload(
+        room_id=proposal.room,
+        proposal_id=proposal.id,
+        project=proposal.project,
+        question=proposal.question,
+        outcome=result.outcome,
+        provisional=result.provisional,
+        best_guess=result.is_best_guess,
+        winner=result.winner.label if result.winner else None,
+        choices=result.winner.choices if result.winner else (),
+        round=stored.event.round,
+    )
+    return RoomDecidedEvent(timestamp=stored.occurred_at, data=decision)
+
+
+def _build_signed_headers(delivery: WebhookDelivery, body: bytes) -> dict[str, str]:
+    """Sign with the system clock, never a simulated one: receivers reject stale timestamps."""
+    id, now = f"msg_{derive_id('delivery', delivery.webhook, delivery.event).hex}", SystemClock().now()
+    return {
+        "content-type": "application/json",
+        "webhook-id": id,
+        "webhook-timestamp": str(int(now.timestamp())),
+        "webhook-signature": Webhook(delivery.secret).sign(id, now, body),
+    }

@@ -1,1 +1,0 @@
-"""The HTTP API: a table of paths, and adapters for streams, files and cookies."""

@@ -1,1 +1,0 @@
-"""Drain the queue of unread text: start at `job.py`."""

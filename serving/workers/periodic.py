@@ -1,0 +1,204 @@
+"""Jobs that keep twins in order: chat summaries, self-tests, the repair of projections, and value summaries."""
+
+import logging
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import timedelta
+from statistics import fmean
+from typing import Any
+
+from actors.directory import Directory, TwinHandle
+from actors.profile.golden import build_golden_set
+from actors.profile.summaries import summarise_session
+from actors.rating.faithfulness import list_likenesses
+from actors.reconciliation import ProjectionAuditor, ProjectionDifference
+from actors.twin import Twin
+from actors.twin_memory import TwinMemory
+from graph.queries import DECISION_IDS
+from ingestion.events.upload import shorten_key
+from ingestion.events.versions import ItemVersion, hash_parts, reconcile_versions
+from ingestion.extraction.privacy import find_private_spans
+from ingestion.pipeline import DONE, JobOutcome
+from memory.jobs import NewJob
+from memory.journal.connections import POLL_TASK
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.listings import FeedbackStore
+from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
+from memory.postgres import Postgres
+from negotiation.journal import find_opening
+from parley.clock import SystemClock
+from parley.errors import LlmError, RequestError, SyncError, TwinError
+from parley.events.chat import ChatTurn, SessionSummarised
+from parley.events.imports import Revision
+from parley.identity import derive_id, project_group, twin_address
+from parley.journal import NewEvent, StoredEvent
+from parley.llm.cause import Cause, bind_cause
+from parley.people import Person
+from parley.ports import Journal
+from parley.system.log import bind_scope
+from parley.text.quotation import sanitise_name
+from serving.composition import Adapters
+
+TRIM, SUMMARISE, RECONCILE, SELFTEST = "trim", "summarise", "reconcile", "selftest"
+"""Queue task names. These tasks take no arguments."""
+
+NIGHTLY_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, SELFTEST)
+PERIODIC_TASKS = (*NIGHTLY_TASKS, POLL_TASK, RECONCILE)
+"""The tasks whose last success /healthz reports."""
+
+_MAX_TURNS = 200  # Per session summary.
+
+SAMPLE_SIZE = 5
+"""How many of the latest entries, and of the latest rooms with a vote, are tested."""
+_BUDGET_SHARE = 0.25
+log = logging.getLogger(__name__)
+
+_LOCK_TTL_S = 900.0
+
+VALUES_TASK = "write_values"
+
+
+class SessionSummariser:
+    """Summarises chat sessions. A summary supersedes the session's previous one; turns are kept."""
+
+    def __init__(self, adapters: Adapters) -> None:
+        self._journal, self._registry, self._clock = adapters.journal, adapters.registry, adapters.clock
+        self._model = adapters.model
+
+    async def summarise(self, transaction_id: str) -> int:
+        """Summarise every session that has new turns, and return how many. If the LLM fails, it waits a night."""
+        written = 0
+        for person, session, last in await self._journal.list_sessions_to_summarise():
+            turns = await self._journal.read_turns(person, session, _MAX_TURNS)
+            with bind_scope(transaction=transaction_id, twin=person), bind_cause(Cause(person)), suppress(LlmError):
+                written += await self._summarise_session(person, session, last, turns, transaction_id)
+        return written
+
+    async def _summarise_session(
+        self, person: str, session: str, last: int, turns: Sequence[StoredEvent[ChatTurn]], transaction_id: str
+    ) -> bool:
+        known = await self._registry.get_person(person)
+        summary = await summarise_session(
+            turns, sanitise_name(known.name, person), self._model, private=find_private_spans
+        )
+        if summary is None:
+            await self._journal.pass_over_session(person, session, last)
+            return False
+        if turns != await self._journal.read_turns(person, session, _MAX_TURNS):
+            return False  # A turn may have been erased while the LLM was awaited.
+        item = f"session:{session}"
+        at = max(turn.occurred_at for turn in turns)
+        revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=self._clock.now())
+        event = SessionSummarised(
+            revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
+        )
+        new = NewEvent(
+            stream=twin_address(person), key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event
+        )
+        version = ItemVersion(revision, [new])
+        appended = await self._journal.reconcile(
+            twin_address(person), [item], lambda stored: reconcile_versions([version], stored), transaction_id
+        )
+        return bool(appended)
+
+
+async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) -> None:
+    """Test each twin whose journal has grown, at its person's expense. Raises SyncError.
+
+    A twin that cannot finish, for lack of budget or of its LLM, keeps its last result until the next run.
+    """
+    store = MetricsStore(postgres)
+    for person, version in await store.list_untested():
+        try:
+            with bind_cause(Cause(person, max_share=_BUDGET_SHARE)):
+                results = await _test_twin(twins.twin(person), journal)
+            results["likeness"] = list_likenesses(person, await FeedbackStore(postgres).list_twin_scores(person))
+            for measure, scores in results.items():
+                await store.record_evaluation(measure, person, fmean(scores) if scores else None)
+            await store.record_evaluation("tested_version", person, version)
+        except SyncError:
+            raise
+        except (TwinError, RequestError) as error:
+            log.warning("a self-test is postponed", extra={"twin": person, "error": type(error).__name__})
+
+
+async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float]]:
+    profile = await twin.call(TwinMemory.profile)
+    facts = [(await twin.call(Twin.examine, each)).graded for each in build_golden_set(profile)[-SAMPLE_SIZE:]]
+    subjects = dict.fromkeys(each.subject.partition("#")[0] for each in profile.decisions.values())
+    votes = list[float]()
+    for room in [each for each in subjects if each.startswith("room/")][-SAMPLE_SIZE:]:
+        if opening := await find_opening(journal, room):
+            votes += await twin.call(Twin.examine_votes, opening.event.config.proposal)
+    return {
+        "golden_recall": [each.recalled for each in facts],
+        "golden_answers": [each.answered for each in facts],
+        "golden_votes": votes,
+    }
+
+
+async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
+    """Check everybody's projections, loading only the twins that need a repair.
+
+    One person's failure does not block the others. If any difference remains, the outcome requests a retry.
+    """
+    stores = adapters.stores
+    for project in await adapters.registry.list_projects():
+        rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
+        await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
+    comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock), 0
+    for person in await adapters.registry.list_people():
+        try:
+            report = await _reconcile_person(person, comparison, adapters, twins)
+        except (TwinError, RequestError) as error:
+            if isinstance(error, TwinError) and error.retryable:
+                raise  # A store is unavailable, which affects everybody.
+            log.warning("projections cannot be reconciled", extra={"twin": person.uid, "error": error})
+            inconsistent += 1
+        else:
+            await MetricsStore(adapters.postgres).record_reconciliation(report)
+            inconsistent += not report.consistent
+    return (
+        JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /ingestion.")
+        if inconsistent
+        else DONE
+    )
+
+
+async def _reconcile_person(
+    person: Person, comparison: ProjectionAuditor, adapters: Adapters, twins: Directory
+) -> ReconciliationReport:
+    position = await adapters.leases.get_position(twin_address(person.uid))
+    mem0, graph = await comparison.compare(person.uid, sanitise_name(person.name, person.uid), position)
+    consistent = not (mem0 or graph) or await _repair(person.uid, adapters, twins)
+    at = adapters.clock.now()
+    return ReconciliationReport(
+        person=person.uid, at=at, mem0=_count_differences(mem0), graph=_count_differences(graph), consistent=consistent
+    )
+
+
+async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
+    """Repair and return whether it worked. The twin's lease is the fence, so the Redis lock is optional."""
+    log.warning("projections differ from the journal; repairing", extra={"twin": person})
+    lock = f"reconcile:{derive_id('person', person).hex}"
+    if (token := await adapters.streams.acquire(lock, _LOCK_TTL_S)) is None and await adapters.streams.is_alive():
+        return False
+    try:
+        twin = twins.twin(person)
+        consistent = await twin.call(TwinMemory.repair_projections)
+        await twin.sleep()  # Its keyword index was built from the stale projection.
+        return consistent
+    finally:
+        if token is not None:
+            await adapters.streams.release(lock, token)
+
+
+def _count_differences(difference: ProjectionDifference[Any]) -> ProjectionCounts:
+    return ProjectionCounts(held=len(difference.stored), missing=len(difference.missing), stray=len(difference.stray))
+
+
+async def schedule_values(adapters: Adapters, person: str) -> None:
+    """Queue the job, unless it is waiting already. Its delay lets one LLM call cover a whole conversation."""
+    at = SystemClock().now() + timedelta(seconds=adapters.settings.ingestion.values_delay_s)
+    job = NewJob(task=VALUES_TASK, args={"person": person}, dedupe_key=f"{VALUES_TASK}/{person}", at=at, priority=-1)
+    await adapters.postgres.enqueue([job])

@@ -1,0 +1,325 @@
+"""The job that drains a person's queue, one batch per step: their messages first, then their files, newest first.
+
+A batch that fails is halved until the texts at fault are found. Those become a dead letter, and count as unread.
+
+Read queued texts of files, and journal their statements together with the queue's progress.
+
+The text comes from the journal, so what was forgotten or erased meanwhile is not sent. Events are written under their
+import's transaction ID, so that erasure treats them as part of the upload.
+"""
+
+import asyncio
+import logging
+import time
+from collections import defaultdict, deque
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from actors.directory import TwinHandle
+from actors.profile.fold import ProfileFold
+from actors.profile.recording import hide_successors, merge_readings
+from actors.twin_memory import TwinMemory
+from ingestion.events.claims import ClaimHistory
+from ingestion.events.statements import read_offline
+from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
+from ingestion.events.upload import UploadContext, build_event
+from ingestion.events.versions import hash_parts
+from ingestion.extraction.job import build_extractor
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, trim_context
+from ingestion.replacements.store import ReplacementStore
+from memory.journal.events import EventQuery
+from memory.journal.file_queries import FileQueries
+from memory.journal.text_queue import READ_TEXT_TASK, QueuedFile, QueuedText, TextQueue, TextState
+from parley.errors import LlmError, LlmUnavailable, SyncError, is_outage
+from parley.events.project import SentencesWithheld
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
+from parley.identity import project_address, twin_address
+from parley.journal import NewEvent, StoredEvent, select
+from parley.people import Person
+from parley.ports import ChatModel
+from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.profile.unread import MAX_LISTED_FAILURES
+from parley.profile.withheld import fingerprint_statements
+from parley.system.log import bind_scope
+from serving.composition import Adapters
+
+log = logging.getLogger(__name__)
+
+MAX_FAILURES_IN_A_ROW = 15
+"""A batch, its halves, quarters and eighths. If all fail, the fault is not that of a few texts."""
+_OFFLINE_BATCH_CHARS = 500_000
+_LINGER_S = 0.2  # for a further upload
+_MAX_GATHER_S = 3.0  # for files that are still being parsed
+
+type Batch = Sequence[QueuedText]
+
+
+def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
+    """Group texts by their file, in order. All messages form one group."""
+    groups = defaultdict[str | None, list[QueuedText]](list)
+    for text in texts:
+        groups[text.sha256].append(text)
+    return list(groups.values())
+
+
+class FileReader:
+    """Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran."""
+
+    def __init__(self, adapters: Adapters, person: Person, model: ChatModel | None) -> None:
+        self._adapters, self._has_llm, self._extractor = adapters, model is not None, build_extractor(model)
+        self._author = Author.model_validate(dict(person), extra="ignore")
+        self._queue, self._stream = TextQueue(adapters.postgres, person.uid), twin_address(person.uid)
+        self._history = FileQueries(adapters.journal.query_events, person.uid)
+
+    async def read(self, twin: TwinHandle | None, batch: Sequence[QueuedText]) -> None:
+        """Extract texts together. The upload of the newest shows the cost and any caution. Raises LlmError."""
+        fold, texts = await self._load(batch)
+        if not texts:
+            return
+        is_bulk = any(text.is_bulk for text in texts)
+        if is_bulk and self._has_llm:  # It takes long, and a worker can find its named entities meanwhile.
+            await self._adapters.names.schedule(self._author.uid)
+        newest = max(text.source.written_at for text in texts)
+        is_ahead = is_bulk or await self._queue.has_older([each.id for each in batch], newest)
+        sources = [source.replace(ahead_of_history=is_ahead) for source in self._list_sources(texts)]
+        index = StatementIndex(fold.statements)
+        read_before = {id for text in texts for id in text.select_own(index)}
+        projects = await self._adapters.registry.list_person_projects(self._author.uid)
+        author = self._author.replace(projects=[(each.id, each.title) for each in projects])
+        with bind_scope(transaction=texts[-1].stored.transaction_id):
+            if twin:
+                known = await twin.call(TwinMemory.list_current_entries, read_before)
+                extraction = await self._extractor.extract(sources, author, known)
+            else:
+                extraction = await read_offline(sources, author, self._history, self._fold_entries)
+        if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
+            await self._adapters.documents.report_cautions(file, extraction.cautions)
+        for queued in group_by_file(batch):
+            await self._commit(queued, texts, extraction, None if self._has_llm else "offline")
+
+    async def set_aside(self, failed: Sequence[QueuedText]) -> None:
+        """Put texts of one file on the person's list of unread text."""
+        _, texts = await self._load(failed)
+        extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
+        await self._commit(failed, texts, extraction, "failed")
+
+    async def _load(self, batch: Sequence[QueuedText]) -> tuple[ProfileFold, list[StoredText]]:
+        ids = {each.id for each in batch}
+        files = {each.sha256 for each in batch if each.sha256}
+        events = await self._history.read_claims(files=files, keys=await self._queue.list_keys(ids))
+        fold = self._fold(events)
+        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
+        if gone := ids.difference(text.id for text in texts):
+            await self._queue.mark(gone, "replaced")
+        return fold, texts
+
+    def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
+        numbers = dict[str, int]()
+        for text in texts:
+            source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
+            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.stored.event.project)
+
+    def _fold_entries(self, _: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
+        return self._fold(events).profile.current
+
+    def _fold(self, events: Sequence[StoredEvent]) -> ProfileFold:
+        fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
+        fold.read(select(events, PreferenceStated, Corrected, Retracted, Forgotten))
+        return fold
+
+    async def _commit(
+        self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
+    ) -> None:
+        """Journal one file's part of a result, merged with what the person has changed meanwhile."""
+        adapters, uid, now = self._adapters, self._author.uid, self._adapters.clock.now()
+        found = {text: list[ExtractedStatement]() for text in texts if text.sha256 == queued[0].sha256}
+        for each in extraction.statements:
+            if texts[each.source] in found:
+                found[texts[each.source]].append(each)
+        ids = {text.id for text in found}
+        file = await self._queue.find_file(min(ids)) if ids else None
+        if file is None:
+            return
+        may_share = state != "failed" and file.project in await adapters.registry.get_memberships(uid)
+        fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
+        upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
+
+        async def plan(query: EventQuery) -> list[NewEvent]:
+            statements, sources = [each.statement for each in extraction.statements], [text.source for text in found]
+            events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
+            claims = ClaimHistory(self._author, events, now)
+            current = rebuild_texts(events, ids, claims)
+            if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
+                raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
+            stated = {text: text.list_statements(each, claims) for text, each in found.items()}
+            update = _ProfileUpdate(self._fold(events), claims, file, upload, now)
+            if state == "failed":
+                return list(update.add_unread(stated))
+            return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_events()]
+
+        keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
+        await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
+        if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
+            replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(upload.timezone), now)
+            await replacements.link_file(file.sha256, file.transaction_id)
+
+
+class _ProfileUpdate:
+    """Builds the events for what was found in one file."""
+
+    def __init__(
+        self, fold: ProfileFold, claims: ClaimHistory, file: QueuedFile, upload: UploadContext, now: datetime
+    ) -> None:
+        self._fold, self._claims, self._file, self._upload, self._now = fold, claims, file, upload, now
+        self._index = StatementIndex(fold.statements)
+
+    def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[NewEvent]:
+        for text, statements in found.items():
+            known = {each.key for each in text.select_own(self._index).values()}
+            for statement in statements:
+                if statement.key not in known:
+                    yield text.build_event(statement, self._upload)
+
+    def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
+        for text, statements in found.items():
+            old = text.select_own(self._index)
+            added, retracted = merge_readings(old, statements, self._fold.state.corrected)
+            if any(each.private for each in statements):
+                yield from hide_successors(statements, self._fold, self._now)
+            for statement in added:
+                new = text.build_event(statement, self._upload)
+                yield new
+                if statement.private and self._file.project and (old or is_rereading):
+                    yield self._withhold(new, self._file.project)
+            if retracted:
+                key = f"retracted:reread:{hash_parts(*retracted)}"
+                yield build_event(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
+            stated = [*statements, *(each for each in old.values() if not each.is_unread)]
+            if not is_rereading:
+                withheld = [each for each in stated if each.private]
+                yield from text.build_project_copies(self._upload, withheld, self._claims)
+
+    def _withhold(self, stated: NewEvent[PreferenceStated], project: str) -> NewEvent:
+        """The project has had a copy of the sentence since it was read offline."""
+        fingerprints = tuple(sorted(fingerprint_statements([stated.event.statement])))
+        event = SentencesWithheld(person=self._fold.person, cause=str(stated.id), fingerprints=fingerprints)
+        return NewEvent(
+            stream=project_address(project), key=f"correction:{stated.id}", occurred_at=self._now, event=event
+        )
+
+
+class QueueReader:
+    """Reads one person's queue with `model`, or offline if the server has none.
+
+    Its methods are safe to repeat. They raise `LlmUnavailable`, or another `TwinError` if a store is down or the text
+    changed while it was being read. The text then goes on waiting.
+    """
+
+    def __init__(self, adapters: Adapters, person: str, model: ChatModel | None) -> None:
+        self._adapters, self._person, self._model = adapters, person, model
+        self._queue = TextQueue(adapters.postgres, person)
+
+    async def read_messages(self, twin: TwinHandle) -> bool:
+        """Have the person's twin read a batch of messages. Return whether there was one."""
+
+        async def read(batch: Batch) -> None:
+            ids = [each.id for each in batch]
+            await twin.call(TwinMemory.read_messages, ids)
+            await self._queue.mark(ids, None)
+
+        async def set_aside(batch: Batch) -> None:
+            ids = [each.id for each in batch]
+            await twin.call(TwinMemory.set_messages_aside, ids)
+            await self._queue.mark(ids, "failed")
+
+        batch = await self._queue.list_messages()
+        if batch:
+            await self._read_batch(batch, read, set_aside)
+        return bool(batch)
+
+    async def read_files(self, twin: TwinHandle | None = None) -> bool:
+        """Read a batch of imported text. An LLM needs the `twin`, for its entries. Return whether there was one."""
+        if self._model:
+            await self._wait_for_further_files()
+            batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)
+        else:
+            await self._queue.move("again", "offline")
+            batch = await self._queue.list_file_texts(_OFFLINE_BATCH_CHARS, _OFFLINE_BATCH_CHARS)
+        if not batch:
+            await self._queue.requeue_files_to_share()
+            return False
+        files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
+        await self._read_batch(batch, partial(files.read, twin), files.set_aside)
+        return True
+
+    async def _wait_for_further_files(self) -> None:
+        """Small files share a request, and so the tokens of its instructions."""
+        deadline = time.monotonic() + _MAX_GATHER_S
+        while time.monotonic() < deadline:
+            waiting = await self._queue.measure("waiting")
+            if not 0 < sum(each.chars for each in waiting.values()) < MAX_BATCH_CHARS:
+                return
+            await asyncio.sleep(_LINGER_S)
+            if not await self._adapters.documents.count_unread_files(self._person):
+                return
+
+    async def _read_batch(
+        self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
+    ) -> None:
+        parts, failed = deque([batch]), list[QueuedText]()
+        failures_in_a_row, reason = 0, ""
+        while parts and failures_in_a_row < MAX_FAILURES_IN_A_ROW:
+            part = parts.popleft()
+            failure = await self._attempt(read(part))
+            if failure is None:
+                failures_in_a_row = 0
+                continue
+            failures_in_a_row, reason = failures_in_a_row + 1, failure
+            if middle := len(part) // 2:
+                parts += (part[:middle], part[middle:])
+            else:
+                failed += part
+        for part in parts:
+            failed += part
+        for texts in group_by_file(failed):
+            await self._write_dead_letter(texts[0], reason)
+            await set_aside(texts)
+            if len(failed) == len(batch) and len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
+                await self._queue.set_file_aside(texts[0])
+        await self._queue.report_delay(None)
+        await self._queue.schedule()
+
+    async def _attempt(self, reading: Awaitable[None]) -> str | None:
+        """Return why the reading has failed for good, if it has."""
+        try:
+            with bind_scope(twin=self._person):
+                await reading
+        except LlmUnavailable as error:
+            await self._queue.report_delay(f"Waiting for the LLM. {error} The file can already be searched.")
+            raise
+        except LlmError as error:
+            return str(error)
+        except Exception as error:
+            if is_outage(error):
+                raise
+            log.error("a text cannot be read or stored", extra={"twin": self._person, "error": type(error).__name__})
+            return "The text could not be read, because of an internal error."
+        return None
+
+    async def _write_dead_letter(self, text: QueuedText, reason: str) -> None:
+        """Each file has one, and all messages share one."""
+        file = await self._queue.find_file(text.id)
+        place = {"upload": file.upload, "place": file.place} if file else {}
+        await self._adapters.documents.dead_letter_job(
+            READ_TEXT_TASK,
+            {"person": self._person} | place,
+            person=self._person,
+            source=file.source if file else "messages",
+            name=file.name if file else "Messages",
+            code="unread",
+            reason=reason,
+            attempts=1,
+        )

@@ -1,0 +1,340 @@
+"""The `MemoryStore` contract, on Mem0 with pgvector and on Mem0 Cloud."""
+
+import asyncio
+import os
+from collections.abc import AsyncIterator, Iterator, Sequence
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+import pytest_asyncio
+
+from memory import embedded_postgres
+from memory.retrieval.mem0_cloud import Mem0Cloud
+from memory.retrieval.mem0_store import Mem0Store
+from memory.retrieval.namespace import is_expired
+from parley.clock import FixedClock
+from parley.errors import RetrievalError
+from parley.identity import derive_id
+from parley.ports import Embedder, MemoryStore, NewMemory
+from parley.settings import Mem0Settings
+from tests.encoders import RememberingEmbedder
+from tests.fakes.mem0_platform import KEY, Mem0Platform
+from tests.stores_fixtures import Database, new_database
+
+NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
+ON_POSTGRES = pytest.mark.parametrize("opened", ["by conninfo", "embedded"], indirect=True)
+
+
+class MovingClock:
+    def __init__(self) -> None:
+        self.at = NOW
+
+    def now(self) -> datetime:
+        return self.at
+
+
+class ConstantEmbedder:
+    """Returns the same vector for every text, under any model name."""
+
+    def __init__(self, model: str, dimension: int) -> None:
+        self.model, self.dimension = model, dimension
+
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        return [[1.0] + [0.0] * (self.dimension - 1) for _ in texts]
+
+
+def make_memory(journal_id: str, text: str, **changes: Any) -> NewMemory:
+    given = {
+        "journal_id": journal_id,
+        "text": text,
+        "whose": "own",
+        "domain": "chat",
+        "source": "chat",
+        "importance": 0.5,
+        "created_at": NOW,
+        "transaction_id": "t1",
+    }
+    return NewMemory.model_validate({**given, **changes})
+
+
+def texts(memories: Sequence[Any]) -> list[str]:
+    return [memory.text for memory in memories]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def mem0_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Where Mem0 writes when it is first imported."""
+    os.environ["MEM0_DIR"] = str(tmp_path_factory.mktemp("mem0"))
+
+
+@pytest.fixture(scope="module")
+def database(postgres_folder: Path) -> Iterator[Database]:
+    with new_database(embedded_postgres.start_or_join(postgres_folder)) as database:
+        yield database
+
+
+@pytest.fixture(scope="module")
+def embedder() -> Embedder:
+    return RememberingEmbedder()
+
+
+@pytest.fixture(scope="module")
+def clock() -> MovingClock:
+    return MovingClock()
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by conninfo", "embedded", "cloud"])
+async def opened(
+    request: pytest.FixtureRequest, postgres_folder: Path, database: Database, embedder: Embedder, clock: MovingClock
+) -> AsyncIterator[MemoryStore]:
+    if request.param == "cloud":
+        with Mem0Platform(embedder).server as server:
+            async with Mem0Cloud(KEY, Mem0Settings(base_url=server.base_url), clock) as cloud:
+                yield cloud
+        return
+
+    def embedded() -> str:
+        return database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
+
+    source = embedded if request.param == "embedded" else embedded()
+    async with Mem0Store(source, embedder, clock) as memory_store:
+        yield memory_store
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def memory_store(opened: Mem0Store, clock: MovingClock) -> Mem0Store:
+    """A recall whose namespaces `ana` and `ben` are empty, at NOW."""
+    clock.at = NOW
+    for person in ("ana", "ben"):
+        await opened.clear(person)
+    return opened
+
+
+async def test_memory_round_trip(memory_store: Mem0Store) -> None:
+    written = make_memory(
+        "j1",
+        "I am allergic to peanuts.",
+        domain="preference",
+        source="document",
+        importance=0.9,
+        session_id="s1",
+        turn=3,
+        expiration_date="2026-08-30",
+        extra={"sender": "ana", "thread": "family", "part": 2, "page": None},
+    )
+
+    [id] = await memory_store.write("ana", [written])
+    [memory] = await memory_store.list_memories("ana")
+
+    assert memory.id == id == str(derive_id("memory", "ana", "j1", 2))
+    assert (memory.person, memory.text) == ("ana", "I am allergic to peanuts.")
+    assert memory.metadata == {
+        "domain": "preference",
+        "source": "document",
+        "importance": 0.9,
+        "session_id": "s1",
+        "is_question": False,
+        "turn": 3,
+        "whose": "own",
+        "speaker": None,
+        "created_at": "2026-06-01T09:00:00+00:00",
+        "created_epoch": NOW.timestamp(),
+        "expiration_date": "2026-08-30",
+        "expires_epoch": datetime(2026, 8, 31, tzinfo=UTC).timestamp(),
+        "transaction_id": "t1",
+        "journal_id": "j1",
+        "sender": "ana",
+        "thread": "family",
+        "part": 2,
+        "page": None,
+    }
+
+
+async def test_search_and_list_return_same_memory(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory("j1", "I am allergic to peanuts.", extra={"thread": "family"})])
+
+    [found] = await memory_store.search("ana", "peanuts")
+    [listed] = await memory_store.list_memories("ana")
+
+    assert found.model_copy(update={"score": 0.0}) == listed
+
+
+async def test_writing_twice_leaves_one_row(memory_store: Mem0Store) -> None:
+    first = await memory_store.write("ana", [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent.")])
+    second = await memory_store.write(
+        "ana", [make_memory("j2", "I own a tent."), make_memory("j3", "I fish."), make_memory("j3", "I fish.")]
+    )
+
+    assert second[0] == first[1]
+    assert second[1] == second[2]
+    assert sorted(texts(await memory_store.list_memories("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
+
+
+async def test_same_text_from_two_events_is_two_memories(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory("j1", "Yes."), make_memory("j2", "Yes.")])
+
+    assert sorted(each.metadata["journal_id"] for each in await memory_store.list_memories("ana")) == ["j1", "j2"]
+
+
+async def test_concurrent_writes_leave_no_duplicates(memory_store: Mem0Store) -> None:
+    batch = [make_memory(f"j{n}", f"memory number {n}") for n in range(20)]
+
+    answers = await asyncio.gather(
+        *(memory_store.write("ana", batch[start:] + batch[:start]) for start in range(0, 20, 4))
+    )
+
+    assert len(await memory_store.list_memories("ana")) == 20
+    assert {id for ids in answers for id in ids} == {memory.id for memory in await memory_store.list_memories("ana")}
+
+
+@ON_POSTGRES
+async def test_write_continues_after_losing_a_race(
+    memory_store: Mem0Store, embedder: Embedder, database: Database, postgres_folder: Path
+) -> None:
+    class Overtaken(ConstantEmbedder):
+        """Takes so long that another writer is done first."""
+
+        async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+            await memory_store.write("ana", [make_memory("j2", "I own a tent.")])
+            return await embedder.embed(texts)
+
+    conninfo = database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
+    slow = Overtaken(embedder.model, embedder.dimension)
+    async with Mem0Store(conninfo, slow, FixedClock(NOW)) as overtaken:
+        await overtaken.write(
+            "ana",
+            [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent."), make_memory("j3", "I fish.")],
+        )
+
+    assert sorted(texts(await memory_store.list_memories("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
+
+
+async def test_parts_are_separate_memories(memory_store: Mem0Store) -> None:
+    ids = await memory_store.write(
+        "ana", [make_memory("j1", f"passage {part}", extra={"part": part}) for part in range(3)]
+    )
+
+    assert len(set(ids)) == 3
+    assert sorted(texts(await memory_store.list_memories("ana"))) == ["passage 0", "passage 1", "passage 2"]
+
+
+async def test_results_are_ordered_by_cosine(memory_store: Mem0Store, embedder: Embedder) -> None:
+    sentences = [
+        "I cannot eat peanuts or any other nuts.",
+        "Peanuts peanuts peanuts.",
+        "We went to the lake on Saturday.",
+        "My knee hurts after long walks.",
+        "Which food makes Ana ill?",
+    ]
+    query = "Which food makes Ana ill?"
+    await memory_store.write("ana", [make_memory(f"j{n}", text) for n, text in enumerate(sentences)])
+
+    found = await memory_store.search("ana", query)
+
+    query_vector, *vectors = np.array(await embedder.embed([query, *sentences]))
+    cosines = {text: max(0.0, float(query_vector @ vector)) for text, vector in zip(sentences, vectors, strict=True)}
+    assert texts(found) == sorted(sentences, key=lambda text: -cosines[text])
+    assert [memory.score for memory in found] == pytest.approx([cosines[text] for text in texts(found)], abs=1e-5)
+    assert found[0].score == pytest.approx(1.0, abs=1e-5)
+
+
+async def test_search_returns_best_up_to_limit(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory(f"j{n}", f"Fact {n} about trains.") for n in range(80)])
+    await memory_store.write("ana", [make_memory("cat", "My cat is called Miso.")])
+
+    assert texts(await memory_store.search("ana", "What is the name of my cat?", limit=1)) == ["My cat is called Miso."]
+    assert len(await memory_store.search("ana", "cat")) == 60
+    assert len(await memory_store.search("ana", "cat", limit=200)) == 81
+
+
+async def test_a_burst_of_searches_does_not_starve_the_embedder_of_threads(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory("j1", "The bus left.")])
+    assert all(await asyncio.gather(*(memory_store.search("ana", f"bus {number}") for number in range(40))))
+
+
+async def test_embedded_text_can_differ_from_stored_text(memory_store: Mem0Store) -> None:
+    await memory_store.write(
+        "ana", [make_memory("j1", "Yes.", embedded_text="Do you eat fish? Yes."), make_memory("j2", "The bus left.")]
+    )
+
+    assert texts(await memory_store.search("ana", "Does she eat fish?", limit=1)) == ["Yes."]
+
+
+async def test_search_stays_in_its_own_namespace(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory("j1", "I am allergic to peanuts.")])
+    await memory_store.write("ben", [make_memory("j1", "I love peanuts.")])
+
+    assert texts(await memory_store.search("ana", "peanuts")) == ["I am allergic to peanuts."]
+    assert texts(await memory_store.search("ben", "peanuts")) == ["I love peanuts."]
+    assert await memory_store.search("carla", "peanuts") == []
+
+
+async def test_concurrent_searches_are_independent(memory_store: Mem0Store) -> None:
+    await memory_store.write(
+        "ana", [make_memory("j1", "I am allergic to peanuts."), make_memory("j2", "The train leaves at nine.")]
+    )
+
+    answers = await asyncio.gather(
+        *(memory_store.search("ana", query, limit=1) for query in ["nut allergy", "train departure"] * 6)
+    )
+
+    assert [texts(answer) for answer in answers] == [["I am allergic to peanuts."], ["The train leaves at nine."]] * 6
+
+
+async def test_expiry_follows_injected_clock(memory_store: Mem0Store, clock: MovingClock) -> None:
+    expiring = [make_memory(f"j{n}", f"I had soup, bowl {n}.", expiration_date="2026-06-10") for n in range(70)]
+    await memory_store.write("ana", [*expiring, make_memory("stays", "The tent is in the cellar.")])
+
+    clock.at = datetime(2026, 6, 10, 23, 59, 59, tzinfo=UTC)
+    assert len(await memory_store.search("ana", "soup", limit=100)) == 71
+    clock.at += timedelta(seconds=1)
+    assert texts(await memory_store.search("ana", "soup", limit=1)) == ["The tent is in the cellar."]
+    left = [memory for memory in await memory_store.list_memories("ana") if not is_expired(memory, clock.at)]
+    assert texts(left) == ["The tent is in the cellar."]
+
+
+async def test_clearing_one_namespace_leaves_the_others(memory_store: Mem0Store) -> None:
+    await memory_store.write("ana", [make_memory("j1", "I like camping.")])
+    await memory_store.write("ben", [make_memory("j1", "I hate camping.")])
+
+    await memory_store.clear("ana")
+
+    assert await memory_store.list_memories("ana") == []
+    assert texts(await memory_store.list_memories("ben")) == ["I hate camping."]
+    await memory_store.write("ana", [make_memory("j1", "I like camping.")])
+    assert texts(await memory_store.list_memories("ana")) == ["I like camping."]
+
+
+async def test_empty_query_and_empty_write(memory_store: Mem0Store) -> None:
+    assert await memory_store.search("ana", "   ") == []
+    assert await memory_store.write("ana", []) == []
+
+
+async def test_reserved_metadata_keys_are_rejected(memory_store: Mem0Store) -> None:
+    with pytest.raises(ValueError, match="user_id"):
+        await memory_store.write("ana", [make_memory("j1", "hello", extra={"user_id": "ben"})])
+
+    assert await memory_store.list_memories("ben") == []
+
+
+@pytest.mark.parametrize("other", [ConstantEmbedder("another", 384), ConstantEmbedder("Xenova/all-MiniLM-L6-v2", 512)])
+@ON_POSTGRES
+async def test_different_embedder_is_rejected(
+    memory_store: Mem0Store, database: Database, postgres_folder: Path, other: ConstantEmbedder
+) -> None:
+    conninfo = database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
+
+    with pytest.raises(RetrievalError, match="parley rebuild") as error:
+        await Mem0Store(conninfo, other, FixedClock(NOW)).open()
+
+    assert not error.value.retryable
+
+
+async def test_earlier_questions_take_no_place_unless_wanted(memory_store: Mem0Store) -> None:
+    question, answer = "Where is the tent?", "The camping gear is upstairs."
+    await memory_store.write("ana", [make_memory("q", question, is_question=True), make_memory("a", answer)])
+    assert texts(await memory_store.search("ana", question, limit=1)) == [question]
+    assert texts(await memory_store.search("ana", question, limit=1, questions=False)) == [answer]
