@@ -76,13 +76,14 @@ class RoomRequest(RoomTerms):
     deadline_s: float | None = None
     secret: bool = False
     admits_guests: bool = False
+    guests: tuple[str, ...] = ()  # They may take part, although they are no members.
 
 
 class RoomEnvironment(Value):
     """What the server adds to a request: the room ID, names, the time, project notes and limits."""
 
     room: str
-    names: Mapping[str, str]  # display names of the project's members, by person ID
+    names: Mapping[str, str]  # display names of the project's members and the room's guests, by person ID
     asked_at: datetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()

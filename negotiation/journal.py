@@ -5,7 +5,7 @@ import logging
 import sys
 from calendar import SATURDAY
 from collections import defaultdict
-from collections.abc import Callable, Collection, Coroutine, Iterator, Sequence
+from collections.abc import Callable, Collection, Coroutine, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -19,7 +19,7 @@ from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError, TwinError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
-from parley.identity import is_pseudonym, new_transaction, room_address, sanitize_title, twin_address
+from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, sanitize_title, twin_address
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select
 from parley.options import MAX_FIXED_PERIOD, Candidate, Option
@@ -30,7 +30,7 @@ from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
-from parley.rooms.submissions import Left, Removed, Reopened, Submission
+from parley.rooms.submissions import Joined, Left, Removed, Reopened, Submission
 from parley.schedule import Period
 from parley.system.processes import ServerFailed
 
@@ -184,6 +184,17 @@ def build_opening(config: RoomConfig) -> NewEvent:
     """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
     proposal, event = config.proposal, RoomOpened(config=config)
     return NewEvent(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
+
+
+def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[NewEvent]:
+    """Build the events that give guests access to a room that opens with them. `guests` has their links' IDs."""
+    proposal, events = config.proposal, list[NewEvent]()
+    for person in sorted(guests.keys() & proposal.participants):
+        join = Joined(person=person, name=config.names[person], link=guests[person])
+        key = f"submission:{derive_id('guest', proposal.room, person).hex}"
+        seat = Submitted(submission=join, checked_version=1)
+        events.append(NewEvent(stream=room_address(proposal.room), key=key, occurred_at=proposal.asked_at, event=seat))
+    return events
 
 
 def build_submission_events(

@@ -24,7 +24,7 @@ from parley.profile.description import join_phrases
 from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
 from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
-from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, CardSkipped, Mark, Vote
+from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Mark, Vote
 
 _MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
@@ -286,7 +286,7 @@ def select_questions(
         submissions: Those that the round includes.
     """
     config, answered = inputs.config, submissions.answered_questions
-    excused = {each.person for each in (*required, *submissions.select(CardSkipped))}
+    excused = {each.person for each in required} | submissions.accepted_by
     cards = deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
     excused.update(card.person for card in cards)
 

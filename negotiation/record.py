@@ -123,7 +123,7 @@ def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
         is_crossing = result.winner and history.debate.list_crossed(result.winner)
         return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
     if history.is_secret:
-        return f"The result is secret until the poll closes. {_describe_wait(result.turnout, result)}"
+        return f"The result is secret until the room closes. {_describe_wait(result.turnout, result)}"
     winner = result.winner
     is_withdrawable = winner and (winner.wording or any(_proposes(x.content, winner) for x in history.debate.messages))
     return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
@@ -166,7 +166,7 @@ def _write_headline(shown: Visibility) -> str:
         return "The room was cancelled."
     if result is None:
         wait = _describe_wait(get_turnout(history), history.last_count.result)
-        return f"The result is secret until the poll closes. {wait}" if history.is_secret else wait
+        return f"The result is secret until the room closes. {wait}" if history.is_secret else wait
     if result.winner and not shown.publish_option(result.winner):
         return "What led has been withdrawn, so the room counts again."
     config, is_open = history.get_config(shown.round), history.status == "open"
@@ -421,7 +421,7 @@ class _Writer:
         match self._result.outcome:
             case "no_opinion" | "no_quorum" if not self._is_open:
                 is_final = self._config.wait_for_people
-                return "The organiser can reopen the poll." if is_final else "A vote or an answer will reopen the room."
+                return "The organiser can reopen the room." if is_final else "A vote or an answer will reopen the room."
             case "no_candidates" if self._asked.open_issues:
                 return "Anybody in the room can suggest an option on their ballot."
             case "incomplete" if self._asked.is_left_to_solver:

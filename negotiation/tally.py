@@ -36,7 +36,7 @@ from parley.rooms.context_checks import apply_context, check_choices, list_joint
 from parley.rooms.outcomes import Attendance, Member, Outcome
 from parley.rooms.proposals import Proposal
 from parley.rooms.results import Pool, Result, Tally, VetoedPart, VetoRecord
-from parley.rooms.submissions import CardSkipped
+from parley.rooms.submissions import BallotAccepted
 
 _AGAINST_BELOW = 2.25
 """The score under which a person is against something. A smaller distance from neutral may be only caution."""
@@ -245,7 +245,7 @@ class _Teller:
         A secret poll must not show what would win. Whoever skips a card leaves it to the others.
         """
         leading = _list_targets(None if self.config.is_secret else leader)
-        skipped = {each.person for each in self._submissions.select(CardSkipped)}
+        skipped = self._submissions.accepted_by
         issues, awaited = {issue.name: issue for issue in self.proposal.issues}, []
         for (name, id), people in unrated.items():
             for person in (each for each in people if each not in skipped):
@@ -307,10 +307,14 @@ class _Teller:
             return guesses
         if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
             scorers = {person for person, own in self.votes.items() if own.scores}
-            guesses += (
-                each for each in list_useful_ratings(contest.listed, ending.winner) if each.person not in scorers
-            )
+            useful = list_useful_ratings(contest.listed, ending.winner)
+            guesses += (each for each in useful if each.person not in scorers and not self._is_confirmed(each, contest))
         return guesses
+
+    def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
+        """Whether its person has seen it on their ballot and accepted that. Skipping a card confirms nothing."""
+        has_accepted = BallotAccepted(person=guess.person) in self._submissions.get_own(guess.person).values()
+        return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
 
 
 def _forget_event(ballot: Ballot, proposal: Proposal) -> Ballot:

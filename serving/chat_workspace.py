@@ -50,18 +50,19 @@ class ChatWorkspace:
         view = await self._load_room(person, room)
         state, history = view.build_state(), view.history
         listed, count = await load_listed_room(self._journal, state.room_id), history.published
-        outcome = state.headline
+        outcome = state.record.headline
         if count and count.result:
             outcome = f"{state_result(history, count.result, is_open=state.status == 'open')} {state.record.count}"
         outcome = " ".join([outcome, *(" ".join(x.lines) for x in state.record.sections if x.name == "notes")])
         if state.phase == "recount":
             outcome += " It is being counted again."
         ballot = count.counted.get(person) if count else None
-        options = {state.labels[x.option]: x for x in ballot.ratings if x.option in state.labels} if ballot else {}
+        labels = view.label_options()
+        options = {labels[x.option]: x for x in ballot.ratings if x.option in labels} if ballot else {}
         return ParticipantReport(
             _cite_room(f"“{state.question}”\n{await self._warn_if_superseded(listed)}{outcome}".strip(), listed),
             _split_by_issue(options, history, person),
-            voted_in_person=person in state.voted or (ballot is not None and ballot.own),
+            voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[_cite_room(text, listed) for text in _list_words(state)],
         )
 
@@ -172,10 +173,10 @@ def _list_words(state: RoomState) -> Iterator[str]:
     """What does not fit into a prompt is cut from the end."""
     sections = (f"{each.title}: {' '.join(each.lines)}" for each in state.record.sections)
     yield "\n".join([f"The room's record: {state.record.headline}", *sections])
-    if state.own and state.own.position and not state.own.is_posted:
-        yield f"Your position, which you have not sent: {state.own.position.text}"
-    if state.own and state.own.note:
-        yield f"Your confidential note to the mediator: {state.own.note}"
+    if state.you.debate and state.you.debate.position and not state.you.debate.is_posted:
+        yield f"Your position, which you have not sent: {state.you.debate.position.text}"
+    if state.you.debate and state.you.debate.note:
+        yield f"Your confidential note to the mediator: {state.you.debate.note}"
     for number, message in reversed(list(enumerate(state.conversation, 1))):
         if not message.is_withdrawn:
             yield f"Message {number}, a {message.kind} by {message.describe()}"

@@ -85,10 +85,11 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
             yield f"never ended: room {room}"
             continue
         state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
-        ballots = [each for uid in state.participants for each in api.get_room(room, person=uid).ballots]
-        yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in ballots))
+        ballots = list(filter(None, (api.get_room(room, person=uid).you.ballot for uid in state.people.participants)))
+        yield from _compare(f"ballot in {room} of", state.people.participants, (each.person for each in ballots))
         best = {each.person: max(each.ratings, key=lambda rating: rating.score) for each in ballots if each.own}
-        counted = [(person, state.labels[rating.option]) for person, rating in best.items()]
+        labels = {each.id: each.label for each in state.options}
+        counted = [(person, labels[rating.option]) for person, rating in best.items()]
         yield from _compare(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
         events = [each.json for each in api.stream_room_events(room) if each.kind == "submission"]
         voters = (each["person"] for each in events if each["kind"] == "vote")

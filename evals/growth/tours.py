@@ -107,6 +107,7 @@ def debate(team: Team) -> None:
     room = _open_poll(team)
     team.visit("get_room: open", id=room)
     team.visit("get_ballot", id=room)
+    team.visit("accept_ballot", id=room)
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)
     team.visit("send_position", id=room, text="Pizza is easy to share.")
@@ -132,7 +133,7 @@ def decision(team: Team) -> None:
     }
     opened = team.visit("open_room: with a time", **timed)
     room = opened["room_id"]
-    for name in ("get_record", "get_record_markdown", "get_room_calendar", "stream_room_events"):
+    for name in ("get_record_markdown", "get_room_calendar", "stream_room_events"):
         team.visit(name, id=room)
     team.visit("get_proposal_status", pid=opened["proposal_id"])
     team.visit("record_action", id=room, status="accepted")

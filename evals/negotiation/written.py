@@ -124,7 +124,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
         project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=PATIENCE_S
     )
     state = api.wait_for_result(opened.room_id)
-    cost = state.cost or Cost()
+    cost = state.you.cost or Cost()
     shown = state.model_dump_json() + api.http.get(f"/rooms/{opened.room_id}/events").raise_for_status().text
     api.change_room(opened.room_id, cancelled=True)  # frees the time for the other mode
     return RoomResult(

@@ -9,6 +9,9 @@ from parley.identity import new_transaction, room_address
 from parley.ports import Clock
 from parley.records import Value
 
+LINK_DAYS = 14
+"""How long an invitation link works by default."""
+
 
 class InvitationLink(Value):
     """A link that makes a member of a project or, with `room`, a guest of that room.
@@ -68,9 +71,17 @@ class LinkStore:
         """Return where a link leads or led, or None if the project has neither it nor anybody who came through it."""
         return await self._postgres.fetch_record(LinkTarget, "link_target", project=project, id=id)
 
-    async def list_arrivals(self, project: str, id: str) -> list[str]:
-        """List the UIDs of those who have a seat or a membership through a link, even a revoked one."""
-        return [person for (person,) in await self._postgres.fetch_all("link_arrivals", project=project, id=id)]
+    async def list_arrivals(self, project: str, id: str) -> list[tuple[str, str | None]]:
+        """List who came through a link, even a revoked one: their UID, and their room's ID or None for a member."""
+        rows = await self._postgres.fetch_all("link_arrivals", project=project, id=id)
+        return [(person, room) for person, room in rows]
+
+    async def move(self, room: str, to: str) -> None:
+        """Make a room's links, also expired ones, lead `to` another for at least `LINK_DAYS`. Safe to repeat."""
+        until = self._clock.now() + timedelta(days=LINK_DAYS)
+        await self._postgres.execute(
+            "move_invitation_links", stream=room_address(room), to=room_address(to), until=until
+        )
 
     async def restrict(self, project: str) -> None:
         """Revoke all links to a project, and make those to its rooms need approval."""
@@ -108,6 +119,10 @@ class SeatStore(PostgresStore):
         """Return the UIDs of a project's members and of the guests of one of its rooms."""
         rows = await self._postgres.fetch_all("room_readers", project=project, stream=room_address(room))
         return {person for (person,) in rows}
+
+    async def list_guests(self, room: str) -> dict[str, str]:
+        """Return the ID of the link by which each guest of a room came, by their UID."""
+        return dict(await self._postgres.fetch_all("room_guests", stream=room_address(room)))
 
     async def put_request(self, project: str, room: str, request: SeatRequest, organiser: str | None) -> None:
         """Store a request and notify the `organiser`, if there is one. Repeating it only replaces its vote."""

@@ -146,9 +146,12 @@ SELECT split_part(stream, '/', 2) FROM (
 WHERE project = %(project)s AND id = %(id)s LIMIT 1;
 
 -- name: link_arrivals
-SELECT person FROM project_member WHERE project = %(project)s AND link = %(id)s
+SELECT person, NULL FROM project_member WHERE project = %(project)s AND link = %(id)s
 UNION ALL
-SELECT person FROM link_seat WHERE project = %(project)s AND link = %(id)s;
+SELECT person, split_part(stream, '/', 2) FROM link_seat WHERE project = %(project)s AND link = %(id)s;
+
+-- name: move_invitation_links
+UPDATE invitation_link SET stream = %(to)s, expires_at = greatest(expires_at, %(until)s) WHERE stream = %(stream)s;
 
 -- name: drop_invitation_link
 DELETE FROM invitation_link WHERE project = %(project)s AND id = %(id)s;
@@ -157,6 +160,10 @@ DELETE FROM invitation_link WHERE project = %(project)s AND id = %(id)s;
 SELECT person FROM project_member WHERE project = %(project)s
 UNION
 SELECT person FROM link_seat WHERE project = %(project)s AND stream = %(stream)s;
+
+-- name: room_guests
+SELECT person, link FROM link_seat s
+WHERE stream = %(stream)s AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (s.project, s.person));
 
 -- name: put_seat_request
 INSERT INTO seat_request AS r (stream, person, project, link, vote, seen_version, transaction_id)

@@ -12,7 +12,7 @@ from parley.options import MEDIATED, Candidate
 from parley.rooms.outcomes import Turnout
 from parley.rooms.proposals import Proposal
 from parley.rooms.results import Result
-from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
+from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
 
 
 def get_turnout(history: RoomHistory) -> Turnout | None:
@@ -33,7 +33,9 @@ def count_turnout(
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
-    answered = len((_list_answered(history, record, result, votes) | _list_voted(result, votes)) & present)
+    answered = len(
+        (_list_answered(history, record, result, votes) | _list_voted(history, record, result, votes)) & present
+    )
     if config.expected is None or any(each.stays_open for each in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
     gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
@@ -44,7 +46,9 @@ def count_turnout(
 def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
     votes = _read_votes(history, history.current)
-    doubted = _list_voted(result, votes) - _list_answered(history, history.current, result, votes)
+    doubted = _list_voted(history, history.current, result, votes) - _list_answered(
+        history, history.current, result, votes
+    )
     return not doubted.isdisjoint(members)
 
 
@@ -53,9 +57,11 @@ def _read_votes(history: RoomHistory, record: RoundRecord) -> dict[str, OwnVote]
     return {person: OwnVote(person, submissions) for person in history.get_config(record).proposal.participants}
 
 
-def _list_voted(result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
-    """Return who has answered the current options in person."""
-    return {person for person, own in votes.items() if own.has_voted and not own.is_outdated} - set(result.awaited)
+def _list_voted(history: RoomHistory, record: RoundRecord, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
+    """Return who has answered the current options in person, with a vote or by accepting their twin's ballot."""
+    accepted = history.get_submissions(record).accepted_by
+    voted = {person for person, own in votes.items() if (own.has_voted or person in accepted) and not own.is_outdated}
+    return voted - set(result.awaited)
 
 
 def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> set[str]:
@@ -68,7 +74,6 @@ def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, vo
     in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
     possible = _list_possible_options(record, result)
     with_card = {question.person for question in result.interim_questions if question.kind == "rating"}
-    skipped = {each.person for each in submissions.select(CardSkipped)}
     answered = set[str]()
     for person in config.proposal.participants:
         own = votes[person]
@@ -78,7 +83,7 @@ def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, vo
             has_answered = not any(own.favours((part.issue, part.candidate)) for part in in_doubt.get(person, ()))
         else:
             knows_enough = person not in with_card and _knows_enough(record, person, possible, config.proposal)
-            has_answered = person not in in_doubt and (knows_enough or person in skipped)
+            has_answered = person not in in_doubt and (knows_enough or person in submissions.accepted_by)
         if has_answered:
             answered.add(person)
     return answered.difference(result.awaited)

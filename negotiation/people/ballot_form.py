@@ -197,7 +197,7 @@ def find_answer(score: float | None) -> BallotAnswer | None:
 
 
 def _suggest(rating: Rating | None) -> BallotAnswer | None:
-    """Never suggest a mere guess, nor accepting what may break a constraint, because an own vote overrides it."""
+    """Never suggest a mere guess, nor accepting what may break a limit: a person may copy it into their vote."""
     if rating is None or rating.predicted:
         return None
     if rating.veto or rating.score < REFUSED_BELOW:

@@ -1,6 +1,7 @@
 """The submissions that a round includes, and the conversion of votes and answers into submissions."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import override
 
 from negotiation.people.consent import ConsentLog
@@ -13,8 +14,8 @@ from parley.rooms.outcomes import Question, QuestionPart
 from parley.rooms.proposals import format_option
 from parley.rooms.submissions import (
     AttendanceChanged,
+    BallotAccepted,
     CandidateAnswer,
-    CardSkipped,
     ContextChanged,
     DeadlineChanged,
     GroupSizeChanged,
@@ -85,6 +86,11 @@ class Submissions(Mapping[str, Submission]):
         """Return whether a person has sent a position, even if they have withdrawn it."""
         return any(each.kind == "position" for each in self.get_own(person).values())
 
+    @cached_property
+    def accepted_by(self) -> set[str]:
+        """The IDs of those who have left the ratings to their twin."""
+        return {each.person for each in self.select(BallotAccepted)}
+
     @property
     def answered_questions(self) -> set[str]:
         """The IDs of the questions that have been answered. Leaving a room takes one's answers back."""
@@ -146,7 +152,7 @@ class BallotPaper:
         person, id = question.person, question.id
         match question.kind:
             case "rating":
-                return CardSkipped(person=person, question=id)
+                return BallotAccepted(person=person, question=id)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))
             case _:

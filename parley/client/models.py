@@ -733,6 +733,15 @@ class FindingOut(Model):
     detail: str
 
 
+class FollowUp(Model):
+    """What has become of a room's decision."""
+
+    actions: list[ActionOut]
+    """What was done about it, oldest first."""
+    superseded: str = ""
+    """Says if later decisions have replaced it. Not with `as_of`."""
+
+
 class GoldenFact(Model):
     """A test case: given only `question`, the twin must find the person's words in `said`."""
 
@@ -1282,6 +1291,8 @@ class OwnBallot(Model):
     """The mediator's proposal, if one stands."""
     version: int
     """How often the options have been edited. Send it back with the vote."""
+    answered_by: Literal["you", "twin"] | None = None
+    """`you` have voted or accepted this ballot, or your `twin` knows enough. Null: you are awaited."""
     secret: bool
     notice: str
     """Who will see the vote. Always show it."""
@@ -1743,6 +1754,8 @@ class PublicConfig(Model):
     names: dict[str, str]
     opened_by: str | None
     open_to_members: bool
+    from_message: str | None
+    is_secret: bool
     mode: Literal["deliberate", "poll"]
     rule: str
     seed: int
@@ -1757,7 +1770,6 @@ class PublicConfig(Model):
     model: str | None
     read_by: Literal["planner", "rules", "model"]
     unused: list[str]
-    redacted_from: str | None
 
 
 class PublicIneligible(Model):
@@ -2054,93 +2066,66 @@ class RoomOut(Model):
     understanding: Understanding
 
 
-class RoomState(Model):
-    """A room as the caller may see it."""
+class RoomPeople(Model):
+    """Who takes part in a room, by UID."""
 
-    room_id: str
-    proposal_id: str
-    project: str
-    status: Literal["draft", "open", "closed", "cancelled"]
-    phase: str
-    """The progress of the count. `done`: all input is counted, even if it is open."""
-    progress: str = ""
+    participants: list[str]
+    names: dict[str, str]
+    """Also of those who have left the room."""
+    optional: list[str]
+    """The participants who need not attend."""
+    removed: list[str]
+    """Who was removed without discarding any vetoes of theirs."""
+    voted: list[str]
+    """Who has voted in person. If votes are secret, at most you."""
+
+
+class RoomProgress(Model):
+    """How far a room has come, and what it waits for."""
+
+    text: str = ""
     """How far a running count has come, in a sentence."""
+    turnout: parley.rooms.outcomes.Turnout | None
+    """Null if the room does not wait for people."""
+    waiting_for: Literal["llm", "text"] | None
+    """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
     closes_at: datetime | None
     """The deadline, while the room waits for people or for the LLM."""
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
     """Why the room is closed, if it is."""
-    turnout: parley.rooms.outcomes.Turnout | None
-    """Null if the room does not wait for people."""
-    may_manage: bool = False
-    """You may edit, close and cancel the room."""
-    may_reopen: bool = False
-    """The room is closed, and your role lets you reopen it. So does a hard conflict."""
-    is_guest: bool = False
-    """You may read this room, but nothing else of its project."""
-    from_message: str | None = None
-    """The ID of the message that became this question."""
+    rounds: list[RoundSummary]
+    """The results so far, oldest first."""
+
+
+class RoomState(Model):
+    """A room as the caller may see it."""
+
+    room_id: str
+    project: str
     question: str
-    participants: list[str]
-    names: dict[str, str] = Field(default_factory=dict)
-    """Names by UID, also of those who have left the room."""
-    optional: list[str] = Field(default_factory=list)
-    """The participants who need not attend."""
-    removed: list[str] = Field(default_factory=list)
-    """Who was removed without discarding any vetoes of theirs."""
-    voted: list[str] = Field(default_factory=list)
-    """Who has voted in person. In a secret poll, at most you."""
-    secret: bool
-    """A secret poll. Until it closes, it has no new result or totals."""
-    headline: str
-    """That of the record: what was decided, or what leads and what it waits for."""
-    record: DecisionRecord
-    sequel: str = ""
-    """Says if later decisions have superseded the result. Not with `as_of`."""
-    grid: VoteGrid | None
-    """The votes cast by hand, for the participants of a public poll."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
-    config: PublicConfig
-    config_hash: str
-    options: list[parley.options.Option]
-    ballots: list[PublicBallot]
-    """Only your own, once it is counted."""
-    totals: list[OptionTotal] = Field(default_factory=list)
-    """Coarse totals over all ballots."""
-    conversation: list[PublicMessage]
-    """Positions, replies and comments, oldest first."""
-    own: OwnPart | None
-    """Null unless you take part, and the room has a debate."""
-    passes_left: int
-    """How many more passes participants can start. The organiser has no limit."""
-    result: PublicResult | None
+    status: Literal["draft", "open", "closed", "cancelled"]
+    phase: str
+    """The progress of the count. `done`: all input is counted, even if it is open."""
     winner: str | None
     """The winning option's label, or null if there is none."""
-    labels: dict[str, str]
-    """Labels by option ID."""
-    timeline: list[RoomStep]
-    """When things happened, oldest first."""
-    understanding: Understanding
-    round: int
-    """The number of the round shown, which is that of the latest result."""
-    history: list[RoundSummary]
-    actions: list[ActionOut]
-    """What was done about the decision, oldest first."""
-    review: PlanReview | None = None
+    record: DecisionRecord
+    result: PublicResult | None
+    review: PlanReview | None
     """The findings by item, if the room is about a plan."""
-    cost: parley.cost.PricedCost | None = None
-    """The LLM usage of all rounds, for those who manage the room."""
-    waiting_for: Literal["llm", "text"] | None = None
-    """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
-
-
-class RoomStep(Model):
-    """When an event of a room occurred."""
-
-    kind: str
-    """The event's name in the room's event stream."""
-    round: int
-    """The round, from 1."""
-    at: datetime
+    conversation: list[PublicMessage]
+    """Positions, replies and comments, oldest first."""
+    grid: VoteGrid | None
+    """The votes cast by hand, unless they are secret."""
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    options: list[parley.options.Option]
+    totals: list[OptionTotal]
+    """Coarse totals over all ballots."""
+    understanding: Understanding
+    config: PublicConfig
+    people: RoomPeople
+    progress: RoomProgress
+    follow_up: FollowUp
+    you: YourPart
 
 
 class RoomSummary(Model):
@@ -2608,3 +2593,22 @@ class YesNoIssue(Model):
     goal: Literal["take", "give_up"] = "take"
     subject: parley.options.Candidate
     kind: Literal["yes_no"] = "yes_no"
+
+
+class YourPart(Model):
+    """What only the caller is shown of a room, and what they may do there."""
+
+    ballot: PublicBallot | None
+    """Yours, once it is counted."""
+    debate: OwnPart | None
+    """Null unless you take part, and the room has a debate."""
+    passes_left: int
+    """How many more passes participants can start. The organiser has no limit."""
+    is_guest: bool
+    """You may read this room, but nothing else of its project."""
+    may_manage: bool = False
+    """You may edit, close and cancel the room."""
+    may_reopen: bool = False
+    """The room is closed, and your role lets you reopen it. So does a hard conflict."""
+    cost: parley.cost.PricedCost | None = None
+    """The room's LLM usage, if you manage it."""

@@ -491,6 +491,13 @@ class Operations:
         /rooms/{id}/votes/{uid}.
         """
 
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept")
+    def accept_ballot(self, id: str, uid: str) -> models.SubmissionOut:
+        """Let your twin's ballot stand as your answer, while the room is open. Safe to repeat.
+
+        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards.
+        """
+
     @operation("PUT", "/projects/{id}")
     def put_project(
         self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
@@ -781,6 +788,7 @@ class Operations:
         confirm: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
+        follows: str | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
@@ -812,6 +820,7 @@ class Operations:
         confirm: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
+        follows: str | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
@@ -859,10 +868,6 @@ class Operations:
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
-
-    @operation("GET", "/rooms/{id}/record")
-    def get_record(self, id: str) -> models.DecisionRecord:
-        """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
 
     @operation("GET", "/rooms/{id}/record.md")
     def get_record_markdown(self, id: str) -> str:

@@ -144,8 +144,8 @@ class RoomConfig(RoomTerms):
     def poll_notice(self) -> str:
         """What a voter is told about who will see their vote."""
         if self.is_secret:
-            return "This poll is secret: your vote is not shown to anybody, and the result appears when it closes."
-        return "This poll is public: everybody in it sees your name and the answers that you send."
+            return "Votes are secret: yours is not shown to anybody, and the result appears when the room closes."
+        return "Votes are public: everybody in the room sees your name and what you mark."
 
     @property
     def opened_by(self) -> str | None:

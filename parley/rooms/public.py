@@ -363,6 +363,8 @@ class PublicConfig(Public):
     opened_by: str | None
     open_to_members: bool
 
+    from_message: str | None
+    is_secret: bool
     mode: Mode
     rule: Rule
     seed: int
@@ -379,7 +381,6 @@ class PublicConfig(Public):
     model: str | None
     read_by: ReadBy
     unused: tuple[str, ...]
-    redacted_from: str | None
 
 
 class Frame(Public):

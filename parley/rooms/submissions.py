@@ -79,10 +79,17 @@ class CandidateAnswer(RoomAnswer):
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 
-class CardSkipped(RoomAnswer):
-    """The person leaves the ratings to their twin, and gets no further card in this room."""
+class BallotAccepted(RoomAnswer):
+    """The person leaves the ratings to their twin, and gets no further card in this room.
 
-    about: Literal["card"] = "card"
+    It counts as their answer, but is no vote: the ballot stays sealed, with all its vetoes and doubts.
+
+    Attributes:
+        question: The ID of the card that they skipped, if any.
+    """
+
+    about: Literal["ballot"] = "ballot"
+    question: str = ""
 
 
 class NoteCorrected(Value):
@@ -237,7 +244,7 @@ class RoomCancelled(_AboutRoom):
 
 type Submission = Annotated[
     Vote
-    | Annotated[CandidateAnswer | CardSkipped, Field(discriminator="about")]
+    | Annotated[CandidateAnswer | BallotAccepted, Field(discriminator="about")]
     | Message
     | Withdrawal
     | NoteCorrected

@@ -224,7 +224,7 @@ class _StoryRun:
         self._wait_for_stores()
         winner = room.result.winner.id if room.result and room.result.winner else ""
         for person in self.story.people:
-            votes = self.client.get_proposal_status(room.proposal_id, person=person.id).votes
+            votes = self.client.get_proposal_status(room.config.proposal.id, person=person.id).votes
             self.problems += check_vote(person, votes, self.client.get_room(room.room_id, person=person.id))
             for vote in votes:
                 self.narrator.print_row(f"{person.name}'s twin", _describe_vote(vote, winner), person.id)
@@ -274,6 +274,6 @@ def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Ite
 
 def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -> Iterator[str]:
     """Check that the graph has a person's ballot, once. Both must have been read as that person."""
-    counted = [{rating.option: rating.score for rating in ballot.ratings} for ballot in room.ballots]
-    if not counted or [vote.scores for vote in votes] != counted:
+    ballot = room.you.ballot
+    if ballot is None or [vote.scores for vote in votes] != [{each.option: each.score for each in ballot.ratings}]:
         yield f"The graph does not have {person.name}'s ballot as it was counted."

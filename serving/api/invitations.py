@@ -6,7 +6,7 @@ from typing import Annotated
 import segno
 from pydantic import ConfigDict, Field
 
-from memory.accounts.links import InvitationLink
+from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotProposal, BallotSection
 from negotiation.people.submissions import check_can_join, has_expected_size
@@ -44,7 +44,7 @@ class LinkIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"days": 14}]})
     room: RoomId | None = Field(None, description="Whoever joins becomes a guest of this room, and not a member.")
-    days: float = Field(14, gt=0, le=90, description="How long the link works.")
+    days: float = Field(LINK_DAYS, gt=0, le=90, description="How long the link works.")
 
 
 class ScannableLink(Schema):
@@ -150,14 +150,14 @@ async def revoke_link(
     await services.links.revoke(id, link)
     if not remove_people:
         return
-    for person in await services.links.list_arrivals(id, link):
+    for person, room in await services.links.list_arrivals(id, link):
         if person == access.caller.person:
             continue
         removal = Removed(person=person, discards_vetoes=discard)
-        if target.room is None:
+        if room is None:
             await remove_from_project(id, removal, services)
         else:
-            await vacate_seat(removal, await load_history(target.room, services), services)
+            await vacate_seat(removal, await load_history(room, services), services)
     await services.links.drop_seats(id, link)
     await services.sessions.end_invited(id, link=link)
 

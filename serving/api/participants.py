@@ -9,6 +9,7 @@ from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
+from negotiation.outcomes.turnout import list_answered
 from negotiation.people.ballot_form import (
     BallotForm,
     BallotProposal,
@@ -26,7 +27,7 @@ from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message
 from parley.rooms.proposals import format_option
-from parley.rooms.submissions import AttendanceChanged, Joined, Left, Removed, RoomCancelled, Vote
+from parley.rooms.submissions import AttendanceChanged, BallotAccepted, Joined, Left, Removed, RoomCancelled, Vote
 from serving.api.choices import predict_ratings
 from serving.api.operation import operation, route
 from serving.api.privacy import OwnRating, OwnVeto, list_own_ratings, list_own_vetoes
@@ -36,6 +37,7 @@ from serving.api.rooms import load_history, load_own_room, load_room_events
 from serving.api.schema import Schema, Uid
 from serving.api.submissions import (
     SeatsTaken,
+    SubmissionOut,
     VoteIn,
     append_join,
     build_ballot_form,
@@ -61,6 +63,10 @@ class OwnBallot(Schema):
     sections: list[BallotSection]
     proposal: BallotProposal | None = Field(None, description="The mediator's proposal, if one stands.")
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
+    answered_by: Literal["you", "twin"] | None = Field(
+        None,
+        description="`you` have voted or accepted this ballot, or your `twin` knows enough. Null: you are awaited.",
+    )
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")
     ratings: list[OwnRating] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
@@ -254,11 +260,31 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     config, sections = view.history.get_config(), await fill_ballot(view.history, uid, services)
     version = view.history.get_submissions().version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
-    ballot.proposal = fill_proposal(view.history, uid)
+    ballot.proposal, ballot.answered_by = fill_proposal(view.history, uid), _find_who_answered(view.history, uid)
     if reasons:
         ballot.ratings = await list_own_ratings(view, uid, services)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
     return ballot
+
+
+def _find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twin"] | None:
+    submissions, count = history.get_submissions(), history.last_count
+    if person in submissions.accepted_by or OwnVote(person, submissions).has_voted:
+        return "you"
+    return "twin" if count.result and person in list_answered(history, count, count.result) else None
+
+
+@route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])
+@operation(is_self("uid") & in_room("id"))
+async def accept_ballot(services: Services, access: Access, id: Uid, uid: Uid) -> SubmissionOut:
+    """Let your twin's ballot stand as your answer, while the room is open. Safe to repeat.
+
+    The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards.
+    """
+    history = (await load_own_room(uid, id, services)).history
+    if history.status != "open":
+        raise RequestError("The room is not open.", 409, "It does not wait for your answer.")
+    return await submit(BallotAccepted(person=uid), history, services)
 
 
 async def fill_ballot(history: RoomHistory, person: str | None, services: Services) -> list[BallotSection]:

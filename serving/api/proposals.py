@@ -89,6 +89,7 @@ async def get_proposal_status(
     if voter := person or access.caller.person:
         group, source = project_group(asked.project), ontology.twin(voter, voter)
         facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
+    labels = view.label_options()
     return ProposalStatus(
         proposal_id=pid,
         room_id=asked.room,
@@ -97,7 +98,7 @@ async def get_proposal_status(
         provisional=state.result is not None and state.result.provisional,
         best_guess=state.result is not None and state.result.best_guess,
         as_of=at,
-        votes=[_present_vote(fact, state.labels) for fact in facts],
+        votes=[_present_vote(fact, labels) for fact in facts],
         winner=state.winner,
     )
 

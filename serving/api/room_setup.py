@@ -150,7 +150,7 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
     known = {person.uid: person for person in people}
     if unknown := [uid for uid in request.participants if uid not in known]:
         raise RequestError(f"Unknown person: {unknown[0]}.", 404, f"Create them first: PUT /people/{unknown[0]}")
-    if non_members := [uid for uid in request.participants if uid not in project.members]:
+    if non_members := [uid for uid in request.participants if uid not in (*project.members, *request.guests)]:
         raise RequestError(
             f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
         )
@@ -160,7 +160,7 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
     description = await services.context.store.get_description(project.id)
     return RoomEnvironment(
         room=room,
-        names={uid: known[uid].name for uid in project.members if uid in known},
+        names={uid: known[uid].name for uid in (*project.members, *request.guests) if uid in known},
         asked_at=adapters.clock.now(),
         timezone=mode(zones),
         context=(*notes, description, project.title) if description else (*notes, project.title),

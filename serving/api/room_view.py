@@ -66,14 +66,6 @@ class RoundSummary(Schema):
     closed_by: CloseReason | None = Field(description="Set if it closed the room. The last such round is the decision.")
 
 
-class RoomStep(Schema):
-    """When an event of a room occurred."""
-
-    kind: str = Field(description="The event's name in the room's event stream.")
-    round: int = Field(description="The round, from 1.")
-    at: datetime
-
-
 class ActionIn(Schema):
     """What was done about a decision."""
 
@@ -89,58 +81,73 @@ class ActionOut(ActionIn):
     at: datetime
 
 
-class RoomState(Schema):
-    """A room as the caller may see it."""
+class RoomProgress(Schema):
+    """How far a room has come, and what it waits for."""
 
-    room_id: RoomId
-    proposal_id: str
-    project: ProjectId
-    status: RoomStatus
-    phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
-    progress: str = Field(default="", description="How far a running count has come, in a sentence.")
+    text: str = Field(default="", description="How far a running count has come, in a sentence.")
+    turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
+    waiting_for: Awaited | None = Field(
+        description="It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."
+    )
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
-    turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
+    rounds: list[RoundSummary] = Field(description="The results so far, oldest first.")
+
+
+class RoomPeople(Schema):
+    """Who takes part in a room, by UID."""
+
+    participants: list[PersonId]
+    names: dict[str, str] = Field(description="Also of those who have left the room.")
+    optional: list[str] = Field(description="The participants who need not attend.")
+    removed: list[str] = Field(description="Who was removed without discarding any vetoes of theirs.")
+    voted: list[str] = Field(description="Who has voted in person. If votes are secret, at most you.")
+
+
+class YourPart(Schema):
+    """What only the caller is shown of a room, and what they may do there."""
+
+    ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
+    debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
+    passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
+    is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
     may_reopen: bool = Field(
         default=False, description="The room is closed, and your role lets you reopen it. So does a hard conflict."
     )
-    is_guest: bool = Field(False, description="You may read this room, but nothing else of its project.")
-    from_message: str | None = Field(default=None, description="The ID of the message that became this question.")
+    cost: PricedCost | None = Field(default=None, description="The room's LLM usage, if you manage it.")
+
+
+class FollowUp(Schema):
+    """What has become of a room's decision."""
+
+    actions: list[ActionOut] = Field(description="What was done about it, oldest first.")
+    superseded: str = Field(default="", description="Says if later decisions have replaced it. Not with `as_of`.")
+
+
+class RoomState(Schema):
+    """A room as the caller may see it."""
+
+    room_id: RoomId
+    project: ProjectId
     question: str
-    participants: list[PersonId]
-    names: dict[str, str] = Field(default={}, description="Names by UID, also of those who have left the room.")
-    optional: list[str] = Field(default=[], description="The participants who need not attend.")
-    removed: list[str] = Field(default=[], description="Who was removed without discarding any vetoes of theirs.")
-    voted: list[str] = Field(default=[], description="Who has voted in person. In a secret poll, at most you.")
-    secret: bool = Field(description="A secret poll. Until it closes, it has no new result or totals.")
-    headline: str = Field(description="That of the record: what was decided, or what leads and what it waits for.")
-    record: DecisionRecord
-    sequel: str = Field(default="", description="Says if later decisions have superseded the result. Not with `as_of`.")
-    grid: VoteGrid | None = Field(description="The votes cast by hand, for the participants of a public poll.")
-    issues: list[Issue]
-    config: PublicConfig
-    config_hash: str
-    options: list[Option]
-    ballots: list[PublicBallot] = Field(description="Only your own, once it is counted.")
-    totals: list[OptionTotal] = Field([], description="Coarse totals over all ballots.")
-    conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
-    own: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
-    passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
-    result: PublicResult | None
+    status: RoomStatus
+    phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
-    labels: dict[str, str] = Field(description="Labels by option ID.")
-    timeline: list[RoomStep] = Field(description="When things happened, oldest first.")
+    record: DecisionRecord
+    result: PublicResult | None
+    review: PlanReview | None = Field(description="The findings by item, if the room is about a plan.")
+    conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
+    grid: VoteGrid | None = Field(description="The votes cast by hand, unless they are secret.")
+    issues: list[Issue]
+    options: list[Option]
+    totals: list[OptionTotal] = Field(description="Coarse totals over all ballots.")
     understanding: Understanding
-    round: int = Field(description="The number of the round shown, which is that of the latest result.")
-    history: list[RoundSummary]
-    actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
-    review: PlanReview | None = Field(None, description="The findings by item, if the room is about a plan.")
-    cost: PricedCost | None = Field(None, description="The LLM usage of all rounds, for those who manage the room.")
-    waiting_for: Awaited | None = Field(
-        None,
-        description="It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`.",
-    )
+    config: PublicConfig
+    people: RoomPeople
+    progress: RoomProgress
+    follow_up: FollowUp
+    you: YourPart
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
@@ -193,49 +200,52 @@ class RoomView:
         """Return the room as it stands, with its last result."""
         history, shown, record = self.history, self.shown, self.build_record()
         config, latest = history.get_config(shown.round), history.get_config()
-        proposal, result, ballot = config.proposal, shown.result, shown.find_own_ballot()
+        proposal, result = config.proposal, shown.result
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
         return RoomState(
             room_id=proposal.room,
-            proposal_id=proposal.id,
             project=proposal.project,
-            status=history.status,
-            from_message=latest.from_message,
-            phase=history.phase,
-            closes_at=find_deadline(history),
-            closed_by=history.closed_by,
-            turnout=get_turnout(history),
-            waiting_for=history.waiting_for,
-            is_guest=self.reader.is_guest,
             question=proposal.question,
-            participants=list(latest.proposal.participants),
-            removed=list(latest.removed),
-            optional=list(latest.optional),
-            names=dict(latest.names),
-            voted=sorted({vote.person for vote in votes}.intersection(latest.proposal.participants)),
-            secret=config.is_secret,
-            config=PublicConfig.pick(shown.restrict_config(config)),
-            config_hash=config.hash,
-            understanding=describe_understanding(shown.restrict_config(latest)),
-            issues=shown.list_issues(),
-            options=shown.options,
-            labels={each.id: format_option(each, proposal.issues) for each in shown.options},
-            conversation=shown.list_messages(),
-            own=shown.find_own_part(),
-            passes_left=history.debate.passes_left if config.has_debate else 0,
-            ballots=[ballot] if ballot else [],
-            grid=shown.votes.build_grid() if shown.shows_votes else None,
-            totals=shown.list_totals(),
-            headline=record.headline,
+            status=history.status,
+            phase=history.phase,
+            winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
             record=record,
             result=result,
-            winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
             review=build_review(shown, record),
-            round=shown.round.number,
-            history=list(self._summarise_rounds()),
-            timeline=[self._build_step(name, stored) for name, stored in self.list_observable()],
-            actions=list_actions(self.events),
+            conversation=shown.list_messages(),
+            grid=shown.votes.build_grid() if shown.shows_votes else None,
+            issues=shown.list_issues(),
+            options=shown.options,
+            totals=shown.list_totals(),
+            understanding=describe_understanding(shown.restrict_config(latest)),
+            config=PublicConfig.pick(shown.restrict_config(config)),
+            people=RoomPeople(
+                participants=list(latest.proposal.participants),
+                names=dict(latest.names),
+                optional=list(latest.optional),
+                removed=list(latest.removed),
+                voted=sorted({vote.person for vote in votes}.intersection(latest.proposal.participants)),
+            ),
+            progress=RoomProgress(
+                turnout=get_turnout(history),
+                waiting_for=history.waiting_for,
+                closes_at=find_deadline(history),
+                closed_by=history.closed_by,
+                rounds=list(self._summarise_rounds()),
+            ),
+            follow_up=FollowUp(actions=list_actions(self.events)),
+            you=YourPart(
+                ballot=shown.find_own_ballot(),
+                debate=shown.find_own_part(),
+                passes_left=history.debate.passes_left if config.has_debate else 0,
+                is_guest=self.reader.is_guest,
+            ),
         )
+
+    def label_options(self) -> dict[str, str]:
+        """Return the labels of the options that the reader sees, by ID. They name the task that a person takes."""
+        issues = self.history.get_config(self.shown.round).proposal.issues
+        return {each.id: format_option(each, issues) for each in self.shown.options}
 
     def list_observable(self) -> list[tuple[str, StoredEvent]]:
         """Return the events of which readers may know, each under its name in the stream.
@@ -294,9 +304,6 @@ class RoomView:
     @cached_property
     def _conversation(self) -> dict[str, PublicMessage]:
         return {each.id: each for each in self.shown.list_messages()}
-
-    def _build_step(self, name: str, stored: StoredEvent) -> RoomStep:
-        return RoomStep(kind=name, round=self.history.find_record(stored.version).number, at=stored.occurred_at)
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         issues = self.history.get_config(self.shown.round).proposal.issues

@@ -2,7 +2,7 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
+from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Mapping
 from contextlib import aclosing
 from dataclasses import replace
 from datetime import datetime
@@ -14,7 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from actors.twin import Twin
 from memory.journal.listings import RoomTask
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import build_opening
+from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lifecycle import has_begun
 from negotiation.outcomes.conflicts import find_conflict
 from negotiation.parsing.given import MAX_ISSUES
@@ -34,7 +34,7 @@ from parley.options import Goal
 from parley.posts import build_question_events
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
-from parley.rooms.public import DecisionRecord
+from parley.rooms.proposals import Proposal
 from parley.rooms.results import Rule
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
@@ -62,6 +62,11 @@ GOAL_DESCRIPTION = "`give_up` drops the least-liked option. `take` chooses the b
 
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
 ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's ballot and note.")]
+_MAY_ASK = (
+    in_project("body.project")
+    & if_present(shares_project, "body.participants")
+    & if_present(manages_room, "body.follows")
+)
 _PROGRESS = {
     "positions": "The twins are writing their positions",
     "debate": "The twins are debating",
@@ -87,6 +92,11 @@ class _RoomQuestion(RoomTerms):
     question: FreeText = Field(min_length=3, max_length=2_000)
     participants: list[PersonId] = Field(
         default_factory=list, min_length=1, max_length=MAX_PARTICIPANTS, description="Defaults to all members."
+    )
+    follows: RoomId | None = Field(
+        None,
+        description="Instead of `participants`: ask the people of this room, its guests too. You must manage it. "
+        "Its invitation links then lead to the new room, and work for at least 14 more days.",
     )
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
@@ -206,29 +216,30 @@ async def require_may_reopen(history: RoomHistory, access: Access, services: Ser
 
 
 @route("POST /rooms", status=202, errors=[400, 404], core=True)
-@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+@operation(_MAY_ASK, limit="rooms")
 async def open_room(services: Services, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
     """Open a room in which the twins of project members decide a question. Returns immediately.
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    config = await create_room(body, partial(_configure, body, services, access), services, access, idempotency_key)
+    guests = await services.seats.list_guests(body.follows) if body.follows else {}
+    configure = partial(_configure, body, guests, services, access)
+    config = await create_room(body, configure, services, access, idempotency_key, guests)
+    if body.follows:
+        await services.links.move(body.follows, config.proposal.room)
     understanding = describe_understanding(config)
     return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
 
 @route("POST /rooms/preview", errors=[400, 404])
-@operation(
-    (in_project("body.project") & if_present(shares_project, "body.participants"))
-    | (is_self("body.participants") & is_omitted("body.project")),
-    limit="rooms",
-)
+@operation(_MAY_ASK | (is_self("body.participants") & is_omitted("body.project")), limit="rooms")
 async def preview_room(services: Services, access: Access, body: PreviewIn) -> PreviewOut:
     """Show how a question would be understood, without opening a room or asking any twin."""
     if body.project is None:
         config = await _configure_without_project(services, body)
     else:
-        config = await _configure(body, services, access, "preview")
+        guests = await services.seats.list_guests(body.follows) if body.follows else {}
+        config = await _configure(body, guests, services, access, "preview")
     return PreviewOut(
         title=config.title,
         asked_at=config.proposal.asked_at,
@@ -237,13 +248,31 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
     )
 
 
-async def _configure(body: RoomIn | PreviewIn, services: Services, access: Access, room: str) -> RoomConfig:
+async def _configure(
+    body: RoomIn | PreviewIn, guests: Collection[str], services: Services, access: Access, room: str
+) -> RoomConfig:
     """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
-    fields = body.model_dump(exclude={"issues", "rules", "participants"})
+    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
-    request = RoomRequest(**fields, participants=tuple(people), rules=body.rules, issues=tuple(body.issues or ()))
+    if body.follows:
+        earlier = await _load_followed(body.follows, body, services)
+        people = [person for person in earlier.participants if person in people or person in guests]
+        fields["admits_guests"] |= earlier.admits_guests
+    request = RoomRequest(
+        **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())
+    )
     awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
     return await configure_room(room, request if awaits_others else require_group(request), services)
+
+
+async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> Proposal:
+    """Return the question of the `room` that a request follows. Raises RequestError (404, 422)."""
+    asked = (await load_history(room, services)).get_config().proposal
+    if asked.project != body.project:
+        raise RequestError("That room belongs to another project.", 422, f"Give the project {asked.project!r}.")
+    if body.participants:
+        raise RequestError("`follows` says who is asked.", 422, "Leave `participants` out.")
+    return asked
 
 
 async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
@@ -261,6 +290,7 @@ async def create_room(
     services: Services,
     access: Access,
     key: str | None,
+    guests: Mapping[str, str] | None = None,
 ) -> RoomConfig:
     """Journal and start a room, once per idempotency key and body.
 
@@ -268,6 +298,7 @@ async def create_room(
         body: The request's body. With `key` and the caller, it determines the room's ID.
         configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
         key: The idempotency key. None always opens a new room.
+        guests: For each participant who is no member, the ID of the link by which they came.
     """
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     transaction = new_transaction()
@@ -280,9 +311,8 @@ async def create_room(
                 config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
             else:
                 config = config.replace(opener=identify_caller(access.caller))
-            stored = await services.adapters.journal.append(
-                [build_opening(config), *build_question_events(config)], transaction
-            )
+            events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
+            stored = await services.adapters.journal.append(events, transaction)
         await services.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
 
@@ -307,19 +337,21 @@ async def get_room(
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
     state = view.build_state()
-    state.may_manage = await access.manages_room(id)
-    if state.may_manage:
+    state.you.may_manage = await access.manages_room(id)
+    if state.you.may_manage:
         cost = await services.adapters.ledger.get_room_cost(id)
-        state.cost = cost if access.caller.owner else cost.round_up()
-    state.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
+        state.you.cost = cost if access.caller.owner else cost.round_up()
+    state.you.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
     if not as_of:
         if state.status == "closed":
-            state.sequel = await services.adapters.decisions.describe_sequel(
-                view.history.get_config().proposal, with_quotes=not state.is_guest
+            state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
+                view.history.get_config().proposal, with_quotes=not state.you.is_guest
             )
         if not view.history.is_settled:
             is_slow = (await services.adapters.llm.read_state()).status in ("limited", "down")
-            state.progress = _PROGRESS.get(state.phase, "Counting") + ("; waiting for the LLM." if is_slow else ".")
+            state.progress.text = _PROGRESS.get(state.phase, "Counting") + (
+                "; waiting for the LLM." if is_slow else "."
+            )
     return state
 
 
@@ -447,18 +479,11 @@ async def list_room_tasks(
     return await services.receipts.list_tasks([each.id for each in await access.list_projects()], **filters)
 
 
-@route("GET /rooms/{id}/record", errors=[404])
-@operation(in_room("id"))
-async def get_record(services: Services, access: Access, id: Uid) -> DecisionRecord:
-    """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
-    return (await load_room(id, services, access)).build_record()
-
-
 @route("GET /rooms/{id}/record.md", errors=[404])
 @operation(in_room("id"))
 async def get_record_markdown(services: Services, access: Access, id: Uid) -> str:
     """Get a room's decision record as Markdown."""
-    return format_markdown(await get_record(services, access, id))
+    return format_markdown((await load_room(id, services, access)).build_record())
 
 
 @route("GET /projects/{id}/rooms", errors=[404])

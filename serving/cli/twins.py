@@ -150,7 +150,7 @@ def decide(
                 room = open_room()
         print(f"Room: {build_page_link(client, f'rooms/{room.room_id}')}", file=sys.stderr)
         room = _wait_for_count(client, room.room_id)
-    report(as_json, room, *_describe_room(room), *describe_costs(room.cost))
+    report(as_json, room, *_describe_room(room), *describe_costs(room.you.cost))
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
@@ -168,10 +168,10 @@ def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
     """Wait for as long as the room counts. If that takes a while, its progress goes to stderr."""
     shown = ""
     try:
-        while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress:
-            if room.progress != shown:
-                print(room.progress, file=sys.stderr)
-                shown = room.progress
+        while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress.text:
+            if room.progress.text != shown:
+                print(room.progress.text, file=sys.stderr)
+                shown = room.progress.text
     except KeyboardInterrupt:
         print("\nThe room goes on counting. Open its link to see the result.", file=sys.stderr)
         raise
@@ -186,5 +186,5 @@ def _describe_room(room: "models.RoomState") -> Iterator[str]:
         yield from (f"- {line}" for line in section.lines)
     for warning in room.understanding.decisions:
         yield warning.text
-    if room.closes_at:
-        yield f"The room is open until {room.closes_at.astimezone():%Y-%m-%d %H:%M %Z}."
+    if room.progress.closes_at:
+        yield f"The room is open until {room.progress.closes_at.astimezone():%Y-%m-%d %H:%M %Z}."

@@ -320,7 +320,7 @@ async def _load_task(room: str, call: ToolCall) -> Task:
         _explain_wait(task, state)
     elif state.result:
         parts = [new_data_part(report_room(state)), new_text_part(_describe_result(state))]
-        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name="result", parts=parts))
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.result.round}", name="result", parts=parts))
     return task
 
 
@@ -353,8 +353,8 @@ def _explain_wait(task: Task, state: RoomState) -> None:
     text = ""
     if state.status == "draft":
         text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
-    elif state.waiting_for:
-        text = state.headline
+    elif state.progress.waiting_for:
+        text = state.record.headline
     if text:
         message = Message(
             message_id=derive_id("message", task.id, text).hex,

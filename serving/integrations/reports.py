@@ -56,9 +56,9 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
     report = {
         "room_id": state.room_id,
         "question": state.question,
-        "status": "counting" if state.progress else state.status,
-        "closes_at": state.closes_at and state.closes_at.isoformat(),
-        "result": f"{state.record.headline} {state.record.count} {state.sequel}".strip(),
+        "status": "counting" if state.progress.text else state.status,
+        "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
+        "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
         "record": [{"title": each.title, "lines": list(each.lines)} for each in state.record.sections],
         "votes": state.grid and [_describe_votes(row, state) for row in state.grid.rows if row.votes],
         "conversation": [each.describe() for each in state.conversation[-_MAX_MESSAGES:]],
@@ -119,7 +119,7 @@ def _report_ballot(ballot: OwnBallot) -> Json:
 
 
 def _describe_votes(row: GridRow, state: RoomState) -> str:
-    votes = [f"{state.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
+    votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
     return f"{row.label}: {', '.join(votes)}"
 
 

@@ -55,7 +55,7 @@ class _Vote(Schema):
 async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
     state = await rooms.get_room(services, access, id, person=person, wait_s=_WAIT_S)
     voter = person or access.caller.person
-    if voter and voter in state.participants and (state.status == "open" or state.may_reopen):
+    if voter and voter in state.people.participants and (state.status == "open" or state.you.may_reopen):
         return reports.report_room(state, await participants.get_ballot(services, access, id, voter))
     return reports.report_room(state)
 

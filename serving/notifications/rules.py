@@ -12,7 +12,16 @@ from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.rooms.outcomes import Outcome
-from parley.rooms.submissions import CardSkipped, DeadlineChanged, IssuesReviewed, Joined, Left, Removed, Reopened, Vote
+from parley.rooms.submissions import (
+    BallotAccepted,
+    DeadlineChanged,
+    IssuesReviewed,
+    Joined,
+    Left,
+    Removed,
+    Reopened,
+    Vote,
+)
 
 _LACKS_INPUT: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum", "incomplete"})
 _REMINDER_SHARE = 0.25
@@ -65,7 +74,7 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
     reopeners = {each.person for each in history.list_since_closing(Reopened)}
     reopened = _find_latest(history, Reopened) if any(map(_is_announced, history.closings)) else 0
     # After a card, the next count closes the room again.
-    is_brief = history.list_since_closing(CardSkipped) or any(vote.card for vote in history.list_since_closing(Vote))
+    is_brief = history.list_since_closing(BallotAccepted) or any(vote.card for vote in history.list_since_closing(Vote))
     if is_brief and reopened and not config.wait_for_people:
         return
     for person in _list_readers(history):

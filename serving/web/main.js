@@ -6,7 +6,7 @@ import { accountView } from "./account/account.js";
 import { completeSignIn, isSignedIn, loadSession } from "./account/session.js";
 import { signInView } from "./account/sign-in.js";
 import { welcomeView } from "./account/welcome.js";
-import { askView } from "./question/ask.js";
+import { askAgainView, askView } from "./question/ask.js";
 import { joinView } from "./invitations/join.js";
 import { Problem } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
@@ -43,6 +43,7 @@ const VIEWS = new Map([
     { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
   ],
   ["ask", { draw: askView, under: "projects" }],
+  ["ask-again", { draw: askAgainView, under: "projects" }],
   ["join", { draw: joinView, isPublic: true }],
   ["sign-in", { draw: signInView, isPublic: true }],
   ["rooms", { draw: roomView, under: "projects" }],

@@ -21,8 +21,8 @@ declare global {
     signal: AbortSignal;
   }
 
-  /** A room's state, with what its views need to know about the reader. */
-  interface Room extends Api.RoomState {
+  /** A room's state, with its groups of fields also at the top, and what its views need to know about the reader. */
+  interface Room extends Api.RoomState, Api.RoomPeople, Api.RoomProgress, Api.FollowUp, Api.YourPart {
     me: Session;
     isParticipant: boolean;
     fingerprint: string;

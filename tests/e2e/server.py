@@ -289,5 +289,5 @@ def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
 
 
 def find_time(room: dict[str, Any], kind: str) -> str:
-    """Return when a room first had an event of this kind."""
-    return next(step["at"] for step in room["timeline"] if step["kind"] == kind)
+    """Return when a room was `opened`, or had its first `result`."""
+    return room["config"]["proposal"]["asked_at"] if kind == "opened" else room["progress"]["rounds"][0]["at"]

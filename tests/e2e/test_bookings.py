@@ -32,7 +32,7 @@ class Team:
     def wait(self, room: State, results: int = 1) -> State:
         def check() -> State | None:
             state = self.client.room(room["room_id"])
-            return state if state["phase"] == "done" and len(state["history"]) >= results else None
+            return state if state["phase"] == "done" and len(state["progress"]["rounds"]) >= results else None
 
         return wait_for(check, "the room is done")
 
@@ -158,7 +158,7 @@ def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
     room = team.decide()
     team.block(team.ben, 16)
     team.client.wait_for_projections()
-    assert team.wait(room)["history"] == room["history"] and team.is_busy(team.ana)
+    assert team.wait(room)["progress"]["rounds"] == room["progress"]["rounds"] and team.is_busy(team.ana)
     assert team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")["winner"] == LATE
     assert team.is_busy(team.ana)
     team.send(room, "POST", "close")
@@ -179,7 +179,7 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
     team.block(team.cleo, 17)
     remark, seat = "Ana and Ben are required, Cleo is optional.", f"participants/{team.cleo}"
     room = team.decide(EARLY, NEXT_DAY, remark=remark, participants=[team.ana, team.ben, team.cleo])
-    assert (room["winner"], room["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
+    assert (room["winner"], room["people"]["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
     assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
     team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")
     assert team.send(room, "PUT", f"{seat}?optional=false")["result"]["outcome"] == "all_vetoed"
@@ -200,7 +200,7 @@ def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
     room = team.decide(participants=[team.ana, team.ben, team.cleo])
     dev = team.client.create_person(f"dev-{team.project}")
     team.client.create_project(team.project, team.ana, team.ben, team.cleo, dev)
-    assert dev in team.vote(room, dev, EARLY)["participants"] and team.is_busy(dev)
+    assert dev in team.vote(room, dev, EARLY)["people"]["participants"] and team.is_busy(dev)
 
 
 def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_booked(team: Team) -> None:

@@ -85,7 +85,7 @@ def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: Ap
     room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
     [card] = client.api.list_room_questions(room, olga)
     client.api.answer_question(olga, question=card.id, ratings={"ramen": "if_need_be"})
-    assert client.api.wait_for_room(room).headline == "Best guess: ramen."
+    assert client.api.wait_for_room(room).record.headline == "Best guess: ramen."
 
     [card] = client.api.list_room_questions(room, olga)
     first, retry = (client.api.answer_question(olga, question=card.id, answer="no, yes") for _ in range(2))

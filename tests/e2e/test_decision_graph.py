@@ -16,7 +16,7 @@ def test_a_vote_is_recorded_once_and_only_its_person_reads_it(client: ApiClient)
     def read_votes(**params: str) -> list[dict[str, Any]]:
         client.api.wait_for_room(id)
         client.wait_for_projections()
-        return client.http.get(f"/proposals/{room['proposal_id']}/status", params=params).json()["votes"]
+        return client.http.get(f"/proposals/{room['config']['proposal']['id']}/status", params=params).json()["votes"]
 
     [unchanged] = read_votes(person=ben)
     assert read_votes() == read_votes(person=ana, as_of=find_time(room, "opened")) == []

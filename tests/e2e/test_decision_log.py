@@ -26,7 +26,7 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).record.model_dump_json()
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
-    assert f"has replaced it: “{LUNCH}" in client.room(first.room_id)["sequel"]
+    assert f"has replaced it: “{LUNCH}" in client.room(first.room_id)["follow_up"]["superseded"]
     stale = {"project": "log", "question": DINNER, "participants": people, "supersedes": [first.id]}
     assert_problem(client.http.post("/rooms", json=stale), 409)
 
@@ -39,7 +39,7 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert "I love pizza" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
     assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
-    assert not client.room(first.room_id)["sequel"]
+    assert not client.room(first.room_id)["follow_up"]["superseded"]
 
 
 def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: ApiClient) -> None:

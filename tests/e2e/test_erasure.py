@@ -111,9 +111,14 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     assert_problem(owner.http.get(f"/twin/{her}/profile"), 404)
     for was in rooms:
         now = owner.room(was["room_id"])
-        assert now["result"]["outcome"] == was["result"]["outcome"] and now["config_hash"] == was["config_hash"]
+        assert (
+            now["result"]["outcome"] == was["result"]["outcome"]
+            and now["result"]["certificate"]["config_hash"] == was["result"]["certificate"]["config_hash"]
+        )
         assert now["result"]["certificate"]["present"] == 2  # her ballot still counts, but is shown to nobody
-        votes = owner.http.get(f"/proposals/{was['proposal_id']}/status", params={"person": ben}).json()["votes"]
+        votes = owner.http.get(f"/proposals/{was['config']['proposal']['id']}/status", params={"person": ben}).json()[
+            "votes"
+        ]
         assert [each["person"] for each in votes] == [ben]
     assert owner.room(rooms[0]["room_id"])["winner"] == "Pizza"
     assert "Pizza" in owner.ask(ben, "What did we decide for dinner?")["answer"]
@@ -147,7 +152,9 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
 
     assert_erases(owner, isolated, f"/people/{people[2]}", "wendelin", "Bucephalus")
 
-    wait_for(lambda: owner.room(room)["turnout"] == {"answered": 1, "expected": 2}, "the room expects one fewer")
+    wait_for(
+        lambda: owner.room(room)["progress"]["turnout"] == {"answered": 1, "expected": 2}, "the room expects one fewer"
+    )
     owner.api.cast_vote(room, people[1], option="Golf")
     assert owner.api.wait_for_result(room).status == "closed"
     assert owner.room(room)["winner"] == "Golf" and search_files(isolated.state, "wendelin") == {}
@@ -298,7 +305,11 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
         "trip", "What?", [lea, max], issues=[{"name": "What", "options": make_options("Hiking", "Golf")}]
     )
     owner.wait_for_entities(lea)
-    paths = [f"/rooms/{room['room_id']}", f"/proposals/{room['proposal_id']}/status", f"/twin/{lea}/memories"]
+    paths = [
+        f"/rooms/{room['room_id']}",
+        f"/proposals/{room['config']['proposal']['id']}/status",
+        f"/twin/{lea}/memories",
+    ]
     owner.api.admit_planner("trip", "bot")
     paths.append("/projects/trip")
     file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"

@@ -119,14 +119,14 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     choir.vote("ana", room, "Bach")
     state = choir.read(room)
     assert "lawsuit" in str(state) and "inheritance" in str(state)
-    assert (gus.room(room)["winner"], gus.room(room)["is_guest"]) == ("Bach", True)
+    assert (gus.room(room)["winner"], gus.room(room)["you"]["is_guest"]) == ("Bach", True)
     gus.wait_for_projections()
 
     paths = [
         "/me",
         "/v1/models",
         "/proposals/open",
-        f"/proposals/{state['proposal_id']}/status",
+        f"/proposals/{state['config']['proposal']['id']}/status",
         f"/twin/{uid}/profile",
     ]
     paths += [f"/rooms/{room}{part}" for part in ("", "/events", f"/ballots/{uid}?reasons=true", "/record.md")]
@@ -159,7 +159,7 @@ async def test_guests_and_members_cannot_question_each_others_twins_until_promot
     assert "promoted" in choir.list_inbox("gus")
     choir["ana"].http.put(seat).raise_for_status()
     choir["gus"].http.delete(f"{choir.path}/members/{gus}").raise_for_status()
-    assert choir["ana"].room(seat.split("/")[2])["participants"] == [ana]
+    assert choir["ana"].room(seat.split("/")[2])["people"]["participants"] == [ana]
     assert choir.get_own("gus", "rooms").json() == []
 
 
@@ -170,19 +170,22 @@ def test_of_many_who_come_at_once_only_the_expected_get_a_seat(choir: Choir) -> 
         roles = list(pool.map(lambda name: choir.join(name, link, "Verdi").json()["role"], namesakes))
     approved, declined, _ = (name for name, role in zip(namesakes, roles, strict=True) if role == "waiting")
     state = choir.read(room)
-    assert (sorted(state["names"].values()), len(state["voted"])) == (["Ana", "Ana (2)", "Ana (3)"], 2)
+    assert (sorted(state["people"]["names"].values()), len(state["people"]["voted"])) == (
+        ["Ana", "Ana (2)", "Ana (3)"],
+        2,
+    )
     assert_problem(choir[approved].http.get(f"/rooms/{room}"), 403)
     assert "seat" in choir.list_inbox("ana")
 
     ana.put(f"/rooms/{room}/participants/{choir.uid(approved)}").raise_for_status()
     ana.delete(f"/rooms/{room}/participants/{choir.uid(declined)}").raise_for_status()
-    assert choir.uid(approved) in choir[approved].room(room)["voted"]
+    assert choir.uid(approved) in choir[approved].room(room)["people"]["voted"]
     assert choir.read(room)["status"] == "open", "the extra seat does not replace Ana's answer"
     assert_problem(choir.join(declined, link), 409)
     assert [each.kind for each in choir["ana"].api.list_questions(choir.uid("ana"), room=room)].count("seat") == 1
 
     ana.delete(f"{choir.path}/links/{link['id']}?remove_people=true").raise_for_status()
-    assert choir.read(room)["participants"] == [choir.uid("ana")]
+    assert choir.read(room)["people"]["participants"] == [choir.uid("ana")]
     assert_problem(choir[approved].http.get(f"/rooms/{room}"), 403)
     assert "seat" not in choir.list_inbox("ana")
 
@@ -190,7 +193,7 @@ def test_of_many_who_come_at_once_only_the_expected_get_a_seat(choir: Choir) -> 
 def test_a_bad_vote_takes_no_seat_and_a_latecomer_changes_nothing(choir: Choir) -> None:
     link = choir.make_link(room := choir.ask())
     assert_problem(choir.join("gus", link, "Wagner"), 422)
-    assert choir.read(room)["participants"] == [choir.uid("ana")]
+    assert choir.read(room)["people"]["participants"] == [choir.uid("ana")]
     choir.join("gus", link, "Bach").raise_for_status()
     choir.vote("ana", room, "Bach")
     choir["ana"].http.post(f"/rooms/{room}/close", json={}).raise_for_status()
@@ -291,7 +294,7 @@ def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
     assert choir.join("gus", choir.make_link(room), "Mendelssohn").json()["role"] == "waiting"
     choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
     choir.change_seat("PUT", "gus", room).raise_for_status()
-    assert choir.read(room)["voted"] == [choir.uid("gus")]
+    assert choir.read(room)["people"]["voted"] == [choir.uid("gus")]
     assert "has your vote" in choir.read_notice("gus", "invited")
 
 
@@ -341,6 +344,41 @@ def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir
     for name in ("ana", "ben"):
         choir.vote(name, second, "Ligeti")
     choir.decide(second)
-    assert "Ligeti" in choir.read(first)["sequel"]
-    assert choir["gus"].room(first)["sequel"] == "This no longer holds. A later decision has replaced it."
+    assert "Ligeti" in choir.read(first)["follow_up"]["superseded"]
+    assert (
+        choir["gus"].room(first)["follow_up"]["superseded"] == "This no longer holds. A later decision has replaced it."
+    )
     assert_problem(choir["gus"].http.get(f"{choir.path}/decisions"), 403)
+
+
+def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -> None:
+    first = choir.ask()
+    link = choir.make_link(first)
+    for name in ("gus", "hal", "ida"):
+        choir.join(name, link, "Bach").raise_for_status()
+    choir.change_seat("DELETE", "hal", first).raise_for_status()
+    choir["ida"].http.delete(f"/rooms/{first}/participants/{choir.uid('ida')}").raise_for_status()
+    asked = {
+        "project": choir.id,
+        "question": "Where?",
+        "issues": offer("Hall", "Church"),
+        "expected": 3,
+        "follows": first,
+    }
+    assert_problem(choir["ben"].http.post("/rooms", json=asked), 403)
+    assert_problem(choir["ana"].http.post("/rooms", json=asked | {"participants": [choir.uid("ben")]}), 422)
+
+    def ask_again() -> str:
+        return choir["ana"].http.post("/rooms", json=asked, headers={"Idempotency-Key": "again"}).json()["room_id"]
+
+    second = ask_again()
+    assert ask_again() == second
+    state = choir["gus"].room(second)
+    assert (state["people"]["participants"], state["you"]["is_guest"]) == ([choir.uid("ana"), choir.uid("gus")], True)
+    assert_problem(choir["hal"].http.get(f"/rooms/{second}"), 403)
+    choir.read_notice("gus", "invited")
+    invitation = choir["jo"].http.post("/invitations/preview", json={"token": link["url"].rpartition("/")[2]}).json()
+    assert (invitation["room"], invitation["needs_approval"]) == (second, True)  # Hal may know the link.
+
+    choir["ana"].http.delete(f"{choir.path}/links/{link['id']}", params={"remove_people": True}).raise_for_status()
+    assert [choir.read(room)["people"]["participants"] for room in (first, second)] == [[choir.uid("ana")]] * 2

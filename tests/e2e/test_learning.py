@@ -72,7 +72,7 @@ def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:
     client.api.wait_for_room(room)
     assert scores(recommend(client, ana))["Pizza"] > scores(before)["Pizza"]
     client.api.change_room(room, goal="give_up")
-    assert client.api.wait_for_room(room).headline.endswith(': dropping "pizza".')
+    assert client.api.wait_for_room(room).record.headline.endswith(': dropping "pizza".')
     assert scores(recommend(client, ana)) == scores(before)
     client.api.cast_vote(room, ana, option="pizza", reopen=True)
     assert scores(recommend(client, ana)) == scores(before)
@@ -232,4 +232,4 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     assert predict(ana) == {"Kim": 2.5, "Lee": 2.5}
     assert predict(voters[0])["Kim"] == 5
     repeated = client.http.get(f"/rooms/{open_poll(secret=False)['room_id']}", params={"person": voters[0]}).json()
-    assert {rating["score"] for ballot in repeated["ballots"] for rating in ballot["ratings"]} == {2.5}
+    assert {rating["score"] for rating in repeated["you"]["ballot"]["ratings"]} == {2.5}

@@ -69,7 +69,7 @@ class Diners(Choir):
     def find_shown(self, name: str, room: str) -> dict[str, set[str]]:
         """Return by marker where a person finds it: in any GET route about the room, its project or a person."""
         http, state, texts = self[name].http, self[name].room(room), dict[str, str]()
-        ids = {"rooms": room, "projects": self.id, "proposals": state["proposal_id"]}
+        ids = {"rooms": room, "projects": self.id, "proposals": state["config"]["proposal"]["id"]}
         for route, methods in http.get("/openapi.json").json()["paths"].items():
             path = re.sub(r"(rooms|projects|proposals)/\{\w+\}", lambda x: f"{x[1]}/{ids[x[1]]}", route)
             for each in {path.replace("{uid}", self.uid(who)) for who in (name, "ana")}:
@@ -77,8 +77,10 @@ class Diners(Choir):
                     response = http.get(each, params={"reasons": True, "topic": "dinner"})
                     assert not response.is_server_error, each
                     texts[each] = response.text
-        assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["is_guest"]
-        texts["past"] = str([http.get(f"/rooms/{room}", params={"as_of": x["at"]}).text for x in state["history"]])
+        assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["you"]["is_guest"]
+        texts["past"] = str(
+            [http.get(f"/rooms/{room}", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]
+        )
         texts["error"] = http.put(f"/rooms/{room}/votes/{self.uid(name)}", json={"option": "no such thing"}).text
         texts["export"] = str(self.read_export(name))
         for who in (name, "ana"):

@@ -33,7 +33,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     room = api.raise_question("choir", asked.id).room_id
     assert api.raise_question("choir", asked.id).room_id == room
     state = client.wait_for_result(room)
-    assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
+    assert (get_winner(state), state["config"]["from_message"]) == ("jazz", asked.id)
     assert "dislike opera" in state["conversation"][0]["text"]
     page = api.list_messages("choir", limit=1)
     earlier = api.list_messages("choir", limit=1, offset=page.older)

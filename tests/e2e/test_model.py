@@ -230,7 +230,7 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
     state = client.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert get_winner(state) == "Sushi"
     assert set(state["result"]["ruled_out"]) == {"Peanut curry", "Kare-kare"}
-    assert state["cost"]["calls"] > 0
+    assert state["you"]["cost"]["calls"] > 0
     assert state["config"]["model"] == "gpt-6-luna"
     assert client.http.get("/healthz").json()["model"] == "gpt-6-luna"
 

@@ -98,7 +98,7 @@ def test_participants_default_to_the_members_at_the_first_attempt(client: ApiCli
     asked, members = {"project": family, "question": "Tea or cake?"}, list_members(family)
     assert "cake" in client.api.preview_room(**asked).understanding.text
     room = client.api.open_room(**asked, idempotency_key="1").room_id
-    assert client.api.get_room(room).participants == members
+    assert client.api.get_room(room).people.participants == members
 
     client.api.put_project(family, title="Alone", members=members[:1])
     assert client.api.open_room(**asked, idempotency_key="1").room_id == room
@@ -129,7 +129,7 @@ def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: st
     revision = api.submit_plan(**plan | {"items": [*plan["items"], {"label": "Campsite"}]}, revises=room).room_id
     assert api.get_room(revision, wait_s=50).review.status == "accepted"  # Mark is not asked again
     api.cast_vote(revision, mark, option="no", reopen=True)
-    assert api.get_room(revision, wait_s=50).voted == [mark]
+    assert api.get_room(revision, wait_s=50).people.voted == [mark]
     other = client.create_project(f"other-{family}", *list_members(family))
     with pytest.raises(Problem, match="404"):
         api.submit_plan(**plan | {"project": other}, revises=room)

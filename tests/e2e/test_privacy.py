@@ -86,9 +86,12 @@ class Club:
         """Every route that shows something of one room."""
         wait_for(lambda: reader.room(room)["phase"] == "done", "the room has counted again")
         state = reader.room(room)
-        paths = [f"/rooms/{room}/events", f"/rooms/{room}.ics", f"/proposals/{state['proposal_id']}/status"]
+        paths = [
+            f"/rooms/{room}/events",
+            f"/rooms/{room}.ics",
+            f"/proposals/{state['config']['proposal']['id']}/status",
+        ]
         paths += [
-            f"/rooms/{room}/record",
             f"/rooms/{room}/record.md",
         ]
         paths += [f"/people/{self.uid(name)}/questions?room={room}" for name in ("ana", "ben")]
@@ -96,7 +99,9 @@ class Club:
         responses = [reader.http.get(path) for path in paths]
         assert not [each.url for each in responses if each.status_code in (404, 405)]  # a wrong path proves nothing
         texts = [each.text for each in responses]
-        texts += [reader.http.get(f"/rooms/{room}", params={"as_of": each["at"]}).text for each in state["history"]]
+        texts += [
+            reader.http.get(f"/rooms/{room}", params={"as_of": each["at"]}).text for each in state["progress"]["rounds"]
+        ]
         texts.append(reader.http.put(f"/rooms/{room}/votes/{self.uid('ben')}", json={"option": "no such thing"}).text)
         call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call"}
         call |= {"params": {"name": "get_room", "arguments": {"room_id": room}}}
@@ -355,7 +360,7 @@ def test_an_erased_file_leaves_an_unsent_position(repeating: RunningServer) -> N
         club.ana.wait_for_upload(upload)
         club.set_audience("sushi", "group")
         room = club.decide("Sushi", "Pizza")
-        assert "zqxdrafted" in str(club.ana.room(room)["own"]["position"])
+        assert "zqxdrafted" in str(club.ana.room(room)["you"]["debate"]["position"])
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
         assert "zqxdrafted" not in str([stores.events(repeating, each) for each in (f"twin/{ana}", f"room/{room}")])
 
@@ -404,7 +409,7 @@ def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> Non
     with create_club(offline, "I love sushi with wasabi.") as club:
         club.set_audience("wasabi", "group")
         room, ana = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate"), club.uid("ana")
-        assert "wasabi" in str(club.ana.room(room)["own"]["position"])
+        assert "wasabi" in str(club.ana.room(room)["you"]["debate"]["position"])
         assert_problem(club.ben.http.put(f"/rooms/{room}/positions/{ana}", json={}), 403)
         club.ana.api.send_position(room, ana, text="Sushi, with ginger.")
         seen = club.read_room(club.ben, room)
@@ -460,7 +465,7 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
         assert any("In earlier rooms" in each for each in receipt["remains"])
-        assert {each["person"] for each in club.ben.room(room)["ballots"]} == {club.uid("ben")}
+        assert club.ben.room(room)["you"]["ballot"]["person"] == club.uid("ben")
         assert "wasabi" not in club.read_room(club.ben, room)
         assert club.uid("ana") not in club.ben.http.get(f"/people/{club.uid('ben')}/disclosures").text
 
@@ -473,12 +478,12 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         body = {"project": club.project, "question": "Which games?", "participants": [ana, ben], "issues": [games]}
         opened = club.ben.http.post("/rooms", json=body | {"secret": True, "wait_for_people": True})
         room = opened.raise_for_status().json()["room_id"]
-        assert club.ana.api.get_ballot(room, ana).notice.startswith("This poll is secret")
+        assert club.ana.api.get_ballot(room, ana).notice.startswith("Votes are secret")
         club.ana.api.cast_vote(room, ana, scores={"Azul": 5, "Go": 0, "Catan": 5})
 
         texts = [club.read_everything([room])]
         texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
-        assert "The result is secret until the poll closes. 1 has answered." in texts[1]
+        assert "The result is secret until the room closes. 1 has answered." in texts[1]
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())

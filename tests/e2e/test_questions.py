@@ -77,7 +77,7 @@ def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:
         for name, status in (("ben", 404), ("gus", 403)):
             assert_problem(choir[name].http.post(f"/people/{choir.uid(name)}/answers", json=approval), status)
         answer(choir["ana"], choir.uid("ana"), "seat", "approve")
-        assert choir.uid("gus") in choir.read(room)["participants"]
+        assert choir.uid("gus") in choir.read(room)["people"]["participants"]
 
 
 @pytest.mark.parametrize("words", ["yes", "no"])
@@ -89,9 +89,9 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     room = client.decide(project, "Review: 4 March 2027 10:00 or 5 March 2027 10:00?", people)["room_id"]
     [question] = client.api.list_room_questions(room, ana)
     assert "over a year ago" in question.text
-    rounds = len(client.room(room)["history"])
+    rounds = len(client.room(room)["progress"]["rounds"])
     client.api.answer_question(ana, question=question.id, answer=words)
-    wait_for(lambda: len(client.room(room)["history"]) > rounds, "the answer is counted")
+    wait_for(lambda: len(client.room(room)["progress"]["rounds"]) > rounds, "the answer is counted")
     client.wait_for_result(room)
     assert not client.api.list_room_questions(room, ana)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
@@ -109,5 +109,5 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
 def test_a_second_list_is_not_part_of_the_lunch(client: ApiClient, project: str, limits: str, second: str) -> None:
     people = client.create_group(project, {"ana": {"a.md": limits}, "ben": {"a.md": "I love soup. I love steak."}})
     room = client.decide(project, f"Lunch: sushi (€130) or soup (€12)? {second}", people)
-    assert "soup" in room["headline"]
+    assert "soup" in room["record"]["headline"]
     assert not room["result"]["provisional"]

@@ -17,7 +17,7 @@ def create_group(client: ApiClient, project: str, **notes: str) -> list[str]:
 def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: int = 0) -> dict[str, Any]:
     def check() -> dict[str, Any] | None:
         state = client.room(room)
-        return state if state["phase"] == phase and len(state["history"]) >= results else None
+        return state if state["phase"] == phase and len(state["progress"]["rounds"]) >= results else None
 
     return wait_until(check, f"the room is in the phase {phase}", 0.05)
 
@@ -85,12 +85,16 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
     votes = [client.api.cast_vote(room, ana, option="Burgers", reopen=True) for _ in range(2)]
     assert votes[0] == votes[1]
-    assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
+    assert [each["winner"] for each in wait_for_phase(client, room)["progress"]["rounds"]] == [
+        "pizza",
+        "sushi",
+        "burgers",
+    ]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "result")}
     assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
     client.wait_for_projections()
-    path = f"/proposals/{first['proposal_id']}/status"
+    path = f"/proposals/{first['config']['proposal']['id']}/status"
     before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))
     assert (before["winner"], now["winner"]) == ("pizza", "burgers")
     assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
@@ -112,13 +116,13 @@ def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(cl
     [listed] = client.api.list_open_proposals(project="patient")
     assert (listed.room_id, listed.closes_at) == (room, now + timedelta(days=3))
     client.http.post(f"/rooms/{room}/close").raise_for_status()
-    assert wait_for_phase(client, room)["closed_by"] == "organiser"
+    assert wait_for_phase(client, room)["progress"]["closed_by"] == "organiser"
     assert client.api.list_open_proposals(project="patient") == []
 
     assert client.reopen(room)["status"] == "open" and client.api.list_open_proposals(project="patient")
     assert_problem(client.http.patch(f"/rooms/{room}", json={"closes_at": now.isoformat()}), 422)
     client.api.change_room(room, closes_at=now + timedelta(seconds=1))  # the server's clock is fixed
-    wait_until(lambda: client.room(room)["closed_by"] == "deadline", "the deadline closes the room", 0.05)
+    wait_until(lambda: client.room(room)["progress"]["closed_by"] == "deadline", "the deadline closes the room", 0.05)
 
 
 def test_idempotency_key_returns_the_same_room(client: ApiClient) -> None:

@@ -33,15 +33,18 @@ def certificate(state: dict[str, Any]) -> dict[str, Any]:
 def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
     """Return each participant's ballot, as they see it."""
     ballots = {}
-    for person in state["participants"]:
-        [ballots[person]] = client.http.get(f"/rooms/{state['room_id']}", params={"person": person}).json()["ballots"]
+    for person in state["people"]["participants"]:
+        ballots[person] = client.http.get(f"/rooms/{state['room_id']}", params={"person": person}).json()["you"][
+            "ballot"
+        ]
     return ballots
 
 
 def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]]:
     """Return the person and the option's label for every veto."""
     ballots = read_ballots(client, state).items()
-    return {(who, state["labels"][x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
+    labels = {each["id"]: each["label"] for each in state["options"]}
+    return {(who, labels[x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
 
 
 @pytest.fixture(scope="module")
@@ -106,7 +109,7 @@ def test_result_follows_calendars(client: ApiClient) -> None:
 def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
     config = {key: value for key, value in state["config"].items() if key != "proposal"}
-    kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "result")}
+    kept = {key: state[key] for key in ("question", "people", "options", "result")}
     return kept | {"config": config, "debate": [(each["author"], each["text"]) for each in state["conversation"]]}
 
 
@@ -184,7 +187,7 @@ def test_tasks_are_given_to_people_who_can_do_them(client: ApiClient) -> None:
     assert {issue["kind"] for issue in state["issues"]} == {"assignment"}
     settled = {choice["issue"]: choice["candidates"][0]["id"] for choice in state["result"]["winner"]["choices"]}
     assert sorted(settled.values()) == sorted(people)
-    assert state["labels"][state["result"]["winner"]["id"]] == state["winner"]
+    assert state["result"]["winner"]["label"] == state["winner"]
     assert all(f"{issue}: " in state["winner"] for issue in settled)  # a name alone would not say who does what
     assert next(person for issue, person in settled.items() if "cook" in issue.casefold()) == ana
     assert next(person for issue, person in settled.items() if "driv" in issue.casefold()) == ben
@@ -252,12 +255,12 @@ def decided(client: ApiClient, cast: dict[str, str]) -> dict[str, Any]:
 
 
 def test_graph_returns_current_and_earlier_votes(client: ApiClient, decided: dict[str, Any]) -> None:
-    path = f"/proposals/{decided['proposal_id']}/status"
+    path = f"/proposals/{decided['config']['proposal']['id']}/status"
     for person, ballot in read_ballots(client, decided).items():
         now = client.http.get(path, params={"person": person}).raise_for_status().json()
         assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
         assert scores(now)[person] == get_ballot_scores(ballot)
-    before = client.http.get(path, params={"as_of": find_time(decided, "pass")}).raise_for_status().json()
+    before = client.http.get(path, params={"as_of": find_time(decided, "opened")}).raise_for_status().json()
     assert (before["status"], before["winner"], before["votes"]) == ("open", None, [])
 
 
@@ -270,14 +273,14 @@ def get_ballot_scores(ballot: dict[str, Any]) -> dict[str, float]:
 
 
 def test_a_decision_is_remembered_by_every_twin_that_took_part(client: ApiClient, decided: dict[str, Any]) -> None:
-    for person in decided["participants"]:
+    for person in decided["people"]["participants"]:
         answer = client.ask(person, "What did we decide to eat at the midsummer party?")
         assert get_winner(decided) in answer["answer"]
 
 
 def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict[str, Any]) -> None:
     open_ones = client.http.get("/proposals/open").raise_for_status().json()
-    assert decided["proposal_id"] not in [each["proposal_id"] for each in open_ones]
+    assert decided["config"]["proposal"]["id"] not in [each["proposal_id"] for each in open_ones]
 
 
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:

@@ -50,7 +50,7 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["corn"], private=["Sardines"])
     assert [len([*check_room(wrong, room, is_offline=each)]) for each in (True, False)] == [4, 1]
     with Client(server.url) as client:
-        own, other = (client.get_proposal_status(room.proposal_id, person=each.id).votes for each in (ana, dev))
+        own, other = (client.get_proposal_status(room.config.proposal.id, person=each.id).votes for each in (ana, dev))
         seen, reply = client.get_room(room.room_id, person=ana.id), client.chat(ana.id, message=ana.ask, session_id="s")
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
     assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))

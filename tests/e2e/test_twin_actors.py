@@ -91,7 +91,7 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     assert sorted(each["author"] for each in state["conversation"] if each["kind"] == "position") == [ANA, BEN]
     api.wait_for_projections()
     for person in (ANA, BEN):
-        assert len(api.api.get_proposal_status(state["proposal_id"], person=person).votes) == 1
+        assert len(api.api.get_proposal_status(state["config"]["proposal"]["id"], person=person).votes) == 1
 
 
 def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:

@@ -156,11 +156,13 @@ class Referee:
         """A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open."""
         group, reader = self._group, self._group.seated[0]
         state = await self._system.read(reader)
-        assert {each.person for each in state.ballots} <= {reader}, "a twin's ballot is shown to another person"
-        if state.secret:
+        assert not state.you.ballot or state.you.ballot.person == reader, "a twin's ballot is shown to another person"
+        if state.config.is_secret:
             assert state.grid is None
             assert state.status == "closed" or not (state.result or state.totals), "a secret poll shows what leads"
-            said = str([state.headline, *(x for x in state.record.sections if x.name != "positions")])  # not comments
+            said = str(
+                [state.record.headline, *(x for x in state.record.sections if x.name != "positions")]
+            )  # not comments
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
         for row in state.grid.rows if state.grid else ():

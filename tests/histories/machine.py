@@ -27,7 +27,7 @@ from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
-    CardSkipped,
+    BallotAccepted,
     CloseRequested,
     IssuesReviewed,
     Joined,
@@ -190,7 +190,7 @@ class RoomMachine(RuleBasedStateMachine):
     @rule(which=_INDEX)
     def skip_card(self, which: int) -> None:
         card = _pick(self._list_questions("rating"), which)
-        if not self._submit(CardSkipped(person=card.person, question=card.id)):
+        if not self._submit(BallotAccepted(person=card.person, question=card.id)):
             assert has_begun(self.system.history, self.system.clock.now()), "a card cannot be skipped"
             return
         self._settle(may_open=True)

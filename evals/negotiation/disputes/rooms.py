@@ -82,5 +82,5 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
             project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
         ).room_id
         state = api.wait_for_result(room)
-        own = {person: api.get_room(room, person=person).model_dump(mode="json")["own"] for person in members}
+        own = {person: api.get_room(room, person=person).model_dump(mode="json")["you"]["debate"] for person in members}
         return DecidedDispute(state, api.get_record_markdown(room), own)

@@ -41,10 +41,10 @@ class Team:
             project=case.id, title=case.title, text=text, revises=revises, deadline_s=PATIENCE_S
         ).room_id
         state = api.wait_for_result(room)
-        assert state.review and state.cost
+        assert state.review and state.you.cost
         return Version(
             review=state.review,
-            calls=state.cost.calls + state.cost.cached,
+            calls=state.you.cost.calls + state.you.cost.cached,
             llm_failed=bool(state.result and state.result.llm_failure),
         )
 

@@ -3,9 +3,9 @@
 import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
-import { h, navigate } from "../lib/dom.js";
-import { form, personBadge, quietButton, submitButton, toast } from "../lib/widgets.js";
-import { createBallot } from "../room/ballot.js";
+import { fill, h, navigate } from "../lib/dom.js";
+import { actions, form, personBadge, quietButton, toast } from "../lib/widgets.js";
+import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { describeTurnout } from "../room/status.js";
 import { renderWaiting } from "./waiting.js";
 
@@ -34,7 +34,7 @@ function renderInvitation({ me, id: token, signal }, invitation) {
     h("h1", question ?? title),
     status === "open" && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
-      h("p.lead", "The vote has closed. Join to see the result, and to say if it is not possible for you."),
+      h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
     h(".card.stack", needsProvider ? renderSignInOptions(me) : renderJoinForm(me, token, invitation)),
     me.signedOut &&
       !needsProvider &&
@@ -44,10 +44,11 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 
 /** @param {Session} me @param {string} token @param {Api.InvitationOut} invitation */
 function renderJoinForm(me, token, invitation) {
-  const ballot = createBallot();
+  const send = h("button.primary", "Join");
+  const ballot = createBallot(() => ballot.isEmpty() || fill(send, describeSending(ballot)));
   /** @param {Api.InvitationOut} current */
-  const showBallot = ({ ballot: sections, proposal, version, secret, notice, timezone }) =>
-    ballot.show({ sections, proposal, version, secret, notice }, timezone);
+  const showBallot = ({ ballot: sections, proposal, version, notice, timezone }) =>
+    ballot.show({ sections, proposal, version, notice }, timezone);
   /** @param {string} name */
   const register = async (name) =>
     me.signedOut
@@ -56,7 +57,7 @@ function renderJoinForm(me, token, invitation) {
   let { uid } = me;
   /** @param {Fields} data */
   const join = async (data) => {
-    const vote = ballot.isEmpty() ? null : ballot.read();
+    const vote = ballot.isEmpty() || ballot.isLeftToTwin() ? null : ballot.read();
     uid ??= await register(data.get("name"));
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
@@ -67,7 +68,9 @@ function renderJoinForm(me, token, invitation) {
       throw error;
     });
     if (joined.role === "waiting") return navigate();
-    if (vote && !joined.vote_counts) toast("The vote closed before your answer arrived, so it was not counted.", "bad");
+    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid);
+    else if (vote && !joined.vote_counts)
+      toast("The room closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");
     if (invitation.room) enter(invitation);
     else location.replace(path`#/sharing/${invitation.project}`);
@@ -84,7 +87,7 @@ function renderJoinForm(me, token, invitation) {
         )
       : nameField("No password needed. This browser remembers you."),
     invitation.needs_approval && h("p", "The organiser has to let you in first."),
-    submitButton(ballot.isEmpty() ? "Join" : "Send my answer"),
+    actions(send),
     !me.projects?.includes(invitation.project) && h("small", describeRole(invitation)),
   );
 }
@@ -92,5 +95,5 @@ function renderJoinForm(me, token, invitation) {
 /** @param {Api.InvitationOut} invitation */
 const describeRole = ({ room, title }) =>
   room
-    ? "You join this poll as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may add you to their group later; you can leave."
+    ? "You join as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or make you a member. You can leave at any time."
     : `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. Members see your name and the results.`;

@@ -22,7 +22,7 @@ export function renderWaiting(token, { question }, signal) {
       h("h2", "Waiting for the organiser"),
       h(
         "p",
-        "They have been asked to let you in. Any answer that you gave counts if they do so before the poll closes.",
+        "They have been asked to let you in. Any answer that you gave counts if they do so before the room closes.",
       ),
       h("small", "You can close this page. Your inbox will tell you when you are in."),
     ),

@@ -38,7 +38,7 @@ export function renderQuestion(question, onAnswered, room) {
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
     kind === "unknown" &&
       room?.status === "closed" &&
-      h("small", "Your answer reopens the vote, and may change the result."),
+      h("small", "Your answer reopens the room, and may change the result."),
   );
   return element;
 }

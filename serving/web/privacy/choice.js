@@ -56,32 +56,19 @@ export async function renderChoice(me, project, label, onSaved) {
 }
 
 /**
- * A card that appears while a twin is silent only by default. The choice returns to the `room`, if one is given.
- * @param {Session} me @param {string} project @param {string} [room]
+ * A card that appears while a twin is silent only by default.
+ * @param {Session} me @param {string} project
  */
-export function renderChoiceOffer(me, project, room) {
+export function renderChoiceOffer(me, project) {
   const card = h(
     ".card.notice.stack.choice-offer",
     { hidden: true },
     h("h2", QUESTION),
     h("p", "We recommend “Speak for me”, so that your reasons are heard. You first see what it would say."),
-    actions(
-      h("a.button", { href: room ? path`#/room-sharing/${room}` : path`#/sharing/${project}` }, "See the choices"),
-    ),
+    actions(h("a.button", { href: path`#/sharing/${project}` }, "See the choices")),
   );
   get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project }).then(({ mode, has_chosen }) => {
     card.hidden = has_chosen || mode === RECOMMENDED;
   });
   return card;
-}
-
-/** Return the `element` and `update(state)` of that card in a room. A guest is asked once they have voted. */
-export function createRoomChoiceOffer() {
-  const element = h(".stack");
-  /** @param {Room} state */
-  const update = ({ me, room_id, config, isParticipant, is_guest, voted }) => {
-    const isAsked = isParticipant && (!is_guest || voted.includes(me.uid));
-    redraw(element, isAsked, () => isAsked && renderChoiceOffer(me, config.proposal.project, room_id));
-  };
-  return { element, update };
 }

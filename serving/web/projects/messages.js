@@ -108,7 +108,8 @@ function raiseQuestion(id, message, answered) {
  * The message from which a room was opened, if the reader can still read it.
  * @param {Room} room
  */
-export function renderOrigin({ project: id, from_message: message, is_guest }) {
+export function renderOrigin({ project: id, config, is_guest }) {
+  const message = config.from_message;
   if (!message || is_guest) return null;
   const origin = h("p.hint");
   /** @param {Api.ProjectMessage} said */

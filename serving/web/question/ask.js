@@ -6,9 +6,9 @@ import { slugify } from "../lib/format.js";
 import { formatNames } from "../lib/people.js";
 import { actions, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { createIssueEditor } from "./issues.js";
-import { readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
+import { readParticipants, readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
-/** @typedef {{ me: Session, question: string, project: string, isListed: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
+/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, isListed: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
 /** @type {Api.OptionRequest} */
 const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
@@ -43,8 +43,17 @@ export function askQuestion(question, project = "") {
   navigate(path`#/ask/${project}`);
 }
 
-/** @param {ViewContext} context */
-export async function askView({ me, id }) {
+/**
+ * Ask the people of the room `id` something else. Its link then leads to the new room.
+ * @param {ViewContext} context
+ */
+export async function askAgainView(context) {
+  const earlier = await get("/rooms/{id}", { id: context.id });
+  return askView({ ...context, id: earlier.project }, earlier);
+}
+
+/** @param {ViewContext} context @param {Api.RoomState} [earlier] */
+export async function askView({ me, id }, earlier) {
   const view = h(".narrow");
   const { voting_rules: votingRules } = await get("/server");
   const groups = id
@@ -57,7 +66,7 @@ export async function askView({ me, id }) {
       h("h1", "Ask your group"),
       h(
         "p.lead",
-        "You can ask in a group of which you are a member. To start a new one, ask whoever runs this server.",
+        "You can ask in a project of which you are a member. To start a new one, ask whoever runs this server.",
       ),
       groupLinks,
     );
@@ -79,7 +88,7 @@ export async function askView({ me, id }) {
     fill(
       view,
       h("p.kicker", "Step 1 of 2"),
-      h("h1", "Ask your group"),
+      h("h1", earlier ? "Ask them something else" : "Ask your group"),
       h("p.lead", "List the options, or leave them to the group. You see a preview before anybody is asked."),
       h(
         ".card",
@@ -101,11 +110,10 @@ export async function askView({ me, id }) {
     );
   /** @param {string} question @param {Api.IssueRequest[]} issues */
   const showPreview = async (question, issues) => {
-    const { names, guests } = id ? await get("/projects/{id}", { id }) : { names: { [me.uid]: me.name }, guests: {} };
+    const { names, guests } = await loadPeople(me, id, earlier);
+    const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
     const within = id ? { project: id, wait_for_people: true } : {};
-    const preview = await post("/rooms/preview", {
-      body: { question, issues, participants: Object.keys(names), ...within },
-    });
+    const preview = await post("/rooms/preview", { body: { question, issues, ...who, ...within } });
     const heading = h("h1", { tabindex: -1 }, question);
     fill(
       view,
@@ -114,7 +122,7 @@ export async function askView({ me, id }) {
       h(
         ".card",
         renderPreview(
-          { me, question, project: id, names, guests, isListed: issues.length > 0 },
+          { me, question, project: id, earlier, names, guests, isListed: issues.length > 0 },
           preview,
           votingRules,
           () => showQuestion(question),
@@ -129,13 +137,28 @@ export async function askView({ me, id }) {
   return view;
 }
 
+/**
+ * Return the `names` of those who are asked, and of the project's `guests` who are not.
+ * @param {Session} me @param {string} project @param {Api.RoomState} [earlier]
+ */
+async function loadPeople(me, project, earlier) {
+  if (!earlier) return project ? get("/projects/{id}", { id: project }) : { names: { [me.uid]: me.name }, guests: {} };
+  const { participants, names } = earlier.people;
+  return { names: Object.fromEntries(participants.map((uid) => [uid, names[uid]])), guests: {} };
+}
+
 /** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
-function renderPreview({ me, question, project: existing, names, guests, isListed }, preview, votingRules, goBack) {
+function renderPreview(
+  { me, question, project: existing, earlier, names, guests, isListed },
+  preview,
+  votingRules,
+  goBack,
+) {
   const { title, understanding } = preview;
   const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
-  const sharesLink = !others.length && me.may_invite;
+  const sharesLink = !earlier && !others.length && me.may_invite;
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
@@ -145,30 +168,36 @@ function renderPreview({ me, question, project: existing, names, guests, isListe
       question,
       admits_guests: sharesLink,
       topics: readTopics(data, understanding.topics),
-      ...readTerms(data, Object.keys(names)),
+      ...readTerms(data),
     };
+    const participants = earlier ? Object.keys(names) : readParticipants(data, Object.keys(names));
+    if (earlier) request.follows = earlier.room_id;
+    else request.participants = participants;
+    request.optional = data.getAll("optional").filter((uid) => participants.includes(uid));
     // An LLM may not read the question the same way twice.
     if (isListed || editor.isChanged() || data.has("abstention") || understanding.read_by === "model")
-      request.issues = editor.read().map((issue) => applyTerms(issue, request.participants, data.has("abstention")));
+      request.issues = editor.read().map((issue) => applyTerms(issue, participants, data.has("abstention")));
     if (!existing) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
     const room = await openRoom(request, understanding.unused, attempt);
     if (sharesLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
-  const groupName = input("title", { required: true, maxlength: 200, value: title || `${me.name}’s group` });
+  const projectName = input("title", { required: true, maxlength: 200, value: title || `${me.name}’s project` });
   return form(
     ask,
     h("h2", "Is this what you meant?"),
     editor.element,
     renderTopics(understanding.topics),
-    renderTerms(names, votingRules, !existing && field("Name of the group", groupName)),
+    renderTerms(names, votingRules, earlier, !existing && field("Name of the project", projectName)),
     actions(
-      h("button.primary", others.length ? "Ask the group" : "Get the link"),
+      h("button.primary", others.length || earlier ? "Ask the group" : "Get the link"),
       quietButton("Change the question", goBack),
     ),
-    others.length > 0 && h("small", `In this group with you: ${formatNames(others.map((uid) => names[uid]))}.`),
+    others.length > 0 && h("small", `This goes to ${formatNames(others.map((uid) => names[uid]))}.`),
+    earlier?.config.proposal.admits_guests &&
+      h("small", "The link that you shared will lead to this question, and work for another 14 days."),
     Object.keys(guests).length > 0 &&
-      h("small", "Guests of earlier questions are not asked. Send them the new link, or have them made members first."),
+      h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),
   );
 }
 

@@ -17,7 +17,7 @@ export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
     input("expected", { type: "number", min: 2, max: 200, value }),
-    "Count yourself. The vote closes once that many have answered. More can join only if you approve.",
+    "Count yourself. The room closes once that many have answered. More can join only if you approve.",
   );
 
 /** @param {Fields} data */
@@ -49,13 +49,14 @@ export const optionalCheckbox = (uid, name, checked = false) =>
 /**
  * @param {Record<string, string>} members Names by UID.
  * @param {Record<string, string>} votingRules
+ * @param {Api.RoomState | undefined} earlier The room whose people are asked again, as secretly as before.
  * @param {Child} extra More fields for the folded part.
  */
-export function renderTerms(members, votingRules, extra) {
+export function renderTerms(members, votingRules, earlier, extra) {
   const size = Object.keys(members).length;
   const expected = expectedField(size > 1 ? size : null);
   return [
-    renderSecrecy(),
+    renderSecrecy(Boolean(earlier?.config.is_secret)),
     h(".grid", expected, deadlineField()),
     h(
       "details",
@@ -63,7 +64,7 @@ export function renderTerms(members, votingRules, extra) {
       h(
         ".stack.inset",
         extra,
-        size > 1 && renderParticipants(members, expected.querySelector("input")),
+        size > 1 && !earlier && renderParticipants(members, expected.querySelector("input")),
         h(
           ".pair",
           field("Mode", select("mode", MODES)),
@@ -97,15 +98,21 @@ export function readTopics(data, found) {
   return ticked.join() === found.join() ? undefined : ticked;
 }
 
-function renderSecrecy() {
+/** @param {boolean} isSecret */
+function renderSecrecy(isSecret) {
   /** @param {string} value @param {string} title @param {string} hint */
   const choice = (value, title, hint) =>
-    checkbox(h("span", title, h("small", hint)), { type: "radio", name: "poll", value, checked: value === "public" });
+    checkbox(h("span", title, " ", h("small", hint)), {
+      type: "radio",
+      name: "votes",
+      value,
+      checked: isSecret === (value === "secret"),
+    });
   return h(
     "fieldset.ballots",
     h("legend", "Who sees the votes?"),
-    choice("public", "Public poll", "Everybody in it sees who marked what, and what leads."),
-    choice("secret", "Secret poll", "No names, no debate, and no result until it closes."),
+    choice("public", "Public votes", "Everybody in the room sees who marked what, and what leads."),
+    choice("secret", "Secret votes", "No names, no debate, and no result until it closes."),
   );
 }
 
@@ -128,20 +135,23 @@ function renderParticipants(members, expected) {
   );
 }
 
-/**
- * What was left at its first choice is not sent, so that the server's defaults apply as they do everywhere else.
- * @param {Fields} data @param {string[]} members
- * @returns {Omit<Api.RoomIn, "project" | "question">}
- */
-export function readTerms(data, members) {
+/** @param {Fields} data @param {string[]} members */
+export function readParticipants(data, members) {
   const participants = members.length > 1 ? data.getAll("participant") : members;
   if (members.length > 1 && participants.length < 2) throw fieldProblem("participant", "Choose at least two people.");
+  return participants;
+}
+
+/**
+ * What was left at its first choice is not sent, so that the server's defaults apply as they do everywhere else.
+ * @param {Fields} data
+ * @returns {Omit<Api.RoomIn, "project" | "question">}
+ */
+export function readTerms(data) {
   const chosen = ["mode", "rule"].filter((name) => data.get(name));
   return {
-    participants,
-    optional: data.getAll("optional").filter((uid) => participants.includes(uid)),
     wait_for_people: true,
-    secret: data.get("poll") === "secret",
+    secret: data.get("votes") === "secret",
     expected: readExpected(data),
     closes_at: readDeadline(data),
     ...Object.fromEntries(chosen.map((name) => [name, data.get(name)])),

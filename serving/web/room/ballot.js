@@ -1,23 +1,26 @@
 // The ballot on which a person marks each option with yes, if need be, or no.
 
-import { Problem } from "../lib/api.js";
+import { Problem, post } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
-import { field, input } from "../lib/widgets.js";
+import { field, input, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
 import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
 
-/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "secret" | "notice">} Paper */
+/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "notice">} Paper */
 
-/** `show(paper, timezone)` may be called again: what the person entered is kept, unless its option was edited. */
-export function createBallot() {
-  const element = h(".stack");
+/**
+ * The twin's answers are filled in, but only what the person marks is read as their vote.
+ * `show(paper, timezone)` may be called again: what they entered is kept, unless its option was edited.
+ * @param {Action} onChange Called after the person has entered something, and after each `show`.
+ */
+export function createBallot(onChange) {
+  const element = h(".stack", { onclick: onChange, oninput: onChange });
   /** @type {Map<string, string>} */
   const marked = new Map();
   /** @type {Map<string, HTMLInputElement>} */
   const ideas = new Map();
   /** @type {number} */
   let version;
-  let isSecret = false;
   /** @type {Api.BallotSection[]} */
   let shown = [];
   /** @type {Paper["proposal"]} */
@@ -25,34 +28,30 @@ export function createBallot() {
   /** @param {string} issue @param {Api.BallotRow} row */
   const keyOf = (issue, { option }) =>
     JSON.stringify([issue, option.id, option.label, option.start, option.end, option.facts]);
-  /**
-   * A twin's "no", or its "yes" to dropping, may come from a private constraint. A public ballot leaves it unmarked.
-   * @param {Api.BallotRow} row
-   */
-  const prefill = ({ option, suggested }) => {
-    const revealing = option.given_up ? "yes" : "no";
-    return suggested === revealing && !isSecret ? null : suggested;
-  };
   /** @param {string} issue @param {Api.BallotRow} row */
-  const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer ?? prefill(row);
+  const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer;
 
   /** @param {string} issue @param {Api.BallotRow} row @param {string} timezone */
   const renderRow = (issue, row, timezone) => {
     const [name, key] = [randomId(), keyOf(issue, row)];
     if (marked.get(key) === row.answer) marked.delete(key); // Once it is stored, the server says whether it still holds.
-    const origin = prefill(row) ? "From your twin" : `Your twin says ${row.suggested} for you`;
-    const hint = h("small.suggested", !marked.has(key) && !row.answer && row.suggested && origin);
+    const isTwins = !findAnswer(issue, row) && Boolean(row.suggested);
+    // A click on the twin's own answer changes no radio button, and yet makes that answer the person's.
     /** @param {ControlEvent} event */
-    const onchange = ({ target }) => {
+    const onclick = ({ target }) => {
+      if (target.type !== "radio") return;
       marked.set(key, target.value);
-      hint.style.visibility = "hidden";
+      group.classList.remove("from-twin");
     };
-    return h(
+    const group = h(
       ".mark-row",
-      { class: isLong(row.option) && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
-      h("div", describeOption(row.option, timezone), hint),
-      renderMarks(name, findAnswer(issue, row)),
+      { role: "radiogroup", "aria-label": row.option.label, onclick },
+      h("div", describeOption(row.option, timezone), isTwins && h("small.suggested", "From your twin")),
+      renderMarks(name, findAnswer(issue, row) ?? row.suggested),
     );
+    group.classList.toggle("long", isLong(row.option));
+    group.classList.toggle("from-twin", isTwins);
+    return group;
   };
   const findProposalAnswer = () => marked.get(proposal?.id) ?? proposal?.answer;
   const renderProposal = () => {
@@ -60,7 +59,7 @@ export function createBallot() {
     const title = `The mediator’s proposal: ${label}`;
     return h(
       ".mark-row.mediated",
-      { role: "radiogroup", "aria-label": title, onchange: ({ target }) => marked.set(id, target.value) },
+      { role: "radiogroup", "aria-label": title, oninput: ({ target }) => marked.set(id, target.value) },
       h("div", h("b", title), h("p.wording", { dir: "auto" }, wording)),
       renderMarks(id, findProposalAnswer(), RATINGS),
       h("small", "“Cannot” rules it out."),
@@ -95,7 +94,7 @@ export function createBallot() {
   };
 
   /** @returns {Api.VoteIn} */
-  const read = () => {
+  const collect = () => {
     /** @type {Api.VoteIn} */
     const vote = { answers: {}, ideas: {}, version, proposal_id: proposal?.id };
     vote.proposal = RATINGS.find(({ value }) => value === findProposalAnswer())?.value;
@@ -105,33 +104,54 @@ export function createBallot() {
       const idea = ideas.get(issue)?.value.trim();
       if (idea) vote.ideas[issue] = idea;
     }
-    if (!vote.proposal && !Object.keys({ ...vote.answers, ...vote.ideas }).length)
-      throw new Problem({ detail: "Give at least one answer." });
     return vote;
+  };
+  const isMarked = () => {
+    const vote = collect();
+    return Boolean(vote.proposal) || Object.keys({ ...vote.answers, ...vote.ideas }).length > 0;
+  };
+  /** Whether sending it would only accept what the twin has filled in. */
+  const isLeftToTwin = () => !isMarked() && shown.some(({ rows }) => rows.some(({ suggested }) => suggested));
+  const read = () => {
+    if (!isMarked()) throw new Problem({ detail: "Give at least one answer." });
+    return collect();
   };
   /** @param {Paper} paper @param {string} timezone */
   const show = (paper, timezone) => {
     version = paper.version;
-    isSecret = paper.secret;
     proposal = paper.proposal;
     redraw(element, [paper.sections, proposal, paper.notice], () => [
       proposal && renderProposal(),
       render(paper.sections, timezone),
       shown.length > 0 && renderTerms(paper),
     ]);
+    onChange();
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
-  return { element, show, read, clearIdeas, getVersion: () => version, isEmpty: () => !shown.length && !proposal };
+  const isEmpty = () => !shown.length && !proposal;
+  return { element, show, read, clearIdeas, isEmpty, isLeftToTwin, getVersion: () => version };
+}
+
+/** @param {ReturnType<typeof createBallot>} ballot */
+export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right" : "Send my answer");
+
+/**
+ * Let the twin's ballot stand. The room may have closed meanwhile, because that twin knew enough.
+ * @param {string} id @param {string} uid
+ */
+export async function acceptBallot(id, uid) {
+  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid }).catch((error) => {
+    if (error.status !== 409) throw error;
+  });
+  toast("Your twin answers for you.");
 }
 
 /** @param {Paper} paper */
-function renderTerms({ sections, secret, notice }) {
+function renderTerms({ sections, notice }) {
   const hasSuggestions = sections.flatMap(({ rows }) => rows).some(({ answer, suggested }) => suggested && !answer);
   const terms = [
+    hasSuggestions && "Your twin’s answers count, and stay secret. Only what you mark yourself is your vote.",
     notice,
-    hasSuggestions &&
-      !secret &&
-      "A mark from your twin becomes yours when you send it. For what you leave unmarked, your twin answers in secret.",
     sections.some(({ kind }) => kind === "day") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",
   ];

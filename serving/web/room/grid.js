@@ -1,4 +1,4 @@
-// The votes that people cast by hand in a public poll.
+// The votes that people cast by hand, unless they are secret.
 
 import { h } from "../lib/dom.js";
 import { capitalise, formatNumber } from "../lib/format.js";

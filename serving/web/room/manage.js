@@ -1,6 +1,6 @@
 // What an organiser does with a room: confirm, correct, close, reopen, cancel and delete it.
 
-import { del, patch, post, put } from "../lib/api.js";
+import { del, patch, path, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createIssueEditor } from "../question/issues.js";
@@ -14,15 +14,15 @@ export const changeRoom = ({ room_id }, body) => patch("/rooms/{id}", { id: room
 export const closeRoom = ({ room_id }, body) => post("/rooms/{id}/close", { id: room_id, body }).then(announceChange);
 
 /**
- * Whether options can only be added and removed. A secret poll does not show whether somebody has voted.
+ * Whether options can only be added and removed. Secret votes do not show whether somebody has voted.
  * @param {Room} state
  */
-const areOptionsFixed = ({ voted, secret, status }) => voted.length > 0 || (secret && status !== "draft");
+const areOptionsFixed = ({ voted, config, status }) => voted.length > 0 || (config.is_secret && status !== "draft");
 
 /** @param {Room} state */
 function createEditor(state) {
-  const { understanding, question, config, timeline } = state;
-  const now = timeline.at(-1)?.at ?? config.proposal.asked_at;
+  const { understanding, question, config, rounds } = state;
+  const now = rounds.at(-1)?.at ?? config.proposal.asked_at;
   const setting = { question, zone: config.proposal.timezone, now, isFixed: areOptionsFixed(state) };
   const editor = createIssueEditor(understanding, setting);
   const save = () => changeRoom(state, editor.isChanged() ? { issues: editor.read() } : { confirmed: true });
@@ -33,22 +33,31 @@ function createEditor(state) {
 export function renderDraft(state) {
   if (!state.may_manage) return h("p.card", "Nobody is asked until the organiser has confirmed this question.");
   const { element, save } = createEditor(state);
-  return h(".card", form(save, h("h2", "Is this what you meant?"), element, submitButton("Open the vote")));
+  return h(".card", form(save, h("h2", "Is this what you meant?"), element, submitButton("Open the room")));
 }
 
 /** @param {Room} state */
 export function renderControls(state) {
   const { may_manage, may_reopen, status, review, config } = state;
-  const managesVote = may_manage && status === "open";
-  const awaitsAcceptance = state.closed_by === "twins" && review?.status === "accepted";
+  const managesOpenRoom = may_manage && status === "open";
   return [
-    may_manage && awaitsAcceptance && button("Accept the plan", () => closeRoom(state, {}), { class: "primary" }),
-    managesVote && button("Close the vote", () => openCloseDialog(state)),
-    may_reopen && button("Reopen the vote", () => openReopenDialog(state)),
+    may_reopen && button("Reopen the room", () => openReopenDialog(state)),
     status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
     may_manage && isActive(state) && !review && button("Change the options", () => openCorrectionDialog(state)),
-    managesVote && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
+    managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
   ];
+}
+
+/**
+ * The organiser's next step: to close an open room, to accept a plan, or to go on with the same people.
+ * @param {Room} state
+ */
+export function renderNextStep(state) {
+  const { status, closed_by, review, room_id, me } = state;
+  if (status === "open") return button("Close the room", () => openCloseDialog(state));
+  if (closed_by === "twins" && review?.status === "accepted")
+    return button("Accept the plan", () => closeRoom(state, {}), { class: "primary" });
+  return me.uid && h("a.button", { href: path`#/ask-again/${room_id}` }, "Ask them something else");
 }
 
 /**
@@ -85,7 +94,7 @@ function openCorrectionDialog(state) {
 /** @param {Room} state */
 const openCloseDialog = (state) =>
   openFormDialog(
-    "Close the vote?",
+    "Close the room?",
     () => closeRoom(state, {}),
     h("p", "Those who have answered decide. Everybody is told the result, and a chosen time is booked."),
     submitButton("Close it now"),
@@ -95,7 +104,7 @@ const openCloseDialog = (state) =>
 function openReopenDialog({ room_id, may_manage, config }) {
   const waits = may_manage && config.wait_for_people;
   openFormDialog(
-    "Reopen the vote?",
+    "Reopen the room?",
     (data) => post("/rooms/{id}/reopen", { id: room_id, body: { closes_at: readDeadline(data) } }).then(announceChange),
     h(
       "p",
@@ -135,7 +144,7 @@ export function renderEndings(state, remove) {
     toast("The room is being cancelled.");
   };
   return h(
-    "section.actions.corrections",
+    ".actions",
     state.status !== "cancelled" &&
       quietButton("Cancel the room", () =>
         confirm(

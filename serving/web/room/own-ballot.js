@@ -3,7 +3,7 @@
 import { get, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
-import { createBallot } from "./ballot.js";
+import { acceptBallot, createBallot, describeSending } from "./ballot.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
@@ -23,17 +23,21 @@ function wantsVote({ status, closed_by, result, me }) {
  * Whether a card asks the reader in the ballot's place. In an open room, their first answer is the whole ballot.
  * @param {Room} state
  */
-export function showsCard({ history, result, voted, me }) {
+export function showsCard({ rounds, result, voted, me }) {
   const hasCard = result?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
-  return Boolean(hasCard) && (history.some(({ closed_by }) => closed_by === "twins") || voted.includes(me.uid));
+  return Boolean(hasCard) && (rounds.some(({ closed_by }) => closed_by === "twins") || voted.includes(me.uid));
 }
 
 /** Return the `element`, `update(state)` and `unfold()`. */
 export function createOwnBallot() {
-  const ballot = createBallot();
   const [send, progress] = [h("button.primary", "Send my answer"), h("span")];
+  const ballot = createBallot(() => fill(send, describeButton()));
   /** @type {Room} */
   let current;
+  const describeButton = () => {
+    if (current.status === "open") return describeSending(ballot);
+    return wantsVote(current) ? "Send my answer" : "Reopen and send my answer";
+  };
 
   /** @param {Api.VoteIn} vote */
   const cast = async (vote) => {
@@ -47,7 +51,13 @@ export function createOwnBallot() {
     openVoteDialog(current, (vote) => cast({ ...vote, version }));
   };
   const scores = quietButton("Give exact scores", giveScores);
-  const voting = form(() => cast(ballot.read()), ballot.element, actions(send, scores));
+  const submit = async () => {
+    if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
+    await acceptBallot(current.room_id, current.me.uid);
+    announceChange();
+    await update(current); // The room itself may not change.
+  };
+  const voting = form(submit, ballot.element, actions(send, scores));
   const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
 
   /** @param {Room} state */
@@ -55,14 +65,16 @@ export function createOwnBallot() {
     current = state;
     const { me, room_id, voted, config } = state;
     if (!state.isParticipant || !(wantsVote(state) || state.may_reopen)) return card.present(false, false);
-    fill(send, wantsVote(state) ? "Send my answer" : "Reopen and send my answer");
     const paper = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid });
     if (state !== current) return;
     ballot.show(paper, config.proposal.timezone);
-    const hasVoted = voted.includes(me.uid);
-    fill(progress, hasVoted && renderProgress(paper));
-    const isAwaited = !hasVoted || (Boolean(paper.proposal) && !paper.proposal.answer);
-    card.present(!ballot.isEmpty(), wantsVote(state) && isAwaited && !showsCard(state));
+    fill(
+      progress,
+      voted.includes(me.uid) ? renderProgress(paper) : paper.answered_by && tag("Left to your twin", "good"),
+    );
+    const isAwaited =
+      paper.answered_by !== "you" || (voted.includes(me.uid) && paper.proposal && !paper.proposal.answer);
+    card.present(!ballot.isEmpty(), wantsVote(state) && Boolean(isAwaited) && !showsCard(state));
   };
   return { element: card.element, update, unfold: card.unfold };
 }
@@ -72,6 +84,6 @@ function renderProgress({ sections, proposal }) {
   if (proposal && !proposal.answer) return tag("Proposal not answered", "fair");
   const open = sections
     .flatMap(({ rows }) => rows)
-    .filter(({ answer, suggested, option }) => !answer && suggested !== "no" && !option.attributes.stands_for);
+    .filter(({ answer, suggested, option }) => !answer && !suggested && !option.attributes.stands_for);
   return open.length ? tag(`${open.length} not answered`, "fair") : tag("Sent", "good");
 }

@@ -16,8 +16,8 @@ export function createOwnPosition() {
   const card = createFoldedCard([h("h2", "Your position and note"), " ", reminder], body);
   /** @param {Room} state */
   const update = (state) => {
-    const { own, status, room_id } = state;
-    const isUnsent = Boolean(own?.position) && !own.is_posted && mayChange(state);
+    const { debate: own, status, room_id } = state;
+    const isUnsent = hasUnsentPosition(state);
     card.present(Boolean(own) && isActive(state), isUnsent);
     if (!own) return;
     fill(reminder, isUnsent && tag("Not sent", "fair"));
@@ -31,26 +31,30 @@ export function createOwnPosition() {
   return { element: card.element, update };
 }
 
+/** @param {Room} state */
+export const hasUnsentPosition = (state) =>
+  Boolean(state.debate?.position) && !state.debate.is_posted && mayChange(state);
+
 /**
  * A room that the twins closed alone still takes a person's first position.
  * @param {Room} state
  */
-function mayChange({ status, closed_by, voted, own }) {
+function mayChange({ status, closed_by, voted, debate: own }) {
   const wasLeftToTwins = closed_by === "twins" || (closed_by === "answered" && !voted.length);
   return status === "open" || (wasLeftToTwins && own.position?.voice !== "person");
 }
 
 /** @param {Room} state */
 function describeEffect(state) {
-  if (!mayChange(state)) return "You can change these if the vote is reopened.";
-  if (state.status === "closed") return "What you send or correct reopens the vote.";
-  if (!state.passes_left) return "Changes are taken in when the vote closes, or if the organiser starts a debate.";
+  if (!mayChange(state)) return "You can change these if the room is reopened.";
+  if (state.status === "closed") return "What you send or correct reopens the room.";
+  if (!state.passes_left) return "Changes are taken in when the room closes, or if the organiser starts a debate.";
   return "What you send or correct starts another debate.";
 }
 
 /** @param {Room} state */
 function renderPosition(state) {
-  const { position, is_posted, mode } = state.own;
+  const { position, is_posted, mode } = state.debate;
   /** @param {string} text */
   const send = async (text) => {
     await put("/rooms/{id}/positions/{uid}", { id: state.room_id, uid: state.me.uid, body: { text } });
@@ -75,7 +79,7 @@ function renderPosition(state) {
 
 /** @param {Room} state */
 function renderNote(state) {
-  const { note } = state.own;
+  const { note } = state.debate;
   /** @param {Fields} data */
   const save = async (data) => {
     await put("/rooms/{id}/notes/{uid}", { id: state.room_id, uid: state.me.uid, body: { text: data.get("text") } });

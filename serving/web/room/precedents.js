@@ -9,7 +9,7 @@ import { actions, button } from "../lib/widgets.js";
  * and what later decisions have done to the result itself.
  * @param {Room} state
  */
-export function renderPrecedents({ room_id, status, may_manage, understanding, sequel }) {
+export function renderPrecedents({ room_id, status, may_manage, understanding, superseded }) {
   const isOpen = status === "open" || status === "draft";
   /** @param {Api.DecisionWarning} warning */
   const render = ({ decision, item, text, replaces }) => {
@@ -31,5 +31,5 @@ export function renderPrecedents({ room_id, status, may_manage, understanding, s
   };
   const mayAnswer = may_manage && status === "closed";
   const shown = understanding.decisions.filter(({ replaces }) => isOpen || (mayAnswer && replaces === null));
-  return [sequel && h("p.card.notice.fair", sequel), ...shown.map(render)];
+  return [superseded && h("p.card.notice.fair", superseded), ...shown.map(render)];
 }

@@ -1,36 +1,42 @@
-// The ballot of the reader's own twin, with its reasons.
+// The room's one "Why?": the reasons in its record, and those of the reader's own twin.
 
 import { get } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { createFoldedCard, tag } from "../lib/widgets.js";
+import { tag } from "../lib/widgets.js";
 import { formatNumber } from "../lib/format.js";
 import { renderReasoning } from "../twin/evidence.js";
+import { renderReasons } from "./record.js";
 import { isActive } from "./status.js";
 
-/** Return the `element` and `update(state)`. The reasons are loaded only while it is open. */
-export function createOwnReasons() {
-  const body = h(".stack");
-  const card = createFoldedCard([h("h2", "Your twin’s ballot"), " ", tag("Only you see this")], body);
+const NO_OPINION = 2.5;
+
+/** Return the `element` and `update(state)`. The twin's reasons are loaded only while it is open. */
+export function createWhy() {
+  const [shared, own] = [h(".stack"), h(".stack")];
+  const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, own));
   /** @type {Room} */
   let current;
-  const load = async () => {
-    if (card.element.hidden || !card.element.open) return;
+  const loadOwn = async () => {
     const state = current;
+    if (!(element.open && state.isParticipant && isActive(state))) return;
     const { ratings } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
     if (state !== current) return;
-    redraw(body, ratings, () => {
-      const rows = ratings.map((rating) => renderRating(state, rating));
-      return rows.length ? h("ul.rows", rows) : h("p", "Your twin has not rated any option yet.");
+    redraw(own, ratings, () => {
+      const known = ratings.filter(({ score, status }) => score !== NO_OPINION || status === "unknown");
+      const rows = known.map((rating) => renderRating(state, rating));
+      const heading = h(".spread", h("h3.kicker", "Your twin’s ballot"), tag("Only you see this"));
+      return rows.length > 0 && [heading, h("ul.stack", rows)];
     });
   };
-  card.element.addEventListener("toggle", load);
+  element.addEventListener("toggle", loadOwn);
   /** @param {Room} state */
   const update = (state) => {
     current = state;
-    card.present(state.isParticipant && isActive(state), false);
-    return load();
+    element.hidden = !isActive(state) || !(state.isParticipant || state.record.count || state.record.sections.length);
+    redraw(shared, [state.record, state.status], () => renderReasons(state));
+    return loadOwn();
   };
-  return { element: card.element, update };
+  return { element, update };
 }
 
 /** @param {Room} state @param {Api.OwnRating} rating */

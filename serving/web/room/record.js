@@ -1,39 +1,60 @@
-// A room's record, in the server's words, and what the reader can do about its result.
+// A room's result in the server's words, what the reader can do about it, and the reasons for it.
 
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { actions, button, openFormDialog, submitButton, tag } from "../lib/widgets.js";
-import { changeRoom, closeRoom, renderReversal } from "./manage.js";
+import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
+import { changeRoom, closeRoom, renderNextStep, renderReversal } from "./manage.js";
+import { isActive } from "./status.js";
 import { renderTimeline } from "./timeline.js";
 import { describeTime, isDated } from "./times.js";
 
-/** @param {Room} state */
-export function renderRecord(state) {
+const OUTCOME = ["decision", "open_points", "next_steps"];
+const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
+
+/**
+ * What was decided, or what leads, and what remains to be done.
+ * @param {Room} state
+ */
+export function renderOutcome(state) {
   const { record, result, status, room_id: id } = state;
   const [chosen, action] = [listChosen(state), state.actions.at(-1)];
   const times = new Set(chosen.map((each) => describeTime(each, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
-  const isAssumed = record.sections.some(({ lines }) => lines.includes(state.understanding.assumption));
+  /** @param {Api.RecordSection} section */
+  const repeatsHeadline = ({ name, lines }) =>
+    name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
-  return h(
-    ".card.stack.record",
-    { role: "region", "aria-label": "Record", class: status },
+  return [
     h("h2.headline", { dir: "auto" }, record.headline),
     [...times].map((time) => h("p", capitalise(time))),
-    h("p.count", record.count),
-    record.sections.filter(({ name }) => name !== "positions").map(renderSection), // The conversation has those.
+    record.sections.filter((each) => OUTCOME.includes(each.name) && !repeatsHeadline(each)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     actions(
       isBooked && button("Add to my calendar", saveEvent, { class: "primary" }),
-      result && state.may_manage && status !== "cancelled" && renderRemedies(state),
-      record.sections.length > 0 &&
-        button("Download as Markdown", () => download("/rooms/{id}/record.md", { id }, "decision.md")),
+      state.may_manage && isActive(state) && [result && renderRemedies(state), renderNextStep(state)],
+    ),
+  ];
+}
+
+/**
+ * The rest of the record.
+ * @param {Room} state
+ */
+export function renderReasons(state) {
+  const { record, room_id: id } = state;
+  const isAssumed = record.sections.some(({ lines }) => lines.includes(state.understanding.assumption));
+  const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
+  return [
+    record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
+    h("p.count", record.count),
+    actions(
+      record.sections.length > 0 && quietButton("Download the record", saveRecord),
       state.may_manage && isAssumed && renderReversal(state),
     ),
-  );
+  ];
 }
 
 /** @param {Api.RecordSection} section */

@@ -53,7 +53,7 @@ const renderNoAccess = () => [
 ];
 
 /**
- * Return the state with `me`, `isParticipant` and `name(uid)`, or `before` if nothing changed.
+ * Return the state as a `Room`, or `before` if nothing changed.
  * @param {Session} me @param {string} id @param {Room} before
  * @returns {Promise<Room>}
  */
@@ -62,8 +62,10 @@ async function loadState(me, id, before) {
   const state = await get("/rooms/{id}", { id, person });
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;
-  const isParticipant = state.participants.includes(me.uid);
-  return { ...state, fingerprint, me, isParticipant, name: (uid) => state.names[uid] ?? uid };
+  const { people, progress, follow_up, you } = state;
+  const reader = { me, isParticipant: people.participants.includes(me.uid) };
+  const name = (/** @type {string} */ uid) => people.names[uid] ?? uid;
+  return { ...state, ...people, ...progress, ...follow_up, ...you, ...reader, fingerprint, name };
 }
 
 /**

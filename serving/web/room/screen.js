@@ -1,10 +1,9 @@
-// The layout of a room: the ballot while it is open, the record once it is closed, the conversation, and the rest.
+// A room is one screen: the ballot or the result, the votes and the conversation. The rest is folded under "More".
 
 import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
-import { createRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
@@ -13,13 +12,13 @@ import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
 import { createOwnBallot, showsCard } from "./own-ballot.js";
-import { createOwnReasons } from "./reasons.js";
+import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
-import { createOwnPosition } from "./position.js";
+import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
-import { renderRecord } from "./record.js";
+import { renderOutcome } from "./record.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 
 /** @param {Room} state */
@@ -36,13 +35,17 @@ export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
   const [shared, ballot, participation] = [createSharedParts(remove), createOwnBallot(), createParticipation(isAlone)];
   const [own, nextSteps, position] = [createPrivateParts(ballot.unfold), createNextSteps(), createOwnPosition()];
-  const choice = createRoomChoiceOffer();
+  const [why, debate, seatRequests] = [createWhy(), createDebate(first), h(".stack")];
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
-  const [reasons, seatRequests] = [createOwnReasons(), h(".stack")];
-  const debate = createDebate(first);
+  const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, shared.outcome, why.element);
+  const [beforeResult, afterResult, folded] = [h(".stack"), h(".stack"), h(".stack")];
+  const more = h(
+    "details.more",
+    h("summary", h("h2", "More")),
+    h(".stack.cards", shared.controls, folded, participation.people, shared.cost, shared.endings),
+  );
   const children = [
-    debate.shortcut,
     renderBackLink(first),
     h("h1", first.question),
     renderOrigin(first),
@@ -51,36 +54,28 @@ export function createScreen(first, remove) {
       ".room-columns",
       h(
         ".stack.cards",
-        shared.draft,
-        own.conflicts,
-        own.questions,
-        own.card,
-        shared.precedents,
-        shared.decision,
-        participation.seatOffer,
-        isAlone && participation.invitation,
-        shared.plan,
-        ballot.element,
-        position.element,
-        shared.standing,
-        own.notices,
-        choice.element,
-        reasons.element,
-        seatRequests,
-        shared.grid,
-        shared.controls,
-        nextSteps.element,
+        [shared.draft, own.conflicts, own.questions, own.card, shared.precedents, participation.seatOffer],
+        [beforeResult, record, own.notices, seatRequests, shared.plan],
+        [shared.grid, afterResult, nextSteps.element],
       ),
       debate.element,
-      h(".stack.cards", !isAlone && participation.invitation, participation.people, shared.cost),
+      more,
     ),
     renderOwnerSwitcher(first),
-    shared.endings,
   ];
+  /** @param {HTMLElement} part @param {HTMLElement} place */
+  const move = (part, place) => part.parentElement === place || place.append(part);
   /** @param {Room} state */
   const update = (state) => {
-    for (const part of [shared, position, ballot, choice, reasons, own, participation, debate, nextSteps])
-      part.update(state);
+    const isOpen = state.status === "open";
+    record.hidden = state.status === "draft";
+    record.classList.toggle("closed", state.status === "closed");
+    move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
+    move(ballot.element, isOpen ? beforeResult : afterResult);
+    // Once it is in view, it stays there, so that sending a position does not make it vanish.
+    if (position.element.parentElement !== afterResult)
+      move(position.element, hasUnsentPosition(state) ? afterResult : folded);
+    for (const part of [shared, position, ballot, why, own, participation, debate, nextSteps]) part.update(state);
   };
   return { children, seatRequests, update };
 }
@@ -91,8 +86,7 @@ function createSharedParts(remove) {
     status: h("p.status"),
     draft: h("div"),
     precedents: h(".stack"),
-    decision: h(".stack", { "aria-live": "polite" }),
-    standing: h("div", { "aria-live": "polite" }),
+    outcome: h(".stack", { "aria-live": "polite" }),
     grid: h("div"),
     controls: actions(),
     plan: h("div"),
@@ -102,14 +96,12 @@ function createSharedParts(remove) {
   /** @param {Room} state */
   const update = (state) => {
     const { status, result, understanding, record, grid, review } = state;
-    const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
-    redraw(parts.precedents, [status, understanding, state.sequel], () => renderPrecedents(state));
-    redraw(parts.decision, [record, result, state.actions], () => hasEnded && renderRecord(state));
-    redraw(parts.standing, [record, result], () => status === "open" && renderRecord(state));
+    redraw(parts.precedents, [status, understanding, state.superseded], () => renderPrecedents(state));
+    redraw(parts.outcome, [record, result, state.actions, state.closed_by], () => renderOutcome(state));
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
-    const terms = [status, state.closed_by, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
+    const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
       const usage = renderUsage(state.cost);
@@ -154,7 +146,7 @@ function createPrivateParts(unfoldBallot) {
   const update = async (state) => {
     const { me, room_id: id } = state;
     const takesPart = state.isParticipant && isActive(state);
-    redraw(parts.notices, [takesPart, state.history.length], () => takesPart && renderNotices(me, id));
+    redraw(parts.notices, [takesPart, state.rounds.length], () => takesPart && renderNotices(me, id));
     if (takesPart && state.phase !== "done") return;
     current = state;
     if (!takesPart) return draw(state, []);

@@ -6,12 +6,12 @@ import { tag } from "../lib/widgets.js";
 
 /** @type {Record<Api.RoomState["status"], TagStyle>} */
 const STATUSES = { draft: ["Draft"], open: ["Open", "chosen"], closed: ["Closed"], cancelled: ["Cancelled", "bad"] };
-/** @type {Record<Api.RoomState["closed_by"], string>} */
+/** @type {Record<Room["closed_by"], string>} */
 const CLOSE_REASONS = {
-  twins: "Closed when the twins had finished",
-  answered: "Closed when the answers were in",
-  organiser: "Closed by the organiser",
-  deadline: "Closed at its deadline",
+  twins: "when the twins had finished",
+  answered: "when the answers were in",
+  organiser: "by the organiser",
+  deadline: "at its deadline",
 };
 
 /** Make the open room view load its state now. */
@@ -28,25 +28,25 @@ export const describeTurnout = ({ answered, expected }) =>
 export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";
 
 /** @param {Room} state */
-export const hasDebate = ({ config, secret, review }) => config.mode !== "poll" && !secret && !review;
+export const hasDebate = ({ config, review }) => config.mode !== "poll" && !config.is_secret && !review;
 
 /** @param {Pick<Api.RoomSummary, "status">} room */
 export const statusTag = ({ status }) => tag(...STATUSES[status]);
 
 /** @param {Room} state */
 export function renderStatus(state) {
-  const { status, secret, turnout, closes_at, closed_by } = state;
+  const { status, config, turnout, closes_at, closed_by } = state;
   const facts = joinParts(
-    secret ? "Secret poll" : "Public poll",
+    status === "closed" && CLOSE_REASONS[closed_by],
+    config.is_secret && "Secret votes",
     turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
     status === "open" && closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
-    status === "closed" && CLOSE_REASONS[closed_by],
   );
   return [
     statusTag(state),
     " ",
     h("small", facts),
     " ",
-    h("small.counting", isBusy(state) && (state.progress || "Counting…")),
+    h("small.counting", isBusy(state) && (state.progress.text || "Counting…")),
   ];
 }

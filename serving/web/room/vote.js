@@ -22,9 +22,17 @@ export function openVoteDialog(state, send) {
     await send({ option, why, scores, post_why: Boolean(post_why) });
   };
   /** @param {Api.Option} option */
-  const favourite = ({ id, choices }) => {
+  const favourite = ({ id, choices, wording }) => {
     const candidates = choices.flatMap((each) => each.candidates);
-    const label = withLocalTimes(state.labels[id], candidates, state);
+    const parts = choices.map(({ issue, candidates: chosen }) => {
+      const labels = chosen.map((each) => each.label).join(", ");
+      return choices.length > 1 ? `${issue}: ${labels}` : labels;
+    });
+    const label = withLocalTimes(
+      wording ? `The mediator’s proposal: ${parts.join(" · ")}` : parts.join(" · "),
+      candidates,
+      state,
+    );
     return h("li", checkbox(label, { type: "radio", name: "option", value: id }));
   };
   /** @param {Issue} issue */
@@ -49,9 +57,9 @@ export function openVoteDialog(state, send) {
     h(
       "p",
       "It replaces your twin’s scores, and your twin learns from it. ",
-      state.secret ? "It is secret." : "The other participants see it.",
+      state.config.is_secret ? "It is secret." : "The other participants see it.",
     ),
-    state.status === "closed" && h("p", "Casting it reopens the vote."),
+    state.status === "closed" && h("p", "Casting it reopens the room."),
     state.options.length > 0 &&
       h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", state.options.map(favourite))),
     h(

@@ -46,7 +46,8 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     tab.check_layout("correction")
     tab.press("Send")
     expect(log.get_by_role("article", name="Ilse")).to_contain_text("sit outside")
-    markdown = tab.download("Download as Markdown").read_text()
+    tab.unfold("Why?")
+    markdown = tab.download("Download the record").read_text()
     assert markdown.startswith("# Dinner: sushi or pizza?") and "sit outside" in markdown and "loud" not in markdown
     tab.press("Withdraw", position)
     tab.press("Withdraw position")
@@ -131,7 +132,7 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         tab.check_layout("proposal")
         tab.press("Ask the twins to debate again")
         tab.expect_text("The twins will debate again.")
-        assert client.api.wait_for_room(room["room_id"]).passes_left == 1
+        assert client.api.wait_for_room(room["room_id"]).you.passes_left == 1
         token = client.api.create_link("app", room=room["room_id"]).url.rpartition("/")[2]
         offered = client.api.preview_invitation(token=token).proposal
         assert offered.wording.splitlines() == DECISION
@@ -140,7 +141,7 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
             tab.press("Send my answer")
         assert vote.value.post_data_json["proposal_id"] == offered.id
         expect(tab.page.get_by_role("row", name="first message")).to_contain_text("1 yes")
-        tab.press("Close the vote")
+        tab.press("Close the room")
         tab.press("Close it now")
         expect(tab.decision).to_have_text("Decided: Check before the first message.")
         expect(tab.record.get_by_role("list", name="Decision").get_by_role("listitem")).to_have_text(DECISION)

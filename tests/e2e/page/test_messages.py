@@ -24,4 +24,4 @@ def test_a_member_talks_and_raises_a_question(server: RunningServer, client: Api
     tab.press("Put to a vote", asked)
     tab.press("Ask all members")
     tab.page.get_by_role("link", name="message of").click()
-    expect(asked.get_by_role("link", name="Open the vote")).to_be_visible()
+    expect(asked.get_by_role("link", name="Open the room")).to_be_visible()

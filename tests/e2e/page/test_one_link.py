@@ -20,6 +20,7 @@ from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, server_environment, wait_for
 from tests.mail import MailServer, find_link, read_calendar
 
+MAX_RESULT_HEIGHT = 1_200  # pixels
 DAYS = ("Thursday", "Friday", "Saturday")
 _COUNT_EFFORT = """window.effort = {clicks: 0, fields: new Set()};
 addEventListener("click", () => effort.clicks++, true);
@@ -69,6 +70,7 @@ def inspect(tab: Tab, name: str) -> None:
     if folder := os.environ.get("PARLEY_TEST_PICTURES"):
         top = FloatRect(x=0, y=0, width=PHONE["width"], height=980)
         tab.page.screenshot(path=Path(folder) / f"{name}-phone.png", full_page=True, clip=top, animations="disabled")
+        tab.page.screenshot(path=Path(folder) / f"{name}-phone-whole.png", full_page=True, animations="disabled")
     assert tab.page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], name
     assert list_serious_findings(tab.page) == [], name
 
@@ -108,7 +110,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     correct_the_name(pia, "Pia Smith")
     answer(pia, "Yes", "Yes", "If need be")
-    pia.follow("See the choices")
+    pia.follow("Let your twin speak for you")
     pia.page.get_by_role("radio", name="Only vote").check()
     inspect(pia, "choice")
     pia.press("Continue")
@@ -117,6 +119,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     nina.page.reload()
     expect(nina.page.get_by_text("Sent", exact=True)).to_be_visible()
     inspect(nina, "votes")
+    nina.unfold("More")
     nina.press("Change when it closes")
     nina.type("How many are you?", "4")
     nina.press("Save")
@@ -136,11 +139,63 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     laptop.expect_text("a link is on its way")
     laptop.page.goto(find_link(mail.wait_for("omar@example.org", "Sign in")))
     laptop.press("Continue as Omar")
-    expect(laptop.page.get_by_role("radiogroup", name="Saturday")).to_contain_text("Your twin says no")
+    expect(laptop.page.get_by_role("radiogroup", name="Saturday")).to_contain_text("From your twin")
     inspect(laptop, "prefilled")
 
     nina.page.goto(rob.page.url)
     join_late_and_reopen(open_phone(link), nina)
+
+
+@NEEDS_AXE
+def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(shared: RunningServer, open_phone: Phones) -> None:
+    tess = open_phone(make_sign_in_link(shared))
+    tess.type("What is your name?", "Tess")
+    tess.type("What shall we decide?", "Dinner: pizza, sushi or curry?")
+    tess.press("Get started")
+    tess.type("How many are you?", "4")
+    tess.press("Get the link")
+    link = tess.page.get_by_label("Invitation link").input_value()
+    friends = {name: open_phone(link) for name in ("Uma", "Vik", "Wes")}
+    ballots = ["Yes,Yes,No", "Yes,If need be,Yes", "No,Yes,Yes", "If need be,Yes,Yes"]
+    for (name, tab), marks in zip([("", tess), *friends.items()], ballots, strict=True):
+        for dish, text in zip(("Pizza", "Sushi", "Curry"), marks.split(","), strict=True):
+            tab.mark(dish, text)
+        if name:
+            tab.type("What is your name?", name)
+        tab.press("Send my answer")
+        tab.expect_text("Add allergies, times and budget")
+    for tab in (tess, friends["Uma"]):
+        expect(tab.decision).to_have_text("Decided: sushi.")
+        inspect(tab, "result")
+        assert tab.page.evaluate("document.documentElement.scrollHeight") <= MAX_RESULT_HEIGHT
+    friends["Uma"].unfold("Why?")
+    friends["Uma"].expect_text("Uma can accept sushi if need be.")
+    inspect(friends["Uma"], "why")
+
+    tess.follow("Ask them something else")
+    tess.type("What shall we decide?", "Dinner next week: curry or pizza?")
+    tess.press("Continue")
+    tess.expect_text("This goes to Uma, Vik and Wes.")
+    inspect(tess, "ask-again")
+    tess.press("Ask the group")
+    tess.expect_text("From your twin")
+    inspect(tess, "prefilled")
+    for tab in (tess, *friends.values()):
+        tab.page.goto("about:blank")
+        tab.page.goto(link)
+        tab.press("Looks right")
+        tab.expect_text("Your twin answers for you.")
+        assert count_clicks_and_fields(tab) == [1, 0]
+    expect(tess.decision).to_have_text("Decided: curry.")
+    expect(tess.page.get_by_role("region", name="Votes")).to_have_count(0)
+    inspect(tess, "second-result")
+
+    tess.follow("Ask them something else")
+    tess.type("What shall we decide?", "Dinner: pizza, sushi or curry?")
+    tess.press("Continue")
+    tess.press("Ask the group")
+    expect(tess.decision).to_contain_text("sushi")  # The twins know this very question, so nobody has to tap.
+    inspect(tess, "third-result")
 
 
 def ask_first_question(tab: Tab) -> str:
@@ -181,7 +236,7 @@ def list_invited_days(mail: MailServer) -> list[str]:
 
 
 def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
-    tab.expect_text("The vote has closed")
+    tab.expect_text("The room has closed")
     tab.type("What is your name?", "Sam")
     tab.press("Join")
     tab.expect_text("Waiting for the organiser")
@@ -331,7 +386,7 @@ def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -
 def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
     gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
-    assert gran.get(ana.room).json()["participants"] == [ana.uid, uid]
+    assert gran.get(ana.room).json()["people"]["participants"] == [ana.uid, uid]
     ana.http.delete(f"{ana.room}/participants/{uid}").raise_for_status()
     assert_problem(gran.put(f"{ana.room}/participants/{uid}"), 403)
     assert_problem(gran.put(f"{ana.project}/members/{uid}", json=ana.token), 409)

@@ -29,6 +29,7 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     expect(page.get_by_role("row", name="Bowling")).to_contain_text("2 yes")
     expect(page.get_by_role("row", name="Mini golf")).to_contain_text("1 yes")
 
+    tab.unfold("More")
     tab.press("Change the options")
     expect(tab.item("Bowling").get_by_role("textbox")).not_to_be_editable()
     tab.press("Remove", tab.item("Bowling"))
@@ -44,11 +45,12 @@ def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, cl
     client.ask(wren, "I am allergic to shellfish.")
     room = client.open_room("page-unnamed", "Snack: prawns or apples?", people, wait_for_people=True)["room_id"]
     tab.open_as(wren, f"{server.url}/#/rooms/{room}")
-    tab.expect_text("Your twin says no for you")
+    expect(tab.page.get_by_role("radiogroup", name="prawns").get_by_label("No", exact=True)).to_be_checked()
     tab.mark("apples", "Yes")
     tab.press("Send my answer")
     expect(tab.page.get_by_role("row", name="Apples")).to_contain_text("1 yes")
     expect(tab.page.get_by_role("row", name="Prawns")).not_to_contain_text("1 no")
+    tab.unfold("Why?")
     tab.expect_text("Not possible for somebody: prawns")
 
 
@@ -73,7 +75,8 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     expect(tab.decision).to_contain_text("22 June")
     tab.check_layout("accepted")
 
-    tab.press("Reopen the vote")
+    tab.unfold("More")
+    tab.press("Reopen the room")
     tab.press("Reopen it")
     tab.press("Change when it closes")
     tab.type("Deadline", "2026-06-15T12:00")
@@ -84,9 +87,10 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     tab.page.get_by_label("Discard their vetoes").check()
     tab.press("Remove from the room")
     tab.expect_text("23 June leads")
-    tab.press("Close the vote")
+    tab.press("Close the room")
     tab.press("Close it now")
     expect(tab.decision).to_contain_text("23 June")
+    tab.unfold("Why?")
     tab.expect_text("This replaces its earlier result: 22 June")
     tab.follow("All rooms")
     expect(tab.page.get_by_role("link", name="Drinks")).to_contain_text("Decided")

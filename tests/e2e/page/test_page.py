@@ -151,18 +151,21 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.type("How many are you?", "")
     tab.press("Ask the group")
     expect(tab.record).to_contain_text("leads")
-    tab.press("Close the vote")
+    tab.press("Close the room")
     tab.press("Close it now")
     tab.expect_text("Closed by the organiser")
     room = deployment.make_client("ben").room(tab.last_segment)
-    assert room["participants"] == [person.id for person in STORY.people]
+    assert room["people"]["participants"] == [person.id for person in STORY.people]
     chosen = [each for choice in room["result"]["winner"]["choices"] for each in choice["candidates"]]
     expect(tab.decision).to_have_text(room["record"]["headline"])
-    lines = [line for each in room["record"]["sections"] if each["name"] != "positions" for line in each["lines"]]
-    expect(tab.record.get_by_role("listitem")).to_have_text(lines)
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)
-    tab.unfold("Your twin\u2019s ballot")
+    tab.unfold("Why?")
+    for section in room["record"]["sections"]:
+        if section["name"] not in ("decision", "positions"):
+            expect(tab.record.get_by_role("list", name=section["title"]).get_by_role("listitem")).to_have_text(
+                section["lines"]
+            )
     expect(tab.page.get_by_text("ruled out", exact=True).first).to_be_visible()
     tab.check_layout("unfolded")
     day = chosen[0]["start"][:10].replace("-", "")
@@ -236,6 +239,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_label("Abstain").check()
     tab.check_layout("new-room")
     tab.press("Ask the group")
+    tab.unfold("More")
     tab.press("Change the options")
     expect(tab.item("Abstain")).to_contain_text("counts as an abstention")
     tab.press("Add an option")

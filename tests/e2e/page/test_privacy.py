@@ -73,6 +73,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     wait_for(lambda: client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
 
+    tab.unfold("More")
     tab.press("Cancel the room")
     tab.press("Cancel permanently")
     expect(page.get_by_role("heading", name="Cancelled")).to_be_visible()

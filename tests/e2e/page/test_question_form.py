@@ -36,7 +36,7 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.press("Add a time on this day", tab.item("Sunday 1 November 2026"))
     tab.type("From", "12:30")
     tab.type("Deadline", "2026-06-10T18:00")
-    page.get_by_label("Secret poll").check()
+    page.get_by_label("Secret votes").check()
     expect(page.get_by_label("Food or drink")).to_be_checked()
     page.get_by_label("A place or an activity").check()
     tab.check_layout("preview")
@@ -53,8 +53,8 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
         ("2026-11-01T00:00:00-04:00", "2026-11-02T00:00:00-05:00"),
         ("2026-11-01T12:30:00-05:00", "2026-11-01T14:30:00-05:00"),
     ]
-    assert datetime.fromisoformat(room["closes_at"]) == datetime.fromisoformat("2026-06-10T22:00Z")
-    assert (room["status"], room["secret"], room["understanding"]["unused"]) == ("open", True, [])
+    assert datetime.fromisoformat(room["progress"]["closes_at"]) == datetime.fromisoformat("2026-06-10T22:00Z")
+    assert (room["status"], room["config"]["is_secret"], room["understanding"]["unused"]) == ("open", True, [])
     expect(page.get_by_role("radiogroup", name="12:30")).to_contain_text("1 Nov, 12:30")
     tab.check_layout("secret-ballot")
 
@@ -80,7 +80,7 @@ def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
     tab.press("Remove", tab.item("Stew"))
     tab.page.get_by_label("Day", exact=True).fill("2026-06-06")
     tab.check_layout("draft")
-    tab.press("Open the vote")
+    tab.press("Open the room")
     expect(tab.page.get_by_role("radiogroup")).to_contain_text(["6 Jun, 13:00"] * 3)
     found = {each["label"]: each["attributes"] for each in client.room(room)["issues"][0]["candidates"]}
     assert {label: (each["free_from"], each["contains"]) for label, each in found.items()} == {
@@ -105,7 +105,8 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     expect(tab.decision).to_contain_text('dropping "sushi"')
     tab.check_layout("drop-result")
     tab.unfold("Your answer")
-    expect(tab.page.get_by_role("radiogroup", name="sushi").get_by_label("Yes")).not_to_be_checked()
+    expect(tab.page.get_by_role("radiogroup", name="sushi").get_by_label("Yes")).to_be_checked()
+    tab.unfold("Why?")
     tab.press("Reverse the assumption and reopen")
     tab.expect_text("Pizza leads.")
     tab.expect_text("Assumed: the best-liked option wins.")

@@ -125,6 +125,7 @@ def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, cl
     client.http.post("/projects/page-context/context", json=entry).raise_for_status()
     room = client.decide("page-context", "Pizza or sushi?", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.unfold("Why?")
     tab.expect_text("context rules out sushi: “The sushi bar has shut.”")
     tab.check_layout("context")
 

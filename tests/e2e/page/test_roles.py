@@ -46,7 +46,7 @@ def test_a_guest_is_let_in_promoted_and_removed(server: RunningServer, tab: Tab)
         tab.check_layout("remove")
         tab.press("Remove")
         expect(tab.page.get_by_role("dialog")).to_have_count(0)
-        assert choir.uid("gus") not in choir.read(room)["participants"]
+        assert choir.uid("gus") not in choir.read(room)["people"]["participants"]
         visit(tab, choir, "gus", f"{server.url}/#/rooms/{room}")
         tab.expect_text("You are not in this room")
         assert "403" in tab.errors.pop()

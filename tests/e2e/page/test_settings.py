@@ -98,9 +98,13 @@ def test_an_llm_outage_and_costs_are_shown(server: RunningServer, client: ApiCli
     cost = {"calls": 10, "tokens_read": 15_000, "tokens_written": 1_000, "dollars": 0.04, "is_rounded": True}
     outage = client.http.get("/server").json() | {"model": "large", "llm": {"status": "down"}}
     tab.page.route("**/server", lambda route: route.fulfill(json=outage))
-    tab.page.route(f"**/rooms/{room['room_id']}?person=*", lambda route: route.fulfill(json=room | {"cost": cost}))
+    tab.page.route(
+        f"**/rooms/{room['room_id']}?person=*",
+        lambda route: route.fulfill(json=room | {"you": room["you"] | {"cost": cost}}),
+    )
     open_as(tab, f"{server.url}/#/rooms/{room['room_id']}", people[0])
     tab.expect_text("The LLM is not answering")
+    tab.unfold("More")
     tab.unfold("Cost")
     tab.expect_text("at most 16,000 tokens, roughly US$0.04")
     tab.check_layout("llm-down")

@@ -15,7 +15,7 @@ from parley.profile.food import Allergy
 from parley.rooms.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.rooms.outcomes import Question
 from parley.rooms.results import Pool
-from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed, ProfileChanged
+from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed, ProfileChanged
 from serving.api.submissions import build_ballot_paper
 from serving.notifications.rules import derive_notifications
 from tests.fakes.room_people import issue, make_config, make_options, veto
@@ -174,11 +174,11 @@ async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[I
 
 async def test_best_guess_becomes_a_decision_and_an_outdated_card_still_counts() -> None:
     poll = await Poll.open(FOOD, ana="I like pizza.", expected=None)
-    assert (await poll.read("ben")).headline == "Best guess: pizza."
+    assert (await poll.read("ben")).record.headline == "Best guess: pizza."
     cards = await list_cards(poll)
     for person in ("ben", "cem"):
         await rate(poll, cards[person], **read_ratings(cards[person], "if need be, Yes, 0"))
-    assert ((await poll.read("ben")).headline, await list_cards(poll)) == ("Decided: sushi.", {})
+    assert ((await poll.read("ben")).record.headline, await list_cards(poll)) == ("Decided: sushi.", {})
     await rate(poll, cards["ana"], sushi="no")
     room = await poll.read("ana")
     assert [(row.yes, row.if_need_be, row.no) for row in room.grid.rows] == [(0, 2, 0), (2, 0, 1), (0, 0, 2)]
@@ -257,10 +257,10 @@ async def test_rating_does_not_pass_to_an_option_that_replaced_its_own() -> None
 
 async def test_skipping_is_an_answer_and_closing_admits_to_guesses() -> None:
     poll = await Poll.open(FOOD, ana="I like pizza.")
-    await poll.submit(CardSkipped(person="ben", question=(await list_cards(poll))["ben"].id))
-    assert (list(await list_cards(poll)), (await poll.read("ana")).turnout.answered) == (["ana", "cem"], 1)
+    await poll.submit(BallotAccepted(person="ben", question=(await list_cards(poll))["ben"].id))
+    assert (list(await list_cards(poll)), (await poll.read("ana")).progress.turnout.answered) == (["ana", "cem"], 1)
     await poll.submit(CloseRequested())
-    assert ((await poll.read("ana")).headline, await list_cards(poll)) == ("Best guess: pizza.", {})
+    assert ((await poll.read("ana")).record.headline, await list_cards(poll)) == ("Best guess: pizza.", {})
 
 
 async def test_open_secret_poll_has_no_cards() -> None:

@@ -145,7 +145,7 @@ async def test_known_hours_give_a_firm_plan_around_a_booked_meeting() -> None:
     workshop = {"label": "Workshop", "start": "2030-01-07T07:00Z", "end": "2030-01-07T18:00Z"}
     await group.decide(question="When?", issues=[{"name": "time", "options": [workshop]}])
     state = await plan(group, task("roof", 32, "ana"), period=WEEK)
-    assert state.headline.startswith("Decided")
+    assert state.record.headline.startswith("Decided")
     assert list_rows(state) == [("roof", "ana", 8, 11)]
 
 

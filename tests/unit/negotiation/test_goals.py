@@ -94,7 +94,7 @@ async def test_hand_votes_are_not_mirrored_and_hold_only_for_their_goal(group: G
     state = await vote(group, room, "ana", "ben", "cy", sushi=5, pizza=0)
     assert (state.winner, "Assumed" in str(state.record)) == ("sushi", False)
     state = await reverse(group, room, "give_up")
-    assert state.turnout.answered == 0
+    assert state.progress.turnout.answered == 0
     assert not any(row.votes for row in state.grid.rows)
     assert (await reverse(group, room, "take")).winner == "sushi"
     await reverse(group, room, "give_up")
@@ -191,10 +191,10 @@ CHOICE = {"type": "choice", "name": "dinner", "options": [SATAY, SATAY | {"label
 )
 async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Group, issue: Any, winner: str) -> None:
     state = await ask_with_model(group, ObedientModel(issue | {"goal": "give_up"}))
-    assert (state.headline, state.result.llm_failure) == (f"Decided: {winner}.", None)
+    assert (state.record.headline, state.result.llm_failure) == (f"Decided: {winner}.", None)
     events = await group.world.journal.read(twin_address("ana"))
     (memory,) = select(events, ResultRemembered)
-    assert memory.event.text.endswith(state.headline)
+    assert memory.event.text.endswith(state.record.headline)
     assert not list(select(events, TimeBooked))
 
 

@@ -92,11 +92,13 @@ def test_invariants_hold_on_every_path(
 
 def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
     state = view_openly(events).build_state()
-    assert state.phase == "done" and state.result is not None and state.headline
+    assert state.phase == "done" and state.result is not None and state.record.headline
     assert (state.result.winner is not None) == (state.result.outcome in ("decided", "decided_by_few", "tied"))
     assert not select(events, RoundFailed)
     voters = {each.event.submission.person for each in select(events, Submitted)}
-    ballots = [ballot for name in state.participants for ballot in view_openly(events, name).build_state().ballots]
+    ballots = [
+        ballot for name in state.people.participants if (ballot := view_openly(events, name).build_state().you.ballot)
+    ]
     assert {ballot.person for ballot in ballots if ballot.own} == (voters if state.options else set())
 
 
@@ -110,5 +112,5 @@ def assert_ballots_counted_once(events: Sequence[StoredEvent]) -> None:
 def assert_ballots_stay_sealed(events: Sequence[StoredEvent]) -> None:
     for event in events:
         view = view_openly(events[: event.version])
-        assert not view.build_state().ballots
+        assert not view.build_state().you.ballot
         assert isinstance(event.event, Submitted) or '"score"' not in to_json(view.publish_event(event)).decode()

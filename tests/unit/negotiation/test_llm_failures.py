@@ -81,15 +81,20 @@ async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene:
     scene.error = OUTAGE
     room = await scene.decide("pizza", "sushi")
     state = await scene.read(room, "ben")
-    assert (state.status, state.phase, state.waiting_for, state.winner) == ("open", "done", "llm", None)
-    assert state.headline == "Nothing leads yet. Waiting for the LLM, which is unavailable."
+    assert (state.status, state.phase, state.progress.waiting_for, state.winner) == ("open", "done", "llm", None)
+    assert state.record.headline == "Nothing leads yet. Waiting for the LLM, which is unavailable."
 
     await scene.wait(room, hours=5)
     assert len((await scene.get_history(room)).rounds) == 1
 
     scene.error = None
     result, state = await scene.wait(room, seconds=30), await scene.read(room, "ben")
-    assert (state.winner, state.closed_by, state.waiting_for, result.is_firm) == ("sushi", "twins", None, True)
+    assert (state.winner, state.progress.closed_by, state.progress.waiting_for, result.is_firm) == (
+        "sushi",
+        "twins",
+        None,
+        True,
+    )
 
 
 async def test_retries_back_off_while_the_llm_only_seems_to_be_back(scene: Scene) -> None:
@@ -108,7 +113,11 @@ async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: S
         await scene.vote(room, person, scores={"satay": 5, "sushi": 4, "pizza": 3})
     result = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))
     state = await scene.read(room, "ben")
-    assert (state.headline, state.closed_by, list_ruled_out(state)) == ("Provisional: sushi.", closer, ["satay"])
+    assert (state.record.headline, state.progress.closed_by, list_ruled_out(state)) == (
+        "Provisional: sushi.",
+        closer,
+        ["satay"],
+    )
     assert [each.person for each in result.pending if each.kind == "unrated"] == ["ana"]
 
 
@@ -120,7 +129,7 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
     scene.error, scene.fails_on = error, "Cara"
     room = await scene.decide(question=question, issues=(), mode="poll")
     result, state = await scene.submit(room), await scene.read(room, "ben")
-    assert (state.closed_by, result.provisional) == ("twins", True)
+    assert (state.progress.closed_by, result.provisional) == ("twins", True)
     assert [(each.kind, each.person) for each in result.pending] == [("unrated", "cara")]
     assert "LLM" in format_markdown(state.record)
 
@@ -165,8 +174,8 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
         patch.setattr(scene.twins["cara"].memory, "has_waiting_text", lambda: asyncio.sleep(0, True))
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
-    assert state.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
-    assert state.closes_at and state.result and state.result.provisional
+    assert state.record.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
+    assert state.progress.closes_at and state.result and state.result.provisional
     assert (await scene.submit(room, ProfileChanged(person="cara"))).is_firm
     assert (await scene.get_history(room)).closed_by == "twins"
 

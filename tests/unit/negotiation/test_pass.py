@@ -156,7 +156,7 @@ async def test_code_writes_the_record_if_the_mediator_or_a_check_fails(failing: 
 async def test_a_result_that_crosses_a_red_line_says_so_first() -> None:
     room = Outing(EXPLANATION | {"red_lines": [{"message": 2, "words": "I will not agree", "crossed": True}]})
     await room.run()
-    assert view_openly(await room.events()).build_state().headline.startswith("This crosses Cara's red line.")
+    assert view_openly(await room.events()).build_state().record.headline.startswith("This crosses Cara's red line.")
 
 
 async def test_a_proposed_time_is_typed_and_booked() -> None:

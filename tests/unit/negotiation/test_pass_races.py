@@ -67,7 +67,7 @@ async def test_a_red_line_outlasts_a_failed_check() -> None:
     room = Outing(PROPOSAL | {"red_lines": [RED_LINE]})
     room.ben.fails_in = frozenset({"check"})
     assert (await room.run()).winner.label == "lake"
-    assert view_openly(await room.events()).build_state().headline.startswith("This crosses Cara's red line.")
+    assert view_openly(await room.events()).build_state().record.headline.startswith("This crosses Cara's red line.")
 
 
 @pytest.mark.parametrize("failing", ["twin", "llm"])

@@ -178,7 +178,7 @@ async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_chang
     assert (second.status, second.version, len(second.items)) == ("accepted", 2, 3)
     facts = build_project_facts(PROJECT, await group.world.journal.read(room_address(second.room_id)))
     [link] = (each for each in facts if each.relation == "REVISES")
-    assert link.target.key == (await group.read(first.room_id, "ben")).proposal_id
+    assert link.target.key == (await group.read(first.room_id, "ben")).config.proposal.id
 
 
 async def test_an_llm_recognises_a_question_about_a_proposal() -> None:

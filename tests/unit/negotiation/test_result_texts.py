@@ -154,7 +154,7 @@ async def test_what_a_member_reads(name: str, secret: bool) -> None:
     case = CASES[name]
     poll = await Poll.open(*case.issues, ana=case.diary, secret=secret)
     await poll.vote(ana=case.ballots[0], ben=case.ballots[1])
-    withheld = "The result is secret until the poll closes. Waiting for 1 more person."
+    withheld = "The result is secret until the room closes. Waiting for 1 more person."
     assert " | ".join(await poll.read_text("ben")) == (withheld if secret else case.leading)
     await poll.vote(cem=case.ballots[2])
     assert " | ".join(await poll.read_text("ben")) == (case.secret if secret else case.public)
@@ -163,9 +163,9 @@ async def test_what_a_member_reads(name: str, secret: bool) -> None:
 async def test_an_item_leads_only_once_somebody_has_rated_it() -> None:
     poll = await Poll.open(ask("snacks", "crisps", "olives", "peanuts", kind="subset"), ana=ALLERGY)
     state = await poll.read("ben")
-    assert (state.headline, state.result.outcome) == ("Nothing leads yet. Waiting for 3 people.", "no_opinion")
+    assert (state.record.headline, state.result.outcome) == ("Nothing leads yet. Waiting for 3 people.", "no_opinion")
     await poll.vote(ben="y--")
-    assert (await poll.read("ben")).headline == "Crisps leads. Waiting for 2 more people."
+    assert (await poll.read("ben")).record.headline == "Crisps leads. Waiting for 2 more people."
 
 
 async def test_abstainers_are_not_said_to_be_against() -> None:

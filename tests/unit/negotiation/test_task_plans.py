@@ -94,7 +94,7 @@ async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await plan(group, question=SPLIT, period=None, secret=secret)
     design, build = state.result.timeline
-    assert state.headline.startswith("Decided")
+    assert state.record.headline.startswith("Decided")
     assert (design.person, build.person) == ("ben", "ana")
     assert design.end < build.start
     assert not (await group.twins["ana"].memory.profile()).busy
@@ -134,7 +134,7 @@ async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
 
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
     state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
-    assert state.headline.startswith("Best guess")
+    assert state.record.headline.startswith("Best guess")
     assert [each.start.day for each in state.result.timeline] == [7, 14]
 
 
@@ -153,7 +153,7 @@ async def test_hours_are_not_blamed_if_a_task_has_no_day_left() -> None:
 async def test_a_search_that_is_cut_short_blames_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Program, "solve", lambda *_: Solution((), float("-inf")))
     state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 2))
-    assert state.headline == "Nothing was decided: the count is incomplete."
+    assert state.record.headline == "Nothing was decided: the count is incomplete."
     assert "There may still be one." in format_markdown(state.record)
 
 
@@ -166,7 +166,7 @@ async def test_a_diagnosis_that_is_cut_short_does_not_blame_hours(monkeypatch: p
 
 async def test_a_missing_period_is_asked_for() -> None:
     state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
-    assert state.headline == "Nothing was decided: the work could not be shared out."
+    assert state.record.headline == "Nothing was decided: the work could not be shared out."
     assert "Over which period" in format_markdown(state.record)
     assert "do not fit" not in format_markdown(state.record)
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from parley.rooms.submissions import CardSkipped, CloseRequested
+from parley.rooms.submissions import BallotAccepted, CloseRequested
 from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
 
 
@@ -35,7 +35,7 @@ async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: boo
 async def test_a_room_closes_without_an_idea_that_stays_unrated(is_skipped: bool) -> None:
     poll = await add_late_idea()
     cards = (await poll.group.get_history(poll.room)).list_open_questions()
-    skips = [CardSkipped(person=each.person, question=each.id) for each in cards]
+    skips = [BallotAccepted(person=each.person, question=each.id) for each in cards]
     await poll.group.submit(poll.room, *(skips if is_skipped else [CloseRequested()]), reopen=False)
     state = await poll.group.read(poll.room, "dev")
     assert (state.status, state.winner, "Rated by too few: Blorp." in str(state.record)) == ("closed", "Alien", True)
@@ -50,7 +50,7 @@ async def test_choosing_a_favourite_does_not_rate_a_later_idea() -> None:
 
 async def test_blank_rows_of_losers_keep_no_room_open() -> None:
     poll = await Poll.open(FILMS, expected=3)
-    assert (await poll.vote("y- y- y-")).turnout.is_complete
+    assert (await poll.vote("y- y- y-")).progress.turnout.is_complete
 
 
 @pytest.mark.parametrize("seats", [2, None])
@@ -65,3 +65,21 @@ async def test_a_no_to_a_time_holds_under_its_other_label() -> None:
     options = [{"label": "Tuesday at ten"} | time, {"label": "16 March 10:00"} | time]
     poll = await Poll.open({"name": "day", "options": options}, size=2, expected=2)
     assert name_result(await poll.vote("n- -y")) == "all_vetoed"
+
+
+async def test_an_accepted_ballot_is_an_answer_that_stays_sealed_with_its_veto() -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "satay", "sushi"), ana="I am allergic to peanuts.", expected=3)
+    assert (await poll.vote("--- nyi nyi")).turnout.answered == 2
+    await poll.group.submit(poll.room, BallotAccepted(person="ana"), reopen=False)
+    state = await poll.group.read(poll.room, "ben")
+    assert (state.progress.closed_by, state.winner, list(state.result.ruled_out)) == ("answered", "sushi", ["satay"])
+    assert state.people.voted == list(state.grid.voters) == ["ben", "cem"]
+
+
+async def test_an_accepted_ballot_lifts_no_doubt() -> None:
+    poll = await Poll.open(make_issue("food", "curry", "noodles"), ana="I am allergic to peanuts.", expected=3)
+    await poll.vote("-- yn yn")
+    result = await poll.group.submit(poll.room, BallotAccepted(person="ana"), reopen=False)
+    assert (result.turnout.answered, result.provisional) == (3, True)
+    assert [(each.person, each.is_binding) for each in result.questions] == [("ana", True)]
+    assert (await poll.group.get_history(poll.room)).status == "open"

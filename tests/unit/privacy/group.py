@@ -17,6 +17,7 @@ from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
+from parley.rooms.proposals import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from serving.api.room_view import RoomState, RoomView
@@ -110,9 +111,13 @@ class Group:
 
 def find_scores(state: RoomState, person: str) -> dict[str, float]:
     """The person's last visible scores by label; empty if their ballot is hidden."""
-    ballots = (ballot for ballot in state.ballots if ballot.person == person)
-    return {state.labels[rating.option]: rating.score for ballot in ballots for rating in ballot.ratings}
+    ballot, labels = state.you.ballot, label_options(state)
+    return {labels[each.option]: each.score for each in ballot.ratings} if ballot and ballot.person == person else {}
+
+
+def label_options(state: RoomState) -> dict[str, str]:
+    return {each.id: format_option(each, state.issues) for each in state.options}
 
 
 def list_ruled_out(state: RoomState) -> list[str]:
-    return sorted(state.labels[each.option] for each in state.totals if each.ruled_out)
+    return sorted(label_options(state)[each.option] for each in state.totals if each.ruled_out)

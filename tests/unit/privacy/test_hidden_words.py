@@ -36,7 +36,7 @@ async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recoun
     await room.submit(FORGETTING)
     assert await find_words(room, words) == "agree"
     state = view_openly(await room.events(), "ben").build_state()
-    assert state.headline == "What led has been withdrawn, so the room counts again."
+    assert state.record.headline == "What led has been withdrawn, so the room counts again."
     assert [each.describe() for each in state.conversation] == [
         "Ana's twin: (withdrawn)",
         f"Cara's twin: {room.cara.says}",
@@ -88,9 +88,9 @@ async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None
     room = Outing(PROPOSAL)
     room.ana.mode, room.ana.note = "show_me_first", "No ferries."
     await room.run()
-    own = view_openly(await room.events(), "ana").build_state().own
+    own = view_openly(await room.events(), "ana").build_state().you.debate
     assert (own.position.text, own.is_posted, own.note) == (room.ana.says, False, "No ferries.")
-    assert view_openly(await room.events(), "cara").build_state().own.is_posted
+    assert view_openly(await room.events(), "cara").build_state().you.debate.is_posted
     assert not await find_words(room, "swim ferries") and "swim" not in await room.record()
 
 

@@ -95,7 +95,7 @@ class Table(Group):
 
     async def take_back(self, how: str, marker: str = "zqxsaid") -> None:
         if how == "withdraw":
-            position = (await self.read(self.room, "ana")).own.position
+            position = (await self.read(self.room, "ana")).you.debate.position
             withdrawal = write_withdrawal(await self.get_history(self.room), position.id, "ana")
             await self.submit(self.room, withdrawal, reopen=False)
         elif how == "leave":
@@ -172,7 +172,7 @@ async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
     for audience in ("mediator", "self", "group", "self"):
         await table.take_back(audience)
         await table.submit(room, PassRequested())
-        own = (await table.read(room, "ana")).own
+        own = (await table.read(room, "ana")).you.debate
         assert ("zqxsaid" in own.note, "zqxsaid" in str(own.position)) == (audience == "mediator", audience == "group")
         assert await table.find_shown() == (set() if audience == "self" else {"zqxsaid"})
 

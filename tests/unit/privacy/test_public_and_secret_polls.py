@@ -9,7 +9,7 @@ from parley.issues.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
 from serving.api.room_view import RoomState
 from serving.api.submissions import build_ballot_paper
-from tests.unit.privacy.group import Group
+from tests.unit.privacy.group import Group, label_options
 from tests.unit.privacy.polls import Poll, ask
 
 ALLERGY = "I am allergic to peanuts."
@@ -49,7 +49,7 @@ async def test_other_members_see_no_vote_and_no_count() -> None:
     poll = await Poll.open(FILMS)
     await poll.vote(ana="yn", ben="ny", cem="yn")
     state = await poll.read("zoe")
-    assert (state.grid, state.voted, {each.mean_score for each in state.totals}) == (None, [], {None})
+    assert (state.grid, state.people.voted, {each.mean_score for each in state.totals}) == (None, [], {None})
     assert "Ben" not in " ".join(await poll.read_text("zoe"))
 
 
@@ -64,13 +64,13 @@ async def test_the_grid_follows_new_votes_leavers_and_replaced_options() -> None
     assert read_grid(await poll.read("ana")) == {"Up": {"ana": "yes", "ben": "yes"}, "Alien": {}}
 
 
-async def test_the_timeline_does_not_show_whether_a_removed_person_had_a_veto() -> None:
+async def test_the_stream_does_not_show_whether_a_removed_person_had_a_veto() -> None:
     seen = []
     for diaries in ({"ana": ALLERGY, "cem": ""}, {"ana": "", "cem": ALLERGY}):
         group = await Group.create(ben="", **diaries)
         poll = Poll(group, await group.decide("satay", "pizza", "sushi", expected=3))
         await poll.submit(Removed(person="ana"))
-        seen.append((await poll.read("ben")).timeline)
+        seen.append([name for name, _ in (await group.view(poll.room, "ben")).list_observable()])
     assert seen[0] == seen[1]
 
 
@@ -85,7 +85,7 @@ async def test_a_mean_is_exact_or_absent_where_votes_are_public() -> None:
     poll = Poll(group, await group.decide("Up", "Heat", expected=4))
     await poll.vote(ana="yy", ben="yy", cem="~y", dev="~-")
     state = await poll.read("ana")
-    assert {state.labels[each.option]: each.mean_score for each in state.totals} == {"Up": 4, "Heat": None}
+    assert {label_options(state)[each.option]: each.mean_score for each in state.totals} == {"Up": 4, "Heat": None}
 
 
 async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None:
@@ -146,9 +146,9 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
         state = view.rewind_to(stored.version).build_state()
         assert state.status == "closed" or not (state.result or state.winner or state.totals or state.options)
     state = view.build_state()
-    assert (len(state.history), state.voted, state.grid) == (2, ["ben"], None)
+    assert (len(state.progress.rounds), state.people.voted, state.grid) == (2, ["ben"], None)
     frames = [view.publish_event(each) for each in view.events[1:]]
-    assert b"cem" not in to_json([frames, state.timeline, state.history]).lower()
+    assert b"cem" not in to_json([frames, state.progress.rounds]).lower()
 
 
 async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
@@ -156,7 +156,7 @@ async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
     await poll.vote(ana="ny", ben="ny")
     await poll.submit(RoomCancelled())
     state = await poll.read("cem")
-    assert (state.headline, state.totals, [each.winner for each in state.history]) == (
+    assert (state.record.headline, state.totals, [each.winner for each in state.progress.rounds]) == (
         "The room was cancelled.",
         [],
         [None],

@@ -67,7 +67,12 @@ async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
     async def observe() -> object:
         view = await group.view(room, "cleo")
         state = view.build_state()
-        return state.turnout, state.voted, state.closes_at, derive_notifications(view.events, now).notifications
+        return (
+            state.progress.turnout,
+            state.people.voted,
+            state.progress.closes_at,
+            derive_notifications(view.events, now).notifications,
+        )
 
     room, now = await open_room(group, expected=3), group.world.clock.now()
     before = await observe()
@@ -89,7 +94,7 @@ async def test_a_comment_that_crosses_the_closing_does_not_delay_it(
     monkeypatch.setattr(group.world.journal, "append", interrupt)
     await group.submit(room, CloseRequested())
     state = await group.read(room, "ana")
-    assert (state.status, state.round, state.conversation[-1].text) == ("closed", 2, "Wait!")
+    assert (state.status, state.result.round, state.conversation[-1].text) == ("closed", 2, "Wait!")
 
 
 async def test_a_closed_room_takes_messages_without_reopening(group: Group) -> None:
@@ -97,7 +102,7 @@ async def test_a_closed_room_takes_messages_without_reopening(group: Group) -> N
     await withdraw(group, room, await post(group, room, "cleo", "Too late?"))
     await group.submit(room)
     state = await group.read(room, "ana")
-    assert (state.status, state.round, state.conversation[-1].describe()) == ("closed", 1, "Cleo: (withdrawn)")
+    assert (state.status, state.result.round, state.conversation[-1].describe()) == ("closed", 1, "Cleo: (withdrawn)")
 
 
 async def test_somebody_who_has_left_a_cancelled_room_can_only_withdraw(group: Group) -> None:
@@ -197,7 +202,7 @@ async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(gro
     room = await open_room(group)
     for text in ("No stairs.", "", "No stairs.", "No stairs."):
         await store(group, room, write_note(await group.get_history(room), "ana", text))
-        assert (await group.read(room, "ana")).own.note == text
+        assert (await group.read(room, "ana")).you.debate.note == text
     assert len((await group.get_history(room)).get_submissions().select(NoteCorrected)) == 3
     assert "stairs" not in await group.read_everything(room, "ben")
 

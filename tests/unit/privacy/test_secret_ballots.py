@@ -6,7 +6,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.unit.privacy.group import Group, list_ruled_out
+from tests.unit.privacy.group import Group, label_options, list_ruled_out
 
 ANA = "I love sushi.\n\nI am allergic to peanuts.\n"
 BEN = "I love peanut curry.\n\nI like pizza.\n"
@@ -16,7 +16,7 @@ DINNERS = ("Sushi", "Pizza", "Peanut curry")
 async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_scores() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await group.read(await group.decide(*DINNERS), "ben")
-    assert {each.person for each in state.ballots} == {"ben"} and not state.conversation
+    assert state.you.ballot.person == "ben" and not state.conversation
     assert list_ruled_out(state) == ["Peanut curry"] and {each.mean_score for each in state.totals} == {None}
     assert "Not possible for somebody: Peanut curry." in str(state.record.sections)
     assert "Ana" not in str(state.record.sections)
@@ -25,7 +25,7 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
 async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody_out() -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="I love sushi.", dev="I love sushi.")
     state = await group.read(await group.decide(*DINNERS), "ben")
-    totals = {state.labels[each.option]: (each.mean_score, each.step) for each in state.totals}
+    totals = {label_options(state)[each.option]: (each.mean_score, each.step) for each in state.totals}
     assert totals == {"Sushi": (4.5, 1), "Pizza": (2.5, 1), "Peanut curry": (None, 0)}
     singled_out = await group.read(await group.decide(*DINNERS, participants=("ana", "ben")), "ben")
     assert [each.mean_score for each in singled_out.totals] == [None] * 3
@@ -38,7 +38,7 @@ async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, obj
         await group.allow_everything(person)
     room, allergy = await group.decide(*DINNERS, **terms), await group.find_entry("ana", "peanuts")
     state = await group.read(room, "cleo")
-    assert [each.person for each in state.ballots] == ["cleo"] and bool(state.conversation) == (not terms)
+    assert state.you.ballot.person == "cleo" and bool(state.conversation) == (not terms)
     assert [allergy in await group.read_everything(room, person) for person in ("ana", "cleo")] == [True, False]
 
 
@@ -57,7 +57,7 @@ async def test_outsider_sees_decision_but_no_ballots() -> None:
     room = await group.decide(*DINNERS)
     assert "love sushi" in await group.read_everything(room, "ben")
     state = await group.read(room, "later", insider=False)
-    assert state.winner and not state.ballots and not state.conversation
+    assert state.winner and not state.you.ballot and not state.conversation
     assert "love sushi" not in await group.read_everything(room, "later", insider=False)
 
 
