@@ -1,4 +1,4 @@
-"""What the LLM is asked to judge, check and suggest, and the form of its answers. See docs/reference/judgement.md."""
+"""What the LLM is asked to judge, check and suggest, and the form of its answers."""
 
 from pydantic import Field
 

@@ -1,7 +1,7 @@
 """Check hard constraints against the tables.
 
 What an option names can always break a limit. Where the tables cannot tell, the person is asked only if the limit bears
-on the option: see docs/reference/constraints.md.
+on the option.
 """
 
 from collections.abc import Iterable, Sequence

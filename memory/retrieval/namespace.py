@@ -1,4 +1,4 @@
-"""Search one person's memories: Mem0's cosine, and the stages that docs/decisions/retrieval.md shows to gain on it."""
+"""Search one person's memories: Mem0's cosine, and the stages that gain on it in the PrefEval or LoCoMo benchmark."""
 
 import heapq
 from bisect import bisect_left, insort

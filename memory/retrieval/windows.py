@@ -5,7 +5,7 @@ access rules, evidence and erasure still apply to single messages.
 
 Score imported chat messages in context: "The oboe." means little without its question, speaker and day.
 
-Weights are in units of cosine. What each gains is in docs/decisions/retrieval.md.
+Weights are in units of cosine. They were chosen with `python -m evals locomo`.
 """
 
 import re

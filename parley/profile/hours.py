@@ -80,7 +80,7 @@ class WorkingHours(Value):
 def compute_working_hours(
     profile: Profile, period: Period, extra_days: int = 0, *, may_pack: bool = False
 ) -> WorkingHours:
-    """Count the hours that a person has for new work, by the rules in docs/how-to/plan-tasks.md.
+    """Count the hours that a person has for new work, from their free working time and their limits on work.
 
     Args:
         extra_days: How many days after the period to add, as if it were extended.

@@ -5,9 +5,7 @@ from typing import Any
 
 import pytest
 
-from parley.errors import ErrorCode
 from parley.settings import REPOSITORY, Settings
-from serving.api.schema import CODE_BY_STATUS
 from serving.app import create_app
 
 REFERENCE = (REPOSITORY / "docs/reference/api.md").read_text()
@@ -22,12 +20,6 @@ def operations() -> dict[str, Any]:
 def test_the_reference_teaches_exactly_the_core(operations: dict[str, Any]) -> None:
     core = {address for address, each in operations.items() if "core" in each["tags"]}
     assert set(re.findall(r"^\| `([A-Z]+ /\S+)`", REFERENCE, re.MULTILINE)) == core
-
-
-def test_the_reference_lists_every_error_code() -> None:
-    rows = re.findall(r"^\| (\d+) \| `(\w+)`", REFERENCE, re.MULTILINE)
-    assert {int(status): code for status, code in rows} == CODE_BY_STATUS
-    assert all(f"`{code}`" in REFERENCE for code in ErrorCode)
 
 
 def test_lists_are_paged_by_limit_and_offset(operations: dict[str, Any]) -> None:

@@ -80,6 +80,11 @@ def test_the_tests_that_the_requirements_name_exist() -> None:
     assert named and missing == []
 
 
+def test_the_study_that_the_docs_show_is_the_one_that_they_run() -> None:
+    study = (REPOSITORY / "examples/studies/deliberation.yaml").read_text()
+    assert study in (REPOSITORY / "docs/how-to/run-a-study.md").read_text()
+
+
 def test_unused_names_exclude_attributes_of_other_objects() -> None:
     finder = DeadNames()
     finder.scan("class Box:\n  lid: int\n  def shut(self, box, ort):\n    self.key = box.lid = ort.threads = 1")

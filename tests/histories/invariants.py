@@ -1,4 +1,4 @@
-"""The rules of docs/reference/rooms.md, checked against the model whenever the room has come to rest."""
+"""A room's rules, checked against the model whenever the room has come to rest."""
 
 from datetime import timedelta
 from itertools import product

@@ -1,4 +1,4 @@
-"""Find the best task plan with the smallest program that settles it. See docs/decisions/solver.md."""
+"""Find the best task plan with the smallest program that settles it. See docs/reference/design.md."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -71,6 +71,7 @@ def test_what_could_be_misread_is_refused_with_advice(path: str, name: str) -> N
 
 
 def test_every_documented_format_is_compared() -> None:
-    rows = re.findall(r"\| (?:Office document|Spreadsheet) \|(.*?)\|", (ROOT / "docs/reference/formats.md").read_text())
+    page = (ROOT / "docs/how-to/import-data.md").read_text()
+    rows = re.findall(r"\| (?:Office document|Spreadsheet) \|(.*?)\|", page)
     documented = {entry.strip(" `") for row in rows for entry in row.split(",")}
     assert documented == set(READ_SUFFIXES) == {Path(name).suffix for name in EXPECTED}
