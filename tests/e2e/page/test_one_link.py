@@ -147,11 +147,16 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
 
 @NEEDS_AXE
-def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(shared: RunningServer, open_phone: Phones) -> None:
-    tess = open_phone(make_sign_in_link(shared))
-    tess.type("What is your name?", "Tess")
+def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
+    shared: RunningServer, open_phone: Phones, visit: Visitors
+) -> None:
+    uid = visit().post("/auth/session", json=to_body(make_sign_in_link(shared)) | {"name": "Tess"}).json()["uid"]
+    tess = open_phone(make_sign_in_link(shared, uid))
+    tess.press("Continue as Tess")
+    tess.expect_text("Our projects")
+    tess.page.goto(f"{shared.url}/#/ask")
     tess.type("What shall we decide?", "Dinner: pizza, sushi or curry?")
-    tess.press("Get started")
+    tess.press("Continue")
     tess.type("How many are you?", "4")
     tess.press("Get the link")
     link = tess.page.get_by_label("Invitation link").input_value()
