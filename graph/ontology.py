@@ -38,7 +38,6 @@ class Relation(StrEnum):
     LIKES = "LIKES"
     DISLIKES = "DISLIKES"
     DEALBREAKER = "DEALBREAKER"
-    INTERESTED_IN = "INTERESTED_IN"
     SKILLED_IN = "SKILLED_IN"
     AVAILABLE = "AVAILABLE"
     KNOWS = "KNOWS"
@@ -67,7 +66,6 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.LIKES: (_TWIN, _ANY_TOPIC),
     Relation.DISLIKES: (_TWIN, _ANY_TOPIC),
     Relation.DEALBREAKER: (_TWIN, _ANY_TOPIC),
-    Relation.INTERESTED_IN: (_TWIN, _ANY_TOPIC),
     Relation.SKILLED_IN: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.AVAILABLE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
@@ -80,7 +78,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
 LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.SUPERSEDES})
 """Searched only by the decision log, which knows what has been superseded."""
 
-PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
+PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER)
 """Alternative attitudes to one thing. The latest supersedes the others in its slot."""
 
 

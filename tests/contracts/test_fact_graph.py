@@ -126,7 +126,7 @@ async def test_arrival_order_does_not_matter(graph: GraphitiGraph) -> None:
     facts = [
         make_fact("LIKES", "camping", day(3), evidence="a"),
         make_fact("DEALBREAKER", "camping", day(5), evidence="b", attributes={"precedence": 7}),
-        make_fact("INTERESTED_IN", "camping", day(5), evidence="c"),
+        make_fact("DISLIKES", "camping", day(5), evidence="c"),
         make_fact("LIKES", "camping", day(8), evidence="d"),
         make_fact("LIKES", "camping", day(8), evidence="e", text="the same day, another document"),
     ]

@@ -26,7 +26,6 @@ def test_every_relation_declares_endpoints() -> None:
         (ANA, "LIKES", topic("tea")),
         (ANA, "DISLIKES", topic("tea")),
         (ANA, "DEALBREAKER", topic("peanuts")),
-        (ANA, "INTERESTED_IN", topic("chess")),
         (ANA, "SKILLED_IN", topic("python")),
         (ANA, "AVAILABLE", topic("saturdays")),
         (ANA, "KNOWS", user("ben", "Ben")),
@@ -70,7 +69,7 @@ def test_topic_ignores_case_and_spacing() -> None:
 
 
 def test_only_preference_relations_share_a_family() -> None:
-    assert set(ontology.get_relation_family("LIKES")) == {"LIKES", "DISLIKES", "DEALBREAKER", "INTERESTED_IN"}
+    assert set(ontology.get_relation_family("LIKES")) == {"LIKES", "DISLIKES", "DEALBREAKER"}
     assert all(
         ontology.get_relation_family(relation) == (relation,)
         for relation in Relation
