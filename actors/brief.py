@@ -5,10 +5,9 @@ exactly like one that does not know.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from itertools import chain, zip_longest
 from typing import NamedTuple, Self
 
 from pydantic import Field
@@ -16,6 +15,7 @@ from pydantic import Field
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from parley.decisions import LoggedDecision
+from parley.iterables import interleave, take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
@@ -179,19 +179,10 @@ async def answer_inquiry(
 ) -> tuple[TwinAnswer, list[Source]]:
     """Return a person's answer, and the sources from which it was written. Raises RetrievalError and LlmError."""
     profile, ranked = policy.profile, await _rank_sources(policy, question, similarity)
-    read = _fill_prompt(ranked, _MAX_INQUIRY_CHARS)
+    read = take_fitting(ranked, lambda each: len(each.text), _MAX_INQUIRY_CHARS)
     reply = await ANSWER_INQUIRY.run(model, profile.name, question, read) if model else _quote_closest(question, ranked)
     answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
     return answer, read if reply.text else list(reply.citations)
-
-
-def _fill_prompt[T: Source | PublicQuote](ranked: Iterable[T], space: int) -> list[T]:
-    selected = []
-    for each in ranked:
-        if len(each.text) <= space:
-            selected.append(each)
-            space -= len(each.text)
-    return selected
 
 
 async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: Sequence[Source]) -> _Reply:
@@ -323,8 +314,8 @@ def _read_views(
 
 def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
     """Members take turns to fill the prompt, so that nobody crowds out the others."""
-    in_turns = dict.fromkeys(chain.from_iterable(zip_longest(*map(_list_quotes, members))))
-    return _fill_prompt(filter(None, in_turns), _MAX_COMPARISON_CHARS)
+    in_turns = dict.fromkeys(interleave(map(_list_quotes, members)))
+    return take_fitting(in_turns, lambda each: len(each.text), _MAX_COMPARISON_CHARS)
 
 
 def _list_quotes(member: MemberBrief) -> list[PublicQuote]:

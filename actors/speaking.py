@@ -17,6 +17,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.checks import build_bare_request, list_match_options
 from parley.errors import LlmError, RetrievalError
 from parley.issues import Issue
+from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.options import REFUSED_BELOW, Candidate
@@ -305,9 +306,4 @@ def _word_proposed(proposed: Mapping[str, Sequence[Candidate]]) -> str:
 
 def _fit(sources: Sequence[Source], space: int) -> list[Source]:
     """Return as many as fit into this many characters, preferring the first."""
-    kept = []
-    for source in sources:
-        if 0 < len(source.text) <= space:
-            kept.append(source)
-            space -= len(source.text)
-    return kept
+    return take_fitting((each for each in sources if each.text), lambda each: len(each.text), space)

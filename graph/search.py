@@ -31,7 +31,7 @@ from graph.ontology import LOG_RELATIONS, RELATIONS, Label, Relation
 from graph.queries import ENTITY_COLUMNS, FACT_COLUMNS
 from graph.rows import parse_time
 from parley.records import Entity, Fact
-from parley.text.stop_words import STOP_WORDS
+from parley.text.words import SEARCH_STOP_WORDS
 
 _SEARCHED_RELATIONS = sorted(
     RELATIONS
@@ -129,7 +129,7 @@ def _select_groups(graphiti: Graphiti, group: str) -> list[str] | None:
 
 def _extract_keywords(text: str) -> str:
     """Drop stop words and add singular forms, because Neo4j's default analyser does neither."""
-    words = [word for word in re.findall(r"[^\W_]{2,}", text.lower()) if word not in STOP_WORDS]
+    words = [word for word in re.findall(r"[^\W_]{2,}", text.lower()) if word not in SEARCH_STOP_WORDS]
     singulars = [word.removesuffix("s") for word in words if len(word) > 3]
     return " ".join(list(dict.fromkeys(words + singulars))[:_MAX_KEYWORDS])
 

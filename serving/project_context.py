@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import chain, islice, zip_longest
+from itertools import chain, islice
 
 from actors.chat.project_context import search_shared_documents
 from memory.journal.project_context import ContextStore
@@ -11,6 +11,7 @@ from negotiation.context.reader import ContextReader
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision
 from parley.errors import RetrievalError
+from parley.iterables import interleave
 from parley.rooms.config import RoomConfig
 from parley.rooms.proposals import Proposal
 from serving.composition import Adapters
@@ -66,7 +67,7 @@ async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[Decision
     if ranked is None or _measure([*chain(*ranked)]) > _MAX_CHARACTERS:
         found = [await log.search_standing(text, 2 * _MATCHES_PER_QUERY) for text in query.texts]
         matches = [islice(_cite_standing(each, query), _MATCHES_PER_QUERY) for each in found]
-        ranked = list(filter(None, chain(*zip_longest(*matches))))
+        ranked = interleave(matches)
     selected, left = dict[str, list[DecisionSource]](), _MAX_CHARACTERS
     for position, (id, sources) in enumerate({each[0].source: each for each in ranked}.items()):
         if position < len(query.texts) or _measure(sources) <= left:  # Each text gets at least its best match.

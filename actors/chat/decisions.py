@@ -7,7 +7,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from itertools import chain, zip_longest
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
@@ -15,6 +14,7 @@ from actors.chat.workspace import ToolResult
 from actors.profile.citations import PROJECT
 from parley.chat import PageLink
 from parley.decisions import LinkedDecision, LoggedDecision
+from parley.iterables import interleave
 from parley.profile.description import format_day
 from parley.records import Evidence
 from parley.text.quotation import quote_text
@@ -119,7 +119,7 @@ async def merge_projects(
                 names |= zip(new, await asyncio.gather(*map(load_name, new)), strict=True)
                 found[position] = replace(each, participants=[names[uid] for uid in each.voters])
         ranked.append(found)
-    return list(filter(None, chain(*zip_longest(*ranked))))
+    return interleave(ranked)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:

@@ -4,7 +4,6 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
-from itertools import chain, zip_longest
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest
@@ -27,6 +26,7 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry
 from parley.chat import Answer
 from parley.errors import RequestError, RetrievalError
+from parley.iterables import interleave
 from parley.ports import Tool
 from parley.profile.description import format_day
 from parley.records import Evidence
@@ -63,11 +63,11 @@ class Toolbox:
         if not isinstance(tool, SearchMemory):
             return request.add_results(*await self._read_or_explain(tool, request, in_full=True))
         found = await self.search(tool.query)
-        alternating = filter(None, chain.from_iterable(zip_longest(found.passages, request.passages)))
-        decisions = filter(None, chain.from_iterable(zip_longest(found.decisions, request.decisions)))
+        passages = interleave([found.passages, request.passages])
+        decisions = interleave([found.decisions, request.decisions])
         return replace(
             request.add_results(ToolResult(f"The evidence includes all that was found for {quote_text(tool.query)}")),
-            passages=list({each.evidence.id: each for each in alternating}.values()),
+            passages=list({each.evidence.id: each for each in passages}.values()),
             decisions=list({each.decision.id: each for each in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
         )

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated, restore_reasons
@@ -242,13 +243,7 @@ def _take_closest(
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:
-    taken = list[PromptEvidence]()
-    for source in sources:
-        size = len(str(source.fields))
-        if size <= budget:
-            taken.append(source)
-            budget -= size
-    return taken
+    return take_fitting(sources, lambda source: len(str(source.fields)), budget)
 
 
 def _format_day(moment: datetime, timezone: str) -> str:

@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from datetime import datetime
-from itertools import batched, chain, islice, zip_longest
+from itertools import batched, islice
 from math import ceil
 from typing import Literal
 
@@ -12,6 +12,7 @@ from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import keep_statements
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
+from parley.iterables import interleave
 from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import Passage
@@ -92,7 +93,7 @@ async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[s
     """Interleave the results of the queries, so that no option crowds out the others."""
     groups = batched(queries, ceil(len(queries) / (scale * MAX_SEARCHES)))
     rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
-    return list({each.id: each for each in chain(*zip_longest(*rankings)) if each is not None}.values())
+    return list({each.id: each for each in interleave(rankings)}.values())
 
 
 class _VisibleText:

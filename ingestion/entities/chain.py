@@ -10,11 +10,11 @@ from typing import Any
 from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, Mention, split_texts
 from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
 from parley.errors import DownloadError, LlmError, LlmUnavailable, NerError, translate_errors
+from parley.iterables import batch_by_size
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.ports import ChatModel
 from parley.settings import Settings
-from parley.system.concurrency import batch_by_size
 from parley.system.models import fetch_spacy_model
 
 _MAX_PART_CHARS = 50_000  # bounds memory use; spaCy rejects more than a million

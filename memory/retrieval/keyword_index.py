@@ -8,8 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from parley.text import words as language
-from parley.text.stop_words import STOP_WORDS
-from parley.text.words import stem
+from parley.text.words import SEARCH_STOP_WORDS, stem
 
 K1, B = 0.9, 0.3
 """BM25's term saturation and length normalisation, tuned on short chat messages."""
@@ -31,7 +30,9 @@ def extract_terms(text: str) -> list[str]:
 def _make_term(word: str) -> str:
     """A stop word has no term, nor has a contraction of one: "we'll" has none, but "well" has."""
     head, apostrophe, _ = word.partition("'")
-    is_stop_word = word in STOP_WORDS or (apostrophe != "" and (head in STOP_WORDS or word.endswith("n't")))
+    is_stop_word = word in SEARCH_STOP_WORDS or (
+        apostrophe != "" and (head in SEARCH_STOP_WORDS or word.endswith("n't"))
+    )
     return "" if is_stop_word else stem(word.replace("'", ""))
 
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
-from parley.text.stop_words import STOP_WORDS
+from parley.text.words import SEARCH_STOP_WORDS
 
 _SECOND_PERSON = {"you": "I", "your": "my", "yours": "mine", "yourself": "myself"}
 _THIRD_PERSON = {
@@ -107,7 +107,7 @@ def _choose_pronoun(match: re.Match[str], text: str) -> str:
 def _is_ordinary_word(match: re.Match[str], text: str) -> bool:
     """Whether a matched name is an ordinary word that starts a sentence, as in "Will you come?"."""
     opens = text[: match.start()].rstrip()[-1:] in ("", ".", "!", "?")
-    return opens and match[0].lower() in STOP_WORDS | _AMBIGUOUS_NAMES
+    return opens and match[0].lower() in SEARCH_STOP_WORDS | _AMBIGUOUS_NAMES
 
 
 def _replace_words(text: str, replacements: dict[str, str]) -> str:
@@ -124,7 +124,7 @@ def _compile_names(names: tuple[str, ...], lower: bool) -> re.Pattern[str] | Non
     """Compile a pattern for the names. Case matters unless `lower`, because Will and May are words too."""
     variants = {part for name in names for part in _list_variants(name) if part}
     if lower:
-        variants = {part.lower() for part in variants} - STOP_WORDS
+        variants = {part.lower() for part in variants} - SEARCH_STOP_WORDS
     if not variants:
         return None
     choices = "|".join(re.escape(part) for part in sorted(variants, key=lambda part: (-len(part), part)))

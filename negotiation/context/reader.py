@@ -37,6 +37,7 @@ from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
 from parley.issues import Issue
 from parley.issues.plan import Plan
+from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.llm.quotes import copy_quote
@@ -145,11 +146,8 @@ READ_CONTEXT = Job("parse", llm=_output_rules, cached=False)
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
     """Return the sources that the LLM is given, in order. Later ones take precedence."""
-    kept, left = list[ContextSource](), MAX_PROMPT_CHARACTERS
-    for source in reversed(sources):
-        if len(source.quote) <= left and source != UNCHECKED_DECISIONS:
-            kept.append(source)
-            left -= len(source.quote)
+    newest_first = (each for each in reversed(sources) if each != UNCHECKED_DECISIONS)
+    kept = take_fitting(newest_first, lambda each: len(each.quote), MAX_PROMPT_CHARACTERS)
     return tuple(reversed(kept))
 
 

@@ -4,7 +4,6 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
-from itertools import chain, zip_longest
 from textwrap import shorten
 
 from pydantic import Field
@@ -19,6 +18,7 @@ from parley.context import ContextCheck, ContextCitation
 from parley.errors import LlmError
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
+from parley.iterables import interleave
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.options import Candidate
@@ -192,7 +192,7 @@ class _Findings:
         for person, quotes in self._quotes.items():
             by_member.append([(self._asked.get_name(person), each) for each in {x.text: x for x in quotes}.values()])
         space = _MAX_QUOTED_CHARS
-        for name, quote in filter(None, chain(*zip_longest(*by_member))):
+        for name, quote in interleave(by_member):
             space -= len(quote.text)
             if space >= 0:
                 sources.append((quote.id, {"member": name, "said": quote.text}))

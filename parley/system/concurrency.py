@@ -7,7 +7,7 @@ own, while a peer that hangs is given up within seconds.
 import asyncio
 import random
 import time
-from collections.abc import Awaitable, Callable, Coroutine, Generator, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Generator, Hashable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar, copy_context
@@ -218,22 +218,6 @@ def share_calls[Key: Hashable, Result](load: Callable[[Key], Awaitable[Result]])
         return [results[key] for key in keys]
 
     return Batcher(run)
-
-
-def batch_by_size[Item](
-    items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
-) -> Iterator[list[Item]]:
-    """Group consecutive items whose sizes add up to at most `max_size`. A larger item gets a batch of its own."""
-    batch, total = list[Item](), 0
-    for item in items:
-        size = measure(item)
-        if batch and (total + size > max_size or len(batch) == max_items):
-            yield batch
-            batch, total = [], 0
-        batch.append(item)
-        total += size
-    if batch:
-        yield batch
 
 
 async def run_scoring[*A, T](work: Callable[[*A], T], *args: *A) -> T:

@@ -15,7 +15,7 @@ from typer import prompt
 from ingestion.folders import format_path, list_files
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
-from parley.system.concurrency import batch_by_size
+from parley.iterables import batch_by_size
 from serving.cli.console import build_page_link, build_table, describe_costs, report
 
 _MAX_BATCH_FILES = 200

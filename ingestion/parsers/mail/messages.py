@@ -38,7 +38,7 @@ from ingestion.parsers.documents.markup import drop_media, parse_html
 from ingestion.parsers.documents.text import decode_text, get_suffix
 from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
 from ingestion.parsers.mail.quotes import QUOTE_PREFIX, EmailContext, find_quoted_mail, strip_quoted_text
-from parley.system.concurrency import batch_by_size
+from parley.iterables import batch_by_size
 
 BLOCKS = ("p", "div", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "table", "ul", "ol", "pre", "hr")
 QUOTED = "//blockquote | //*[contains(@style, 'border-left') and contains(@style, 'solid')]"

@@ -1,0 +1,36 @@
+"""Ways to take items from a sequence: in turns, within a size, or in batches."""
+
+from collections.abc import Callable, Iterable, Iterator
+from itertools import chain, zip_longest
+
+
+def interleave[Item](rankings: Iterable[Iterable[Item]]) -> list[Item]:
+    """Return the first item of each ranking, then the second of each, and so on. No item may be None."""
+    return [item for item in chain.from_iterable(zip_longest(*rankings)) if item is not None]
+
+
+def take_fitting[Item](items: Iterable[Item], measure: Callable[[Item], int], max_size: float) -> list[Item]:
+    """Return, in order, each item that fits into what the earlier ones have left of `max_size`."""
+    taken = []
+    for item in items:
+        size = measure(item)
+        if size <= max_size:
+            taken.append(item)
+            max_size -= size
+    return taken
+
+
+def batch_by_size[Item](
+    items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
+) -> Iterator[list[Item]]:
+    """Group consecutive items whose sizes add up to at most `max_size`. A larger item gets a batch of its own."""
+    batch, total = list[Item](), 0
+    for item in items:
+        size = measure(item)
+        if batch and (total + size > max_size or len(batch) == max_items):
+            yield batch
+            batch, total = [], 0
+        batch.append(item)
+        total += size
+    if batch:
+        yield batch
