@@ -1,6 +1,6 @@
 """What the mediator is told, and what code makes of its text once the twins have checked it."""
 
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from negotiation.state import RoomHistory
@@ -9,7 +9,7 @@ from negotiation.turns import draw_heard
 from parley.options import Option
 from parley.rooms.debate import Message, Text
 from parley.rooms.proposals import Proposal
-from parley.text.words import split_words
+from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
 """So many words in a row, or a whole shorter statement, count as copied."""
@@ -108,13 +108,13 @@ def _find_ruled_out(history: RoomHistory, draft: Text, count: Count) -> str | No
     if not (draft.is_proposal and draft.option):
         return None
     asked = history.merge_candidates(history.current)
-    said = _join(split_words(" ".join(each.text for each in draft.list_checked() if each.section == "decision")))
+    said = normalise_text(" ".join(each.text for each in draft.list_checked() if each.section == "decision"))
     for chosen in (each for choice in draft.option.choices for each in choice.candidates if not each.is_mediated):
-        said = said.replace(_join(split_words(chosen.label)), " ")
+        said = said.replace(normalise_text(chosen.label), " ")
     for listed in (each for issue in asked.lists for each in issue.candidates if each.label in count.ruled_out):
         known = listed.attributes
         has_values = listed.is_dated or known.prices or known.contains or known.access or known.diets or listed.facts
-        if has_values and _join(split_words(listed.label)) in said:
+        if has_values and normalise_text(listed.label) in said:
             return listed.label
     return None
 
@@ -125,10 +125,10 @@ def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int
     secrets = [source.text for note in debate.notes for source in note.content]
     secrets += [position.content.text for position in debate.unsent]
     known = [asked.question, *asked.background, *asked.list_labels(), *(each.text for each in debate.list_messages())]
-    public = _join(split_words(" ".join(known)))
+    public = normalise_text(" ".join(known))
     phrases = {phrase for secret in set(secrets) for phrase in _list_phrases(secret) if phrase not in public}
     for number, line in lines.items():
-        words = _join(split_words(line))
+        words = normalise_text(line)
         if any(phrase in words for phrase in phrases):
             yield number
 
@@ -136,8 +136,4 @@ def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int
 def _list_phrases(text: str) -> list[str]:
     words = split_words(text)
     starts = range(max(1, len(words) - _COPIED_WORDS + 1))
-    return [_join(words[start : start + _COPIED_WORDS]) for start in starts if words]
-
-
-def _join(words: Iterable[str]) -> str:
-    return f" {' '.join(words)} "
+    return [f" {' '.join(words[start : start + _COPIED_WORDS])} " for start in starts if words]

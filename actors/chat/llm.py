@@ -17,7 +17,7 @@ from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection
 from actors.chat.prompt import EvidenceItem, build_messages, describe_command_state, encode_line, select_evidence
 from actors.chat.tool_calls import run_tool_round
 from actors.chat.workspace import join_results
-from actors.profile.citations import introduce_author, normalise_text
+from actors.profile.citations import introduce_author
 from parley.chat import AnswerKind, PageLink
 from parley.commands import Command
 from parley.errors import LlmTooLarge, LlmUnusable
@@ -28,6 +28,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
 from parley.text.quotation import QUOTATION, quote_text, remove_quotations
+from parley.text.words import normalise_text
 
 COMMAND_PROMPT = """\
 A person writes to their digital twin. Decide whether they themselves ask it to

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.citations import PROJECT, contains_words, is_source, normalise_text, spans_overlap
+from actors.profile.citations import PROJECT, contains_words, is_source, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_value_summary_id
@@ -21,7 +21,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.records import Evidence
 from parley.text.quotation import split_quotable
-from parley.text.words import split_words
+from parley.text.words import normalise_text, split_words
 
 _BOOKKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED, Relation.ON})
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
-from functools import lru_cache
 from zoneinfo import ZoneInfo
 
 from parley.events.project import CONVERSATION
@@ -14,7 +13,7 @@ from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
-from parley.text.words import split_words
+from parley.text.words import normalise_text
 
 PROJECT = "The project"
 """The speaker of project text without a single known author."""
@@ -104,12 +103,6 @@ def introduce_author(evidence: Evidence) -> str:
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
     return f"{sanitise_name(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
-
-
-@lru_cache(maxsize=20_000)
-def normalise_text(text: str) -> str:
-    """Reduce a text to its words, with a space at each end so that `in` matches whole words."""
-    return f" {' '.join(split_words(text))} "
 
 
 def contains_words(text: str, part: str) -> bool:

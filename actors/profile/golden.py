@@ -4,7 +4,7 @@ from pydantic import Field
 
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Value
-from parley.text.words import split_words
+from parley.text.words import normalise_text
 
 
 class GoldenFact(Value):
@@ -17,7 +17,7 @@ class GoldenFact(Value):
 
     def matches(self, text: str) -> bool:
         """Return whether the text contains the fact's words, ignoring case and punctuation."""
-        return f" {' '.join(split_words(self.said))} " in f" {' '.join(split_words(text))} "
+        return normalise_text(self.said) in normalise_text(text)
 
 
 class GoldenFactResult(Value):

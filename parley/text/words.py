@@ -100,6 +100,12 @@ def measure_overlap(question: str, text: str) -> float:
     return len(wanted & collect_stems(text)) / len(wanted) if wanted else 0.0
 
 
+@lru_cache(maxsize=20_000)
+def normalise_text(text: str) -> str:
+    """Reduce a text to its words, with a space at each end so that `in` matches whole words."""
+    return f" {' '.join(split_words(text))} "
+
+
 def find_duplicate(names: Sequence[str]) -> str | None:
     """Return the first name that occurs more than once."""
     return next((name for name, count in Counter(names).items() if count > 1), None)

@@ -12,13 +12,7 @@ from actors.chat.offline.availability import search_calendar
 from actors.chat.offline.lookup import ProfileLookup, find_decision_topic, has_form, simplify_question
 from actors.chat.workspace import ListWaiting, SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import (
-    cite_entries,
-    contains_words,
-    introduce_author,
-    may_answer_for_owner,
-    normalise_text,
-)
+from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
 from actors.profile.sentence_types import is_question_sentence, keep_statements
 from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
@@ -33,7 +27,7 @@ from parley.text.foods import translate_food
 from parley.text.numerals import digitise_numbers
 from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.times import parse_time_pattern
-from parley.text.words import collect_stems, measure_overlap
+from parley.text.words import collect_stems, measure_overlap, normalise_text
 
 SEARCH_LABEL = "Search results, which may not answer this:"
 
