@@ -4,7 +4,6 @@ Other people read these words. So a prompt here holds nothing of the person but 
 and their own posts, and code alone selects the note. Without an LLM, a position consists of those wordings.
 """
 
-import json
 import logging
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -77,8 +76,7 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entr
             raise ValueError("the text is too long")
         return speech.text.strip()
 
-    content = json.dumps({**data, "entries": numbered}, ensure_ascii=False, separators=(",", ":"))
-    messages = compose_prompt(prompt, content)
+    messages = compose_prompt(prompt, {**data, "entries": numbered})
     return await ask_and_read(model, messages, Speech, read)
 
 

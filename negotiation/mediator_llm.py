@@ -1,6 +1,5 @@
 """The mediator that asks an LLM: its prompt, and the reading of its answer."""
 
-import json
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
 from functools import partial
@@ -123,7 +122,7 @@ async def write_text(model: ChatModel, briefing: Briefing) -> Text:
     """Write a decision and its record in one call. Raises LlmError."""
     prompt = [_MEDIATE, _PROPOSE if briefing.may_propose else _EXPLAIN, *([_REVISE] if briefing.review else [])]
     data = {name: value for name, value in _present(briefing).items() if value}
-    messages = compose_prompt("\n\n".join(prompt), json.dumps(data, ensure_ascii=False, separators=(",", ":")))
+    messages = compose_prompt("\n\n".join(prompt), data)
     return await ask_and_read(model, messages, MediatorText, partial(_read_text, briefing))
 
 

@@ -1,6 +1,5 @@
 """What the LLM is shown: numbered evidence about the person, and the options."""
 
-import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -131,8 +130,7 @@ def number_items[T](items: Sequence[T]) -> dict[int, T]:
 def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object]) -> list[ChatMessage]:
     """Return a system `prompt`, then today's date and `data` as JSON."""
     today = _format_day(request.asked_at, request.timezone)
-    content = json.dumps({"today": today, **data}, ensure_ascii=False, separators=(",", ":"))
-    return compose_prompt(prompt, content)
+    return compose_prompt(prompt, {"today": today, **data})
 
 
 def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:

@@ -1,15 +1,14 @@
 """Have an LLM judge whether a question is about the occasions for which a person has entries."""
 
-import json
 from collections.abc import Sequence
 from typing import Literal
 
 from pydantic import Field
 
 from parley.errors import LlmError
-from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.profile.entries import Profile
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.records import Value
@@ -76,8 +75,7 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposa
 
     project = [*proposal.context[-1:], proposal.description]
     data = {"project": project, "question": proposal.question, "options": options, "occasions": numbered}
-    request = ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False))
-    return await ask_and_read(model, [ChatMessage(role="system", content=_PROMPT), request], OccasionFits, read)
+    return await ask_and_read(model, compose_prompt(_PROMPT, data), OccasionFits, read)
 
 
 JUDGE_OCCASIONS = Job("match", llm=_ask_llm)

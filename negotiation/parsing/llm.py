@@ -1,6 +1,5 @@
 """Parse a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
-import json
 from collections.abc import Sequence
 from datetime import date, time
 from decimal import Decimal
@@ -338,7 +337,7 @@ def _join(first: ParsedQuestion, second: ParsedQuestion, *, is_one_issue: bool) 
     return first.replace(issues=issues, unused=unused)
 
 
-def _write_input(request: ParseRequest) -> str:
+def _write_input(request: ParseRequest) -> dict[str, object]:
     content: dict[str, object] = {
         "today": f"{request.today:%A %Y-%m-%d}",
         "timezone": request.timezone,
@@ -352,7 +351,7 @@ def _write_input(request: ParseRequest) -> str:
         ]
     if request.context:
         content["context"] = write_sources(request.context)
-    return json.dumps(content, ensure_ascii=False, separators=(",", ":"))
+    return content
 
 
 def _write_option(option: OptionRequest) -> dict[str, object]:

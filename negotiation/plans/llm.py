@@ -1,7 +1,6 @@
 """Read a plan with an LLM. Code checks that what it quotes was written, and that it accounts for every sentence."""
 
 import asyncio
-import json
 from collections.abc import Callable, Sequence
 from functools import partial
 from textwrap import wrap
@@ -151,8 +150,7 @@ def _write_messages(request: ParseRequest, diff: TextDiff, previous: Plan) -> li
     elif previous.items:
         prompt = CHANGES_PROMPT
         data["previous"] = list(map(present, previous.items))
-    content = json.dumps(data | {"sentences": diff.abridge()}, ensure_ascii=False)
-    return compose_prompt(prompt, content)
+    return compose_prompt(prompt, data | {"sentences": diff.abridge()})
 
 
 class _Converter:

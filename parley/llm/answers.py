@@ -18,7 +18,7 @@ UNUSABLE = "The LLM's answer was unusable, also after a repair."
 
 def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequence[object]) -> list[ChatMessage]:
     """Return a system message with the instructions, and a user message with the data: a text as it is, else JSON."""
-    content = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False)
+    content = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False, separators=(",", ":"))
     return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]
 
 
