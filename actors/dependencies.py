@@ -89,9 +89,6 @@ class PeopleLookup(Protocol):
     async def get_person(self, uid: str) -> Person:
         """Return the person's current details."""
 
-    async def get_project(self, id: str) -> Project:
-        """Return a project. Raises RequestError (404)."""
-
     async def list_person_projects(self, person: str) -> list[Project]:
         """List the projects that the person is a member of."""
 

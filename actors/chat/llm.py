@@ -133,7 +133,7 @@ class LlmAnswerGenerator:
             question = command.question and copy_quote(command.question, request.command_text)
             return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
 
-        messages = _present_command(COMMAND_PROMPT + describe_command_state(request), request)
+        messages = compose_prompt(COMMAND_PROMPT + describe_command_state(request), request.command_text)
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
@@ -161,11 +161,7 @@ async def select_with_llm(
         require_numbers(selected.ids, numbered, "candidate")
         return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
 
-    return await ask_and_read(model, _present_command(prompt, request), SelectedTargets, read)
-
-
-def _present_command(prompt: str, request: AnswerRequest) -> list[ChatMessage]:
-    return compose_prompt(prompt, request.command_text)
+    return await ask_and_read(model, compose_prompt(prompt, request.command_text), SelectedTargets, read)
 
 
 class _CheckedOutput:

@@ -1,7 +1,7 @@
 """Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
 
 import operator
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from functools import cache, reduce
 from typing import Annotated, Any, Literal
 
@@ -10,7 +10,7 @@ from pydantic import Field, ValidationError, create_model
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.workspace import GUEST_TOOLS, OWNER_TOOLS
-from parley.llm.answers import ask_and_read
+from parley.llm.answers import ask
 from parley.llm.parser import describe_problem
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.profile.description import format_day
@@ -46,9 +46,9 @@ async def run_tool_round(
     today = format_day(request.now.astimezone(request.zone))
     prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
     messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]
-    calls = await call_tools(model, messages, tools, lambda calls: calls[:_MAX_CALLS])
-    for call in calls:
-        request = await runner.look_up(call, request)
+    reply = await ask(model, messages, build_reply_schema(tools))
+    for call in reply.calls[:_MAX_CALLS]:
+        request = await runner.look_up(call.arguments, request)
     return request
 
 
@@ -63,20 +63,9 @@ def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
         raise ValueError(describe_problem(cause)) from None
 
 
-# --- Tool calls as an ordinary JSON answer: `{"calls": [{"name": ..., "arguments": {...}}]}`.
-
-
-async def call_tools[T: Tool, R](
-    model: ChatModel, messages: Sequence[ChatMessage], tools: Sequence[type[T]], read: Callable[[list[T]], R]
-) -> R:
-    """Return what `read` makes of the model's calls. Nothing is executed. Raises as `ask_and_read` does."""
-    schema = build_reply_schema(tuple(tools))
-    return await ask_and_read(model, messages, schema, lambda reply: read([call.arguments for call in reply.calls]))
-
-
 @cache
 def build_reply_schema(tools: tuple[type[Tool], ...]) -> type[Any]:
-    """Build the schema of an answer that calls some of these tools."""
+    """Build the schema of an answer that calls some of these tools: `{"calls": [{"name": …, "arguments": {…}}]}`."""
     literal: Any = Literal  # Type checkers allow only constants in it.
     calls = [create_model(f"{tool.__name__}Call", name=literal[tool.get_name()], arguments=tool) for tool in tools]
     call: Any = reduce(operator.or_, calls)

@@ -15,6 +15,8 @@ from parley.system.concurrency import Batcher
 
 log = logging.getLogger(__name__)
 
+_MAX_BACKOFF_S = 60.0
+
 
 class OutboxRow(Value):
     """A pending event with its number of failed attempts. `id` is used to acknowledge it."""
@@ -65,9 +67,8 @@ class OutboxLag(Value):
 class Outbox:
     """Delivers events at least once and in stream order. All methods raise `SyncError` if Postgres fails."""
 
-    def __init__(self, postgres: Postgres, *, max_backoff_s: float = 60.0) -> None:
+    def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
-        self._max_backoff_s = max_backoff_s
         self._acknowledge = Batcher(self._delete)
 
     async def fetch_pending(self, limit: int = 500, exclude: Sequence[str] = ()) -> list[OutboxBatch]:
@@ -104,10 +105,10 @@ class Outbox:
         return [None] * len(calls)
 
     async def record_failure(self, id: int, error: str) -> None:
-        """Count a failed attempt and delay the row by 1, 2, 4 ... seconds, up to `max_backoff_s`."""
+        """Count a failed attempt and delay the row by 1, 2, 4 ... seconds, up to a minute."""
         # Vendor messages may hold anything; Postgres stores no NUL.
         error = error.replace("\x00", "")[:2000]
-        await self._postgres.execute("outbox_failed", id=id, error=error, longest_s=self._max_backoff_s)
+        await self._postgres.execute("outbox_failed", id=id, error=error, longest_s=_MAX_BACKOFF_S)
 
     async def count_pending(self, stream: str, up_to: int) -> int:
         """Count a stream's unprojected events up to and including the version `up_to`."""

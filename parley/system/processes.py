@@ -188,10 +188,10 @@ class SharedServer:
                 return ProcessId.read(self.pid_file)
         return None
 
-    def read_log_tail(self, lines: int = 5) -> str:
+    def read_log_tail(self) -> str:
         """Return the last lines of the server's log, for an error message."""
         try:
-            return "\n".join(self.log.read_text(errors="replace").splitlines()[-lines:])
+            return "\n".join(self.log.read_text(errors="replace").splitlines()[-5:])
         except FileNotFoundError:
             return "(the log is empty)"
 

@@ -9,18 +9,18 @@ from parley.system.processes import ServerFailed
 PACKAGES = ("parley", "actors", "negotiation", "ingestion", "memory", "graph", "scenarios", "serving", "serve_app")
 
 
-def find_shadowed_packages(repository: Path = REPOSITORY) -> dict[str, str]:
-    """Map each package that would not be imported from `repository` to its actual origin."""
+def find_shadowed_packages() -> dict[str, str]:
+    """Map each package that would not be imported from the repository to its actual origin."""
     shadowed: dict[str, str] = {}
     for name in PACKAGES:
         spec = importlib.util.find_spec(name)
         origin = spec.origin if spec else None
-        if origin is None or not Path(origin).resolve().is_relative_to(repository):
+        if origin is None or not Path(origin).resolve().is_relative_to(REPOSITORY):
             shadowed[name] = origin or "nowhere"
     return shadowed
 
 
-def check_packages(where: str, repository: Path = REPOSITORY) -> None:
+def check_packages(where: str) -> None:
     """Verify that this process imports Parley's own packages.
 
     Args:
@@ -30,7 +30,7 @@ def check_packages(where: str, repository: Path = REPOSITORY) -> None:
     Raises:
         ServerFailed: A package is shadowed or missing.
     """
-    if shadowed := find_shadowed_packages(repository):
+    if shadowed := find_shadowed_packages():
         lines = "; ".join(f"{name} is imported from {origin}" for name, origin in shadowed.items())
         raise ServerFailed(
             f"In the {where}, packages are not the repository's own: {lines}. "

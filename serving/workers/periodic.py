@@ -1,7 +1,6 @@
-"""Jobs that keep twins in order: chat summaries, self-tests, the repair of projections, and value summaries."""
+"""Jobs that keep twins in order: trimming, chat summaries, self-tests, repairing projections, and value summaries."""
 
 import logging
-from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
 from statistics import fmean
@@ -28,10 +27,10 @@ from memory.postgres import Postgres
 from negotiation.journal import find_opening
 from parley.clock import SystemClock
 from parley.errors import LlmError, RequestError, SyncError, TwinError
-from parley.events.chat import ChatTurn, SessionSummarised
+from parley.events.chat import SessionSummarised
 from parley.events.imports import Revision
-from parley.identity import derive_id, project_group, twin_address
-from parley.journal import NewEvent, StoredEvent
+from parley.identity import derive_id, new_transaction, project_group, twin_address
+from parley.journal import NewEvent
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
 from parley.ports import Journal
@@ -58,48 +57,45 @@ _LOCK_TTL_S = 900.0
 VALUES_TASK = "write_values"
 
 
-class SessionSummariser:
-    """Summarises chat sessions. A summary supersedes the session's previous one; turns are kept."""
+async def trim_memories(adapters: Adapters) -> None:
+    """Delete everybody's expired memories."""
+    trimmed = await adapters.stores.memory_store.delete_expired(adapters.clock.now())
+    log.info("expired memories were trimmed", extra={"memories": trimmed})
 
-    def __init__(self, adapters: Adapters) -> None:
-        self._journal, self._registry, self._clock = adapters.journal, adapters.registry, adapters.clock
-        self._model = adapters.model
 
-    async def summarise(self, transaction_id: str) -> int:
-        """Summarise every session that has new turns, and return how many. If the LLM fails, it waits a night."""
-        written = 0
-        for person, session, last in await self._journal.list_sessions_to_summarise():
-            turns = await self._journal.read_turns(person, session, _MAX_TURNS)
-            with bind_scope(transaction=transaction_id, twin=person), bind_cause(Cause(person)), suppress(LlmError):
-                written += await self._summarise_session(person, session, last, turns, transaction_id)
-        return written
+async def summarise_sessions(adapters: Adapters) -> int:
+    """Summarise every chat session that has new turns, and return how many.
 
-    async def _summarise_session(
-        self, person: str, session: str, last: int, turns: Sequence[StoredEvent[ChatTurn]], transaction_id: str
-    ) -> bool:
-        known = await self._registry.get_person(person)
-        summary = await summarise_session(
-            turns, sanitise_name(known.name, person), self._model, private=find_private_spans
-        )
-        if summary is None:
-            await self._journal.pass_over_session(person, session, last)
-            return False
-        if turns != await self._journal.read_turns(person, session, _MAX_TURNS):
-            return False  # A turn may have been erased while the LLM was awaited.
-        item = f"session:{session}"
-        at = max(turn.occurred_at for turn in turns)
-        revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=self._clock.now())
-        event = SessionSummarised(
-            revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
-        )
-        new = NewEvent(
-            stream=twin_address(person), key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event
-        )
-        version = ItemVersion(revision, [new])
-        appended = await self._journal.reconcile(
-            twin_address(person), [item], lambda stored: reconcile_versions([version], stored), transaction_id
-        )
-        return bool(appended)
+    A summary supersedes the session's previous one; the turns are kept. If the LLM fails, a session waits a night.
+    """
+    transaction, written = new_transaction(), 0
+    for person, session, last in await adapters.journal.list_sessions_to_summarise():
+        with bind_scope(transaction=transaction, twin=person), bind_cause(Cause(person)), suppress(LlmError):
+            written += await _write_summary(adapters, person, session, last, transaction)
+    log.info("sessions were summarised", extra={"sessions": written})
+    return written
+
+
+async def _write_summary(adapters: Adapters, person: str, session: str, last: int, transaction: str) -> bool:
+    journal, stream = adapters.journal, twin_address(person)
+    turns = await journal.read_turns(person, session, _MAX_TURNS)
+    name = sanitise_name((await adapters.registry.get_person(person)).name, person)
+    summary = await summarise_session(turns, name, adapters.model, private=find_private_spans)
+    if summary is None:
+        await journal.pass_over_session(person, session, last)
+        return False
+    if turns != await journal.read_turns(person, session, _MAX_TURNS):
+        return False  # A turn may have been erased while the LLM was awaited.
+    item, at = f"session:{session}", max(turn.occurred_at for turn in turns)
+    revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=adapters.clock.now())
+    event = SessionSummarised(
+        revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
+    )
+    new = NewEvent(stream=stream, key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event)
+    version = ItemVersion(revision, [new])
+    return bool(
+        await journal.reconcile(stream, [item], lambda stored: reconcile_versions([version], stored), transaction)
+    )
 
 
 async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) -> None:
@@ -158,11 +154,9 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
         else:
             await MetricsStore(adapters.postgres).record_reconciliation(report)
             inconsistent += not report.consistent
-    return (
-        JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /ingestion.")
-        if inconsistent
-        else DONE
-    )
+    if inconsistent:
+        return JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /ingestion.")
+    return DONE
 
 
 async def _reconcile_person(

@@ -28,7 +28,6 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
-from parley.identity import new_transaction
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.people import Person
 from parley.ports import ChatModel
@@ -43,9 +42,10 @@ from serving.workers.periodic import (
     SUMMARISE,
     TRIM,
     VALUES_TASK,
-    SessionSummariser,
     reconcile,
     run_selftests,
+    summarise_sessions,
+    trim_memories,
 )
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from serving.workers.text_queue import QueueReader
@@ -203,7 +203,10 @@ class Dispatcher:
             return await run_selftests(self._adapters.postgres, self._adapters.journal, self._twins)
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)
-        return await _MAINTENANCE[task](self._adapters)
+        if task == RECONCILE:
+            return await reconcile(self._adapters, self._twins)
+        await {TRIM: trim_memories, SUMMARISE: summarise_sessions}[task](self._adapters)
+        return None
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
         reader, twin = QueueReader(self._adapters, person, model), self._twins.twin(person)
@@ -275,10 +278,6 @@ async def _extract_with_spacy(adapters: Adapters, texts: Sequence[str]) -> list[
     return await EntityExtractor([SpacyExtractor()]).extract(texts)
 
 
-async def _reconcile(adapters: Adapters) -> JobOutcome:
-    return await reconcile(adapters, build_directory(adapters))
-
-
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
     decisions = partial(_render_decisions, adapters)
     calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, decisions)
@@ -293,18 +292,3 @@ async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
         events = RoomCalendar(room).list_events(person)
         texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
     return texts
-
-
-async def _trim(adapters: Adapters) -> JobOutcome:
-    trimmed = await adapters.stores.memory_store.delete_expired(adapters.clock.now())
-    log.info("expired memories were trimmed", extra={"memories": trimmed})
-    return DONE
-
-
-async def _summarise(adapters: Adapters) -> JobOutcome:
-    written = await SessionSummariser(adapters).summarise(new_transaction())
-    log.info("sessions were summarised", extra={"sessions": written})
-    return DONE
-
-
-_MAINTENANCE = {RECONCILE: _reconcile, TRIM: _trim, SUMMARISE: _summarise}

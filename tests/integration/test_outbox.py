@@ -18,7 +18,7 @@ _numbers = count()
 
 @pytest.fixture
 def outbox(postgres: Postgres) -> Outbox:
-    return Outbox(postgres, max_backoff_s=60)
+    return Outbox(postgres)
 
 
 @pytest.fixture

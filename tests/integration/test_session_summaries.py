@@ -4,7 +4,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from parley.errors import LlmUnavailable
-from serving.workers.periodic import SessionSummariser
+from serving.workers.periodic import summarise_sessions
 from tests.integration.twin_fixtures import open_harness
 
 MESSAGES = (
@@ -22,11 +22,11 @@ async def test_no_summary_is_kept_of_a_turn_that_was_erased_meanwhile(
         await harness.person("sumi")
         for number, text in enumerate(MESSAGES):
             await harness.say("sumi", text, "s", f"m{number}")
-        summariser, journal = SessionSummariser(harness.adapters), harness.adapters.journal
+        journal = harness.adapters.journal
         turns = await journal.read_turns("sumi", "s", len(MESSAGES))
         with patch.object(journal, "read_turns", side_effect=[turns, turns[1:]]):
-            assert await summariser.summarise("first") == 0
-        assert await summariser.summarise("second") == 1
+            assert await summarise_sessions(harness.adapters) == 0
+        assert await summarise_sessions(harness.adapters) == 1
 
 
 async def test_a_session_is_read_again_only_after_a_new_message_or_an_outage(
@@ -35,11 +35,10 @@ async def test_a_session_is_read_again_only_after_a_new_message_or_an_outage(
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         await harness.person("suki")
         await harness.say("suki", "Hello", "s", "greeting")
-        summariser = SessionSummariser(harness.adapters)
-        assert await summariser.summarise("too short") == 0
+        assert await summarise_sessions(harness.adapters) == 0
         assert await harness.adapters.journal.list_sessions_to_summarise() == []
         for number, text in enumerate(MESSAGES):
             await harness.say("suki", text, "s", f"m{number}")
         with patch("serving.workers.periodic.summarise_session", side_effect=LlmUnavailable("down")):
-            assert await summariser.summarise("outage") == 0
-        assert await summariser.summarise("next night") == 1
+            assert await summarise_sessions(harness.adapters) == 0
+        assert await summarise_sessions(harness.adapters) == 1

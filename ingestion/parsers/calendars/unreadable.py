@@ -31,13 +31,13 @@ class UnreadableEvent(NamedTuple):
     first: tuple[datetime, datetime] | None = None
 
     @classmethod
-    def from_lines(cls, lines: Sequence[str], first: tuple[datetime, datetime] | None = None) -> "UnreadableEvent":
+    def from_lines(cls, lines: Sequence[str]) -> "UnreadableEvent":
         """Read unfolded content lines. The values of a repeated property are joined."""
         fields: dict[str, str] = {}
         for match in filter(None, map(_PROPERTY.fullmatch, lines)):
             name, value = match[1].upper(), re.sub(r"\\(?=[,;])|[\x00\ud800-\udfff]", "", match[2])
             fields[name] = " ".join(f"{fields.get(name, '')} {value}".split())
-        return cls(fields, first)
+        return cls(fields)
 
     @property
     def name(self) -> str:

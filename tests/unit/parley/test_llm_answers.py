@@ -14,7 +14,7 @@ from pydantic.alias_generators import to_pascal
 
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
-from actors.chat.tool_calls import call_tools
+from actors.chat.tool_calls import build_reply_schema
 from actors.matching.job import MATCH
 from ingestion.extraction.grounding import ExtractionResponse
 from ingestion.extraction.job import EXTRACT
@@ -22,6 +22,7 @@ from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
 from negotiation.parsing.llm import QuestionOutput
 from parley.errors import LlmUnusable
+from parley.llm.answers import ask
 from parley.llm.cached import CachedModel
 from parley.llm.parser import parse_answer, require_storable
 from parley.llm.quotes import copy_quote
@@ -51,7 +52,8 @@ async def check_tools(model: ChatModel) -> list[str]:
         ChatMessage(role="system", content="Use tools."),
         ChatMessage(role="user", content="Look at the second."),
     ]
-    return [] if Look(candidate=2) in await call_tools(model, messages, [Look, StaySilent], list) else ["did not look"]
+    reply = await ask(model, messages, build_reply_schema((Look, StaySilent)))
+    return [] if Look(candidate=2) in [call.arguments for call in reply.calls] else ["did not look"]
 
 
 TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)} | {"tools": check_tools}
