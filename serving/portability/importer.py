@@ -71,8 +71,8 @@ _LOCAL_KINDS = {
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 type Payload = dict[str, Any]
 
-OLDER_FORMATS = (2, 3)
-"""The `format` in the manifest of such an export, and of an unreleased version after it."""
+_FORMAT_0_2 = 2
+"""The `format` in the manifest of an export of version 0.2.0."""
 
 
 class ExportImporter:
@@ -134,7 +134,7 @@ class ExportImporter:
         known = {each.key for each in stored}
         for text in texts:
             state = self.manifest.text_queue.get(text.version)
-            if self.manifest.format in OLDER_FORMATS:
+            if self.manifest.format == _FORMAT_0_2:
                 state = find_text_state(text.event, self.manifest.backlog.get(text.version))
             if state and text.key not in known:
                 sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
@@ -207,8 +207,7 @@ class ExportImporter:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
-                line = _rename_results(line)
-                stored = from_json(line)
+                stored = from_json(line if self.manifest.format == FORMAT else _rename_results(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 if self.manifest.format == FORMAT:
@@ -244,9 +243,9 @@ class ExportImporter:
 
 def _parse_manifest(data: bytes) -> Manifest:
     version = ManifestHeader.model_validate_json(data).format
-    if version not in (*OLDER_FORMATS, FORMAT):
+    if version not in (_FORMAT_0_2, FORMAT):
         raise RequestError(
-            f"The export has format {version}, and this Parley reads only {OLDER_FORMATS[0]} to {FORMAT}.",
+            f"The export has format {version}, and this Parley reads only {_FORMAT_0_2} and {FORMAT}.",
             422,
             "Unpack it and upload what is in `files/`. Its `profile.md` lists the entries from chats and forms.",
         )
