@@ -208,10 +208,11 @@ class Retrieval:
         return {each.id: each.title for each in projects if request.projects is None or each.id in request.projects}
 
     async def load_turns(self, request: RetrievalRequest) -> list[StoredEvent[ChatTurn]]:
-        """Return the sender's last messages in the session and their answers, oldest first."""
-        turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
+        """Return the sender's last six turns in the session, oldest first. The message itself is not among them."""
+        turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS + 1)
         sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}
-        return [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
+        earlier = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
+        return earlier[-_MAX_TURNS:]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         try:

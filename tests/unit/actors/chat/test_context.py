@@ -21,12 +21,20 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
     assert [fact.evidence_id for fact in world.graph.stored if fact.relation == "CHATTED"] == [str(sent.id)]
 
 
-async def test_the_prompt_ends_with_the_two_previous_exchanges() -> None:
-    """The last six turns include the new message, and an answer whose question is older."""
+async def test_the_prompt_ends_with_the_three_previous_exchanges() -> None:
+    """The prompt has six turns before the new message."""
     world = make_world(model := ScriptedModel("No idea. [unknown]"))
     await world.chat("ana", *(f"Where is stop {number}?" for number in range(5)))
     turns = model.prompts[-1].rpartition("</evidence>\n")[2].splitlines()
-    assert turns == ["Where is stop 2?", "No idea.", "Where is stop 3?", "No idea.", "Where is stop 4?"]
+    assert turns == [
+        "Where is stop 1?",
+        "No idea.",
+        "Where is stop 2?",
+        "No idea.",
+        "Where is stop 3?",
+        "No idea.",
+        "Where is stop 4?",
+    ]
 
 
 async def test_the_prompt_describes_how_the_person_writes() -> None:
