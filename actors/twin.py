@@ -16,8 +16,8 @@ from actors.profile_editor import ProfileEditor
 from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
 from actors.rating.conflicts import ConflictChecker, digest_stated_limits, drop_plain_views
 from actors.rating.evaluation import Evaluator
+from actors.rating.faithfulness import replay_votes
 from actors.rating.recommendation import Adviser
-from actors.rating.replay import replay_votes
 from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory

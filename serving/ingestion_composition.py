@@ -49,7 +49,7 @@ def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[Pro
 @lru_cache(maxsize=1)
 def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     """Return the connectors by source kind. Their SDKs are imported on the first call."""
-    from ingestion.connectors.ical import IcalConnector
+    from ingestion.connectors.calendars import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
     from ingestion.connectors.web.crawl import CrawlLimits
     from ingestion.connectors.website import WebsiteConnector

@@ -16,7 +16,7 @@ from caldav.elements import cdav, dav
 from pydantic import Field, SecretStr
 
 from ingestion.connectors.base import FetchResult, parse_config, retryable_error
-from ingestion.connectors.ical import LiveCalendarConfig, build_snapshot, parse_url, send_request
+from ingestion.connectors.calendars import LiveCalendarConfig, build_snapshot, parse_url, send_request
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 from parley.ports import Clock

@@ -1,12 +1,8 @@
-"""Detect a file's format, dispatch it to the matching parser, and decide when it was written."""
+"""Detect a file's format, and dispatch it to the matching parser."""
 
 import logging
-import re
-from collections.abc import Generator, Iterable
-from contextlib import contextmanager, suppress
-from datetime import date, datetime, timedelta
-from pathlib import PurePosixPath
-from zoneinfo import ZoneInfo
+from collections.abc import Generator
+from contextlib import contextmanager
 
 from ingestion.parsers.assistants import AssistantJsonParser, AssistantTextParser, CopilotParser, GeminiPageParser
 from ingestion.parsers.base import (
@@ -23,7 +19,6 @@ from ingestion.parsers.calendars.outlook_csv import OutlookCsvParser
 from ingestion.parsers.chats.discord import DiscordJsonParser, DiscordPackageParser, DiscordTextParser
 from ingestion.parsers.chats.discord_html import DiscordHtmlParser
 from ingestion.parsers.chats.imessage import IMessageHtmlParser, IMessageTextParser
-from ingestion.parsers.chats.messages import MIN_TIMESTAMP, parse_iso_time
 from ingestion.parsers.chats.messenger import MessengerHtmlParser, MessengerJsonParser
 from ingestion.parsers.chats.signal import SignalParser
 from ingestion.parsers.chats.slack import SlackParser
@@ -32,6 +27,7 @@ from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonPar
 from ingestion.parsers.chats.transcript import split_voices
 from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser, UnsupportedTextChatParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
+from ingestion.parsers.dating import date_document
 from ingestion.parsers.documents.table import TableParser
 from ingestion.parsers.documents.text import UTF16_BOMS, TextParser, decode_text
 from ingestion.parsers.documents.webpage import WebPageParser
@@ -46,7 +42,6 @@ from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from ingestion.parsers.ratings import RatingsParser
 from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from parley.errors import TwinError
-from parley.text.temporal.written_dates import Moment, find_dates
 
 log = logging.getLogger(__name__)
 
@@ -93,13 +88,6 @@ PARSERS: tuple[Parser, ...] = (
     VoiceNoteParser(),
 )
 """Tried in order, so specific formats come before the generic ones that would also accept them."""
-_ZOOM_RECORDING = re.compile(r"GMT(\d{8})-(\d{6})")
-_YEAR_FIRST = re.compile(r"(?<![\da-f])(\d{4})([-./ ]?)(\d\d)\2(\d\d)(?![\da-f])")  # not within a hexadecimal ID
-_YEAR_LAST = re.compile(r"(?<!\d)(?<!\d[.-])(\d\d?)([-. ])(\d\d?)\2(\d{4})(?!\d)")
-_EXPORT_NAME = re.compile(r"export|backup|takeout", re.IGNORECASE)
-_EXPORTED_SOURCES = ("assistant", "linkedin", "mail", "twitter")
-_MAX_WRITING_TIME = timedelta(days=31)
-_TEMPLATE_TIMES = ("2013-12-23", "2013-01-27")  # in every file from python-docx and python-pptx
 
 
 def find_parser(name: str, data: bytes) -> Parser:
@@ -182,56 +170,3 @@ def _reject_on_error(name: str) -> Generator[None]:
         raise RejectedInputError(
             "malformed", f"{name!r} cannot be read: unexpected parser error ({kind}).", "Export it again."
         ) from cause
-
-
-def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:
-    """Date a document whose content has no date. An export stays undated: its texts are older than the file."""
-    is_export = document.source in _EXPORTED_SOURCES or any(item.at for item in document.items)
-    if document.dated or document.calendar or document.is_records or is_export:
-        return document
-    zone, path = ZoneInfo(options.timezone), PurePosixPath(document.name.replace("\\", "/"))
-    saved = _list_saving_times(document.saved_at, options.now, zone)
-    latest = max(saved, default=options.now).astimezone(zone).date()
-    dated = _find_name_date(path.stem, latest)
-    if dated is None and any(item.kind != "page" for item in document.items):  # Zoom dates a meeting's folder.
-        dated = _find_name_date(path.parent.name, latest)
-    if dated is None and saved and max(saved) - min(saved) <= _MAX_WRITING_TIME:
-        dated = max(saved)  # After a longer time, it may be an old text saved again, or a new one in an old template.
-    return document.replace(dated=dated)
-
-
-def _find_name_date(name: str, latest: date) -> Moment | None:
-    """Return the date in a name, unless it is after `latest`, is that of an export, or could be another."""
-    readings: set[Moment | None] = set()
-    if recording := _ZOOM_RECORDING.search(name):
-        readings.add(parse_iso_time("T".join(recording.groups()), ZoneInfo("UTC")))
-    elif not _EXPORT_NAME.search(name):
-        readings.update(_list_days(name.replace("_", " "), latest))
-    found = readings.pop() if len(readings) == 1 else None
-    return found if found and MIN_TIMESTAMP.toordinal() <= found.toordinal() <= latest.toordinal() else None
-
-
-def _list_days(name: str, today: date) -> list[date]:
-    """List every way to read a name's complete dates. "03-04-2023" has two."""
-    numbers = [(year, month, day) for year, _, month, day in _YEAR_FIRST.findall(name)]
-    for first, separator, second, year in _YEAR_LAST.findall(name):
-        numbers.append((year, second, first))
-        if separator != ".":
-            numbers.append((year, first, second))
-    days: list[date] = []
-    for year, month, day in numbers:
-        with suppress(ValueError):
-            days.append(date(int(year), int(month), int(day)))
-    if days:
-        return days
-    words = name.replace("-", " ")
-    for start, end, when in find_dates(words, today):  # with the name of a month
-        written = {int(number) for number in re.findall(r"\d+", words[start:end])}
-        if {when.year, when.day} <= written:
-            days.append(when)
-    return days
-
-
-def _list_saving_times(stamps: Iterable[str], now: datetime, zone: ZoneInfo) -> list[datetime]:
-    times = [parse_iso_time(stamp, zone) for stamp in stamps if not stamp.startswith(_TEMPLATE_TIMES)]
-    return [time for time in times if time and time <= now]

@@ -14,7 +14,7 @@ from actors.chat.project_context import search_shared_documents
 from actors.profile.corrections import plan_correction
 from actors.profile.forms import Form
 from actors.twin import Twin
-from ingestion.connectors.ical import build_snapshot
+from ingestion.connectors.calendars import build_snapshot
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.file_queries import FileQueries
 from memory.journal.rows import parse_stored_event

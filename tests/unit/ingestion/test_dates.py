@@ -12,9 +12,10 @@ from PIL import ExifTags, Image
 from actors.profile.citations import cite_entries
 from actors.profile.validity import resolve_entries
 from ingestion.extraction.offline.extractor import OfflineExtractor
+from ingestion.parsers.dating import date_document
 from ingestion.parsers.media import pictures
 from ingestion.parsers.office.parser import read_timestamps
-from ingestion.parsers.registry import date_document, parse_file
+from ingestion.parsers.registry import parse_file
 from parley.profile.extraction import Extraction, SourceText
 from tests.unit.ingestion.test_items import ANA
 from tests.unit.ingestion.test_replies import REPORTED, read_reply

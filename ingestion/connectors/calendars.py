@@ -1,4 +1,4 @@
-"""Connector for iCal subscription URLs, and the snapshots in which any live calendar is imported."""
+"""Live calendars: the snapshots in which they are imported, requests to their servers, and the iCal connector."""
 
 import asyncio
 import hashlib
