@@ -309,7 +309,7 @@ def _read_views(
     require_numbers((each.settled_by for each in output.points if each.settled_by), decisions, "decision")
     points = [_resolve_point(each, quotes, decisions) for each in output.points]
     unrelated = frozenset(quotes[number].text for number in output.unrelated)
-    return Comparison(list(filter(_has_several_voices, points)), unrelated)
+    return Comparison(list(filter(_has_several_people, points)), unrelated)
 
 
 def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
@@ -336,7 +336,7 @@ def _resolve_point(
     return BriefPoint(subject=point.subject, sides=tuple(sides), question=point.question, settled_by=settled_by)
 
 
-def _has_several_voices(point: BriefPoint) -> bool:
+def _has_several_people(point: BriefPoint) -> bool:
     return len({quote.person for side in point.sides for quote in side.quotes}) > 1
 
 
@@ -354,7 +354,7 @@ def compare_offline(request: ComparisonRequest) -> Comparison:
     for subject, by_view in sorted(views.items()):
         sides = tuple(BriefSide(view=view, quotes=tuple(quotes)) for view, quotes in by_view.items())
         points.append(BriefPoint(subject=subject, sides=sides))
-    return Comparison(list(filter(_has_several_voices, points)))
+    return Comparison(list(filter(_has_several_people, points)))
 
 
 def _read_position(value: ProfileValue) -> tuple[str, str] | None:

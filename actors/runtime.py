@@ -1,7 +1,5 @@
 """Named actors, on Ray or in this process (`PARLEY_RAY__ADDRESS=none`). Ray's exceptions become Parley's.
 
-Calls to Ray actors, with Ray's exceptions translated into Parley's.
-
 Ray is imported inside the functions, so that single-process mode never loads it.
 """
 

@@ -392,7 +392,7 @@ def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> En
 
 
 def _build_mention_facts(group: str, stored: StoredEvent, event: EntitiesFound) -> list[Fact]:
-    """Build one `MENTIONS` fact for each distinct name in an event's `event`.
+    """Build one `MENTIONS` fact for each distinct name that an event has found.
 
     Args:
         group: The graph partition of a person or project, such as "person-ana".

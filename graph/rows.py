@@ -1,4 +1,4 @@
-"""Convert facts and entities to and from database rows, and find what must be written."""
+"""Convert facts and entities to and from database rows, and find when facts end and what must be written."""
 
 import json
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""Server metrics in Postgres: requests, periodic tasks, evaluations and reconciliations."""
+"""Server metrics in Postgres: requests, periodic tasks, evaluations, reconciliations and jumps of the clock."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

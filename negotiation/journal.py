@@ -1,4 +1,4 @@
-"""A room's access to its journal stream: fenced writes, replay after a restart, and the alarm for its deadline."""
+"""A room's journal stream: fenced writes, replay, its alarm, and the events for submissions and bookings."""
 
 import asyncio
 import logging
@@ -172,7 +172,7 @@ class RoundSuperseded(Exception):
 
 
 class RoomSuspended(Exception):
-    """The room is a new event, so it has no result. It has released its lease, and its confirmation resumes it."""
+    """The room is a draft, so it has no result. It has released its lease, and its confirmation resumes it."""
 
 
 def is_transient(error: Exception) -> bool:

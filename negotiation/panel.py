@@ -1,6 +1,6 @@
-"""Ask a room's twins for what the journal still lacks, and journal each answer as it arrives.
+"""Ask a room's twins and its project for what the journal still lacks, and journal each answer as it arrives.
 
-A late or invalid ballot is an absence. The count then recalls that twin's last one, so no veto is lost to a timeout.
+A late or invalid ballot is an absence. The count then uses that twin's last one, so no veto is lost to a timeout.
 """
 
 import asyncio

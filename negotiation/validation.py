@@ -1,4 +1,4 @@
-"""Build what a room stores from a twin's ballot, and recall it when the twin is gone.
+"""Build what a room stores from a twin's ballot, and reuse it when the twin is gone.
 
 Nothing is repaired in anybody's favour: an invalid ballot is an absence. No veto is lost to a timeout, a correction or
 its person's removal.

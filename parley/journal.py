@@ -58,7 +58,7 @@ class StoredEvent(NewEvent[E], Generic[E]):
         return StoredEvent.model_validate(dict(self) | {"event": event})
 
     def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "StoredEvent[Expected]":
-        """Return this event with the type of its event. Raises ValueError if it has another."""
+        """Return this record, typed by its event. Raises ValueError if it has another."""
         (narrowed,) = select([self], expected)
         return narrowed
 
@@ -72,12 +72,12 @@ def select[Selected: JournalEvent](
     records: Iterable[NewEvent], *types: type[Selected]
 ) -> "list[NewEvent[Selected]]": ...
 def select(records: Iterable[NewEvent], *types: type[JournalEvent]) -> Sequence[NewEvent]:
-    """Return the events or events whose event has one of these types, in their order."""
+    """Return the new or stored events that have one of these types, in their order."""
     return [each for each in records if isinstance(each.event, types)]
 
 
 def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected]) -> TypeGuard["StoredEvent[Selected]"]:
-    """Return whether an event's event has this type. Unlike `isinstance`, this narrows the event itself."""
+    """Return whether a stored event has this type. Unlike `isinstance`, this narrows the record itself."""
     return isinstance(stored.event, type)
 
 

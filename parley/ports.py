@@ -16,7 +16,7 @@ from parley.rooms.debate import Message, Opening
 from parley.rooms.proposals import Proposal
 
 NO_EVENT = ""
-"""The journal ID that selects entries without one in `Recall.forget` and `FactGraph.retract`."""
+"""The journal ID that selects entries without one in `MemoryStore.forget` and `FactGraph.retract`."""
 
 
 class Clock(Protocol):
@@ -35,7 +35,7 @@ class Journal(Protocol):
         """Write events, to one or several streams, and their outbox rows in one transaction.
 
         Returns:
-            The stored event for each draft. A stream and key that already exist are not written again.
+            The stored event for each new one. A stream and key that already exist are not written again.
 
         Raises:
             Fenced: The lease named by `fence` has a newer owner.
@@ -86,7 +86,7 @@ class Leases(Protocol):
         """Record a heartbeat of the owner."""
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Schedule a wake-up that survives `release`, once per `name`, and return the seconds left.
+        """Set an alarm that survives `release`, once per `name`, and return the seconds left.
 
         Args:
             fence: The token of the caller's lease.
@@ -94,7 +94,7 @@ class Leases(Protocol):
         """
 
     async def clear_alarm(self, fence: Fence) -> None:
-        """Cancel the wake-up, if there is one."""
+        """Cancel the alarm, if there is one."""
 
     async def release(self, fence: Fence) -> None:
         """Mark the address as needing no owner. Its epoch is kept."""

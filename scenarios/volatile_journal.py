@@ -57,7 +57,7 @@ class VolatileLeases:
         return self._alarms.setdefault((fence.address, name), time.monotonic() + in_s) - time.monotonic()
 
     async def clear_alarm(self, fence: Fence) -> None:
-        """Cancel the wake-up, if there is one."""
+        """Cancel the alarm, if there is one."""
         self.check(fence)
         self._alarms = {key: at for key, at in self._alarms.items() if key[0] != fence.address}
 
@@ -92,7 +92,7 @@ class VolatileJournal:
         return [self._write(new, transaction_id) for new in events]
 
     async def append_batched(self, new: NewEvent, fence: Fence) -> None:
-        """Store one draft. In memory there is nothing to gain from a batch."""
+        """Store one event. In memory there is nothing to gain from a batch."""
         await self.append([new], new_transaction(), fence=fence)
 
     def _crosses_closing(self, new: NewEvent) -> bool:

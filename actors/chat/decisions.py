@@ -37,7 +37,7 @@ class FoundDecision:
         wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
         is_amended: Some of its items have been overturned since that time.
         is_doubted: A later decision is related, and its organiser has not said whether it replaces this one.
-        participants: The names of the people in its room. Empty for a crowd, and for all but the best matches.
+        participants: The names of the people in its room. Empty above twelve, and for all but the best matches.
     """
 
     decision: LoggedDecision

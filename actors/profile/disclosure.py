@@ -1,8 +1,7 @@
-"""What a twin may use in one project or room: the profile that votes, and the words that each audience may hear.
+"""What a twin may use in one project or room, and taking back what it may no longer use.
 
-Find what a twin has told rooms and may no longer tell them, and build the events that take it back.
-
-It compares the two states, so it covers every way of forgetting or restricting, and a crash only delays it.
+The policy gives the profile that votes, and the words that each audience may hear. Withdrawals follow from comparing
+it with what rooms were told, so they cover every way of forgetting or restricting, and a crash only delays them.
 An entry that a newer statement has merely replaced is not taken back.
 """
 

@@ -1,4 +1,4 @@
-"""Run entity backends in order of preference, falling back when one fails."""
+"""Run entity backends in order of preference, falling back when one fails. The last of them is spaCy."""
 
 import asyncio
 import logging

@@ -1,4 +1,4 @@
-"""Split text into prompt-sized chunks and embedding-sized passages with exact byte offsets."""
+"""Split text into chunks for prompts and passages to embed, with exact byte offsets and with whose words they are."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence

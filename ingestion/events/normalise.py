@@ -1,4 +1,4 @@
-"""Build the journal events for a parsed document or a chat turn.
+"""Build the journal events for a parsed document, for the copies that a project gets of it, and for a chat turn.
 
 Keys depend only on content, never on the order of imports.
 """

@@ -3,10 +3,8 @@
 
 Text is the author's unless its structure shows otherwise. Reported speech inside a sentence is left to the extractors.
 
-The posts of a forum thread that was saved as text.
-
-Every forum has its own header format. The format is learned from the headers of the author's posts: whoever is named
-in a line of the same format has posted too (wrapper induction; Kushmerick 1997).
+In a forum thread that was saved as text, the format of a header is learned from the author's own posts: whoever is
+named in a line of the same format has posted too (wrapper induction; Kushmerick 1997).
 """
 
 import re

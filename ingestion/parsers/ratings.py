@@ -1,8 +1,7 @@
 """Turn the ratings in services' exports into searchable lines and graded preferences.
 
-Where each service's export keeps the user's own rating, and on which scale.
-
-Field names are lower case with spaces for underscores. Nested JSON keys are joined by dots.
+A `RatingLayout` says where one service keeps the user's own rating, and on which scale. Its field names are lower
+case with spaces for underscores, and nested JSON keys are joined by dots.
 """
 
 import mimetypes

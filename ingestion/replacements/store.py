@@ -1,7 +1,5 @@
 """Link a person's files in the journal, and retract or restore what one replaces of another.
 
-Decide which events still count, from a person's files and their answers.
-
 An event counts for as long as some file that holds it has not lost it to a newer one. This is worked out anew after
 each import and each answer, so a retry changes nothing and an answer can be changed.
 """

@@ -1,9 +1,7 @@
 """The tokenizers of sentence encoders, and tiktoken's for counting LLM tokens.
 
-Counts LLM tokens with tiktoken.
-
-The table is GPT-2's, r50k_base. Later models need fewer tokens, above all outside English, so a limit counted
-with this table is safe for them.
+LLM tokens are counted with GPT-2's table, r50k_base. Later models need fewer, above all outside English, so a limit
+counted with this table is safe for them.
 """
 
 from functools import cache

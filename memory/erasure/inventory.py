@@ -69,7 +69,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 """Ordered so that deleting rows violates no foreign key."""
 
 INDIRECTLY_ERASED_TABLES = {
-    "memory": "Mem0's rows: erased through the Recall port, which may be Mem0 Cloud",
+    "memory": "Mem0's rows: erased through the MemoryStore port, which may be Mem0 Cloud",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
     "decision": "derived from rooms and context entries, and again when an erasure changes those",
     "decision_link": "IDs: deleted with the later decision",

@@ -117,7 +117,7 @@ class JournalRewrite:
             self.removed["journal"] += 1
 
     async def replace(self, original: StoredEvent, event: Event) -> None:
-        """Overwrite an event's event, unless nothing changes. Raises ValidationError if it could not be read back."""
+        """Overwrite an event's payload, unless nothing changes. Raises ValidationError if it could not be read back."""
         if event == original.event:
             return
         updated = original.replace(event=normalise_event(event))

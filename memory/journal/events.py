@@ -83,7 +83,7 @@ class PostgresJournal:
             fence: The lease that must still be current, if any.
 
         Returns:
-            The stored event for each draft, in order.
+            The stored event for each new one, in order.
 
         Raises:
             Fenced: The lease has a newer owner.
@@ -152,7 +152,7 @@ class PostgresJournal:
             after: Runs in the same transaction, even if nothing is appended.
 
         Returns:
-            The stored event for each new draft.
+            The stored event for each new one.
         """
 
         async def read_and_decide(query: EventQuery) -> Sequence[NewEvent]:
@@ -326,7 +326,7 @@ async def append_within(connection: Connection, new: NewEvent, transaction_id: s
 
 @dataclass(frozen=True)
 class _EventBatch:
-    """Validated events. `first` holds the first draft of each key, as it will be read back."""
+    """Validated events. `first` holds the first event of each key, as it will be read back."""
 
     events: Sequence[NewEvent]
     first: dict[_EventKey, NewEvent]

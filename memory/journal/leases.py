@@ -69,7 +69,7 @@ class PostgresLeases:
         self._require_current(await self._postgres.execute("beat_lease", **dict(fence)), fence)
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Schedule a wake-up in `in_s` seconds that fires even after `release`.
+        """Set an alarm in `in_s` seconds that fires even after `release`.
 
         Returns:
             The seconds left. Setting the same `name` again keeps the original time.
@@ -79,7 +79,7 @@ class PostgresLeases:
         return rows[0][0]
 
     async def clear_alarm(self, fence: Fence) -> None:
-        """Cancel the wake-up, if there is one."""
+        """Cancel the alarm, if there is one."""
         self._require_current(await self._postgres.execute("clear_alarm", **dict(fence)), fence)
 
     async def release(self, fence: Fence) -> None:

@@ -1,4 +1,4 @@
-"""Each person's notifications, and which conflicts they have been told about: opaque keys, never words."""
+"""Each person's notifications and e-mail address, and the conflicts they were told about: keys, never words."""
 
 from collections.abc import Collection
 from datetime import datetime

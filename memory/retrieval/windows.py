@@ -1,11 +1,10 @@
-"""Conversation windows: consecutive imported messages that share one row and one vector in Mem0.
+"""Imported chat messages in their context: stored in windows, and scored with their question, speaker and day.
 
-A window is only a unit of storage. It keeps the text and metadata of each message, and is unpacked on every read, so
-access rules, evidence and erasure still apply to single messages.
+A window is a run of consecutive messages that share one row and one vector in Mem0. It is only a unit of storage: it
+keeps the text and metadata of each message, and is unpacked on every read, so access rules, evidence and erasure
+still apply to single messages.
 
-Score imported chat messages in context: "The oboe." means little without its question, speaker and day.
-
-Weights are in units of cosine. They were chosen with `python -m evals locomo`.
+The weights of the scores are in units of cosine. They were chosen with `python -m evals locomo`.
 """
 
 import re

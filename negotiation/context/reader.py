@@ -1,4 +1,4 @@
-"""Read a project's context for one question: typed entries always, free text with an LLM."""
+"""Read a project's context for one question or plan: typed entries always, free text with an LLM."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -115,7 +115,7 @@ async def _request_in_parts(
 
 
 def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
-    """Merge the drafts of a rule that were written about different options."""
+    """Merge the outputs for a rule that were written about different options."""
     joined: dict[RuleOutput, RuleOutput] = {}
     for output in outputs:
         rule = output.replace(violated=(), met=())
@@ -286,10 +286,10 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
 
 
 def _verify_rule(output: RuleOutput, source: ContextSource, proposal: Proposal) -> ContextRule:
-    """Convert a draft. A typed entry keeps its own value and text.
+    """Convert the LLM's output. A typed entry keeps its own value and text.
 
     Raises:
-        ValueError: The draft is incomplete, or its source does not say it.
+        ValueError: The output is incomplete, or its source does not say it.
     """
     if source.value is None:
         quote = " ".join(copy_quote(output.quote, source.quote).split())
@@ -311,7 +311,7 @@ def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
 
 
 def _list_judgements(output: RuleOutput, proposal: Proposal) -> tuple[RuleJudgement, ...]:
-    """Return the draft's findings on options that exist."""
+    """Return the output's findings on options that exist."""
     violated, met = ([split_words(label) for label in labels] for labels in (output.violated, output.met))
     return tuple(
         RuleJudgement(label=each.label, status="violated" if words in violated else "met")

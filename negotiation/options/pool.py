@@ -3,10 +3,9 @@
 Combinations are scored for each person. The best compromises are selected first, then in turn the best sum, the best
 minimum, the best Nash product and each person's favourite.
 
-Decide a subset issue, such as a menu, item by item.
-
-While everything fits, a majority decides each item. If seats or money are short, the method of equal shares gives each
-group its part. Sequential proportional approval (Thiele, 1895) then spends what is left.
+The choice for a set, such as a menu, is made item by item. While everything fits, a majority decides each item. If
+seats or money are short, the method of equal shares gives each group its part, and sequential proportional approval
+(Thiele, 1895) spends what is left.
 """
 
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Validate the issues that a planner gives, and merge them with what a parser found in their labels."""
+"""Validate the issues that a planner gives, merge them with what a parser found in their labels, and link tasks."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta

@@ -1,4 +1,4 @@
-"""Build issues from typed values. Both parsers use this, so they give the same IDs and time slots."""
+"""Build and price issues from typed values. Both parsers use this, so they give the same IDs and time slots."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -129,7 +129,7 @@ def _import_rule(path: str) -> RegisteredRule:
 
 
 def _tally_plugin(path: str, function: VotingRule, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """The plugin gets a copy, so that changing the arrays in place cannot alter the certificate."""
+    """The plugin gets a copy, so that changing the arrays in place cannot alter the tally."""
     copy = replace(matrix, scores=matrix.scores.copy(), spreads=matrix.spreads.copy())
     try:
         values = np.asarray(function(copy))

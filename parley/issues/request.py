@@ -1,4 +1,4 @@
-"""An issue or a plan as a planner gives it: over HTTP or MCP, on the command line or in a scenario file."""
+"""An issue or a plan as a planner gives it, in any protocol, and the candidate that a label stands for."""
 
 from collections.abc import Sequence
 from datetime import date

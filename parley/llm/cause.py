@@ -1,10 +1,7 @@
 """Why the current task calls the LLM: who pays for it, how urgent it is, and how long it waits.
 
-The cause is bound where work enters the server. Tasks inherit it, and calls to twins carry it to other processes.
-
-How long the current task waits for the LLM. After that, its language jobs raise `LlmUnavailable`.
-
-Tasks inherit the deadline, and calls to twins carry the time that is left to other processes.
+The cause is bound where work enters the server. After the deadline, language jobs raise `LlmUnavailable`. Tasks
+inherit both, and calls to twins carry them to other processes.
 """
 
 import asyncio

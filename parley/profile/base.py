@@ -1,11 +1,9 @@
-"""What every type of profile value can do, and what a constraint adds.
+"""The bases of profile values, of constraints, and of the claims in which an LLM writes them.
 
-The web page builds its form from a type's JSON schema: titles are the labels, and an example is the placeholder.
+The web page builds its form from a value's JSON schema: titles are the labels, and an example is the placeholder.
 
-The base of the compact JSON in which an LLM writes profile values. Each family has its own claims.
-
-Written tokens are the slow and expensive ones. So each kind has only the fields that it needs, rare fields are in
-`more`, and a quote is only a few words. The docstrings of these models are part of the prompt.
+Claims are compact, because written tokens are the slow and expensive ones: each kind has only the fields that it
+needs, rare fields are in `more`, and a quote is only a few words. Their docstrings are part of the prompt.
 """
 
 from abc import abstractmethod

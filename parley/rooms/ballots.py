@@ -1,9 +1,8 @@
 """What twins send to a room: ballots, which hold ratings and no reasons.
 
-The fixed scale to which a secret number is rounded before anything public depends on it.
-
-Its marks are 1, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 40, 50, 60, 80, 100, 150 and so on, and likewise below 1.
-It depends on no question, so nobody can refine it by asking again.
+Before anything public depends on a secret number, it is rounded down to a fixed scale: 1, 2, 3, 4, 5, 6, 8, 10, 15,
+20, 30, 40, 50, 60, 80, 100, 150 and so on, and likewise below 1. The scale depends on no question, so nobody can
+refine it by asking again.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,4 @@
-"""The result of a round, and the tally with which it can be verified."""
+"""The result of a round, the pool of options that it counted, and the tally with which it can be verified."""
 
 from parley.context import ContextCheck
 from parley.errors import LlmFailure

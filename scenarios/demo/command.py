@@ -1,4 +1,4 @@
-"""Run a demo story on its own server."""
+"""Run a demo story on its own server, and test what its twins remember."""
 
 import json
 import os

@@ -44,12 +44,12 @@ class SimulatedParticipant(Participant, AuditSource, Protocol):
 
 
 def build_stored_event(new: NewEvent, at: datetime, version: int = 1) -> StoredEvent:
-    """Turn a new event into an event as if it had been committed at time `at`."""
+    """Return a new event as if it had been committed at time `at`."""
     return new.to_stored(version=version, recorded_at=at, transaction_id="simulation")
 
 
 def build_profile_event(person: str, key: str, content: Statement | Busy, at: datetime = NOW) -> NewEvent:
-    """Build a journal draft for a person's statement or appointment. `key` must be unique per person."""
+    """Build the event for a person's statement or appointment. `key` must be unique per person."""
     stream = twin_address(person)
     if isinstance(content, Statement):
         return NewEvent(

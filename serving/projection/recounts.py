@@ -1,7 +1,5 @@
 """Follows what twins learn: open rooms are recounted, and conflicts are reported to their people.
 
-Keeps people's inboxes in step with their conflicts.
-
 A twin's news is checked against its rooms, and a closing against its twins. Whichever comes second sees the other, so
 a constraint that just misses the last count is reported.
 """

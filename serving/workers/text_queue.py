@@ -2,10 +2,9 @@
 
 A batch that fails is halved until the texts at fault are found. Those become a dead letter, and count as unread.
 
-Read queued texts of files, and journal their statements together with the queue's progress.
-
-The text comes from the journal, so what was forgotten or erased meanwhile is not sent. Events are written under their
-import's transaction ID, so that erasure treats them as part of the upload.
+A file's text comes from the journal, so what was forgotten or erased meanwhile is not sent. Its statements are
+journaled together with the queue's progress, under the import's transaction ID, so that erasure treats them as part
+of the upload.
 """
 
 import asyncio

@@ -1,8 +1,7 @@
 """The offline implementation of `PreferenceExtractor`.
 
-Find the sentences that mention an allergy, a diet or access, but that were not understood.
-
-Nothing is concluded from them. Their author is shown them, and enters what is a limit.
+It reads plain statements in English, and allergies and diets in other languages too. Nothing is concluded from any
+other sentence that mentions an allergy, a diet or access: its author is shown it, and enters what is a limit.
 """
 
 import asyncio

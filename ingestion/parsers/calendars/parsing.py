@@ -1,4 +1,4 @@
-"""Parse iCalendar text leniently, so that one bad line does not reject the file."""
+"""Parse iCalendar text leniently, so that one bad line does not reject the file, and resolve its time zones."""
 
 import re
 from collections import Counter

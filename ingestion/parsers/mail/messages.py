@@ -1,10 +1,8 @@
 """Parse emails (.eml, .emlx, .msg) and mailboxes (.mbox).
 
 Only the sender's new text is kept, without quoted or forwarded emails. Attachments are listed but not opened.
-
-Split a large mbox file into smaller ones without attachment data.
-
-Google Takeout writes a whole account to one file of several gigabytes, nearly all of it attachments.
+A large mailbox is first split into smaller ones without attachment data: Google Takeout writes a whole account to one
+file of several gigabytes, nearly all of it attachments.
 """
 
 import re

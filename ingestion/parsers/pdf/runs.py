@@ -1,4 +1,4 @@
-"""Extract positioned text and ruled lines from a page with PDFium. Runs in the sandbox."""
+"""Extract positioned text and ruled lines from a page with PDFium, and group it into rows. Runs in the sandbox."""
 
 import math
 import re

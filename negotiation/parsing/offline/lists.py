@@ -1,4 +1,7 @@
-"""Split text at punctuation, and a list into its items. Brackets, dates and numbers stay whole."""
+"""Prepare a question for the offline parser: write its dates plainly, and split it into sentences and list items.
+
+Brackets, dates and numbers stay whole.
+"""
 
 import re
 from calendar import month_name
