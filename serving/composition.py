@@ -30,7 +30,6 @@ from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from negotiation.rules.registry import load_server_rules
-from parley.llm.cached import CachedModel
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure
@@ -88,10 +87,7 @@ class Adapters:
     @property
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline."""
-        model = self.llm.model
-        if model is None:
-            return None
-        return CachedModel(model, self.ledger, f"{self.llm.name} {self.llm.settings.model.thinking}")
+        return self.llm.model
 
     async def close(self) -> None:
         """Close the connections to the LLM, Redis and Postgres."""

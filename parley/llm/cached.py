@@ -20,7 +20,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.system.log import current_scope
 
-# Shared by all instances, because each job gets a new one.
+# Shared by all instances, because a change of the LLM makes a new one.
 _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()
 _calls: set[asyncio.Task[Any]] = set()
 
