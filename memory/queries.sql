@@ -675,7 +675,7 @@ ORDER BY f.number DESC LIMIT 1;
 -- name: projects_with_speaker
 SELECT DISTINCT u.project FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND u.project IS NOT NULL
-  AND f.speakers -> 'voices' @> jsonb_build_array(jsonb_build_object('name', %(name)s::text));
+  AND f.speakers -> 'authors' @> jsonb_build_array(jsonb_build_object('name', %(name)s::text));
 
 -- name: save_speaker_answer
 UPDATE upload_file f

@@ -1,6 +1,6 @@
 """Decide what in a file is the uploader's. Parsers only report the authors that the file shows.
 
-A file with one voice is the uploader's unless it names another author. Among several voices, the uploader is found by
+A file with one author is the uploader's unless it names somebody else. Among several, the uploader is found by
 the export's own marks, by name or by their answer. Text without an author is then nobody's.
 """
 
@@ -17,7 +17,7 @@ from ingestion.extraction.bylines import find_byline, may_be_person
 from ingestion.parsers.base import Item, ParsedDocument
 from ingestion.parsers.chats.messages import SELF_LABELS, split_author
 from ingestion.speakers.labels import NUMBERED_SPEAKER, is_person_name
-from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileVoice, FileVoices, NameMatch
+from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileAuthor, FileAuthors, NameMatch
 from parley.profile.extraction import Author, SourceText
 from parley.profile.withheld import fingerprint_texts
 from parley.text.words import split_words
@@ -135,16 +135,16 @@ class DocumentAuthorship:
     def __init__(self, document: ParsedDocument, upload: UploadContext) -> None:
         self._document, self._upload = document, upload
         found = self._find_speakers() if document.items else self._find_writer()
-        if len(found.voices) == 1:
+        if len(found.authors) == 1:
             hashes = sorted(each[:4] for each in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
             found = found.replace(sketch=hashes[:_SKETCH_SIZE])
         self.speakers = apply_answers(found, upload.sha256, upload.answers)
-        self._own = {voice.name: voice for voice in self.speakers.voices if voice.is_own}
+        self._own = {author.name: author for author in self.speakers.authors if author.is_own}
 
     def is_own(self, item: Item) -> bool:
         """Return whether the uploader wrote an item. One that only borrows their name, like a forged mail, is not."""
-        voice = self._own.get(self._get_speaker(item))
-        return voice is not None and (item.own is not False or voice.match == "excluded")
+        author = self._own.get(self._get_speaker(item))
+        return author is not None and (item.own is not False or author.match == "excluded")
 
     @property
     def owns_fields(self) -> bool:
@@ -176,18 +176,18 @@ class DocumentAuthorship:
             return self._document.is_records  # The only response to a form.
         return None
 
-    def _find_speakers(self) -> FileVoices:
+    def _find_speakers(self) -> FileAuthors:
         document, person = self._document, self._upload.person
         by_speaker = defaultdict[str, list[Item]](list)
         for item in document.items:
             by_speaker[self._get_speaker(item)].append(item)
         unattributed = len(by_speaker.pop("", ()))
         matches = self._match_speakers(by_speaker)
-        voices: list[FileVoice] = []
+        authors: list[FileAuthor] = []
         for name, items in by_speaker.items():
             sample = max(items, key=lambda item: min(len(item.text), _SAMPLE_CHARS))
-            voices.append(
-                FileVoice(
+            authors.append(
+                FileAuthor(
                     name=name,
                     messages=len(items),
                     match=matches[name],
@@ -197,7 +197,7 @@ class DocumentAuthorship:
             )
         is_single = document.source == "mail" and len(document.items) == 1
         is_received = is_single or bool(match_authors(document.addressed, (person.name, *person.aliases)))
-        return FileVoices(voices=tuple(voices), unattributed=unattributed, is_received=is_received)
+        return FileAuthors(authors=tuple(authors), unattributed=unattributed, is_received=is_received)
 
     def _match_speakers(self, by_speaker: Mapping[str, Sequence[Item]]) -> dict[str, NameMatch]:
         marks = {name: set(map(self._find_mark, items)) for name, items in by_speaker.items()}
@@ -214,7 +214,7 @@ class DocumentAuthorship:
         return matches
 
     def _is_dictation(self) -> bool:
-        """Return whether a recording has one voice and no name. Long captions without labels may be of a meeting."""
+        """Return whether a recording has one author and no name. Long captions without labels may be of a meeting."""
         document = self._document
         if document.is_unlabelled_speech:
             return len(document.text) <= _MAX_DICTATION_CHARS
@@ -247,20 +247,20 @@ class DocumentAuthorship:
         receiving = match_authors(senders, [split_author(each)[-1] for each in self._document.addressed])
         return receiving or senders, match_short_name(authors, person, self._upload.members)
 
-    def _find_writer(self) -> FileVoices:
-        """Return the one voice of a continuous text. Tables, calendars and lists of fields have none."""
+    def _find_writer(self) -> FileAuthors:
+        """Return the one author of a continuous text. Tables, calendars and lists of fields have none."""
         document, person = self._document, self._upload.person
         if document.is_records or document.calendar or document.stated:
-            return FileVoices()
+            return FileAuthors()
         name, is_declared = find_byline(document.text, person)
         if name and not (self._upload.own or may_be_person(name, person)):
             # Whoever says that they wrote a note headed "Ben Hall", or filled in his template, is not thereby Ben.
-            voice = FileVoice(name=name, messages=1, match="unknown", is_label=not is_declared)
+            author = FileAuthor(name=name, messages=1, match="unknown", is_label=not is_declared)
         elif not name and self._is_saved_by_somebody_else():
-            voice = FileVoice(name=f"Saved by {document.saved_by}", messages=1, match="unknown", is_label=True)
+            author = FileAuthor(name=f"Saved by {document.saved_by}", messages=1, match="unknown", is_label=True)
         else:
-            voice = FileVoice(name=name if is_declared else SELF, messages=1, match="certain", is_label=True)
-        return FileVoices(voices=(voice,))
+            author = FileAuthor(name=name if is_declared else SELF, messages=1, match="certain", is_label=True)
+        return FileAuthors(authors=(author,))
 
     def _is_saved_by_somebody_else(self) -> bool:
         """Metadata counts only for a full name, unlike "Microsoft Office User" or "admin"."""
@@ -272,7 +272,9 @@ class DocumentAuthorship:
 
 def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     """Return whether a continuous text is the uploader's, apart from what it quotes."""
-    return not document.is_records and all(each.is_own for each in DocumentAuthorship(document, upload).speakers.voices)
+    return not document.is_records and all(
+        each.is_own for each in DocumentAuthorship(document, upload).speakers.authors
+    )
 
 
 def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadContext:
@@ -283,7 +285,7 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
     speakers = DocumentAuthorship(document, upload).speakers
     if document.items and speakers.needs_answer:
         return upload.replace(project=None)
-    names = [voice.name for voice in speakers.voices if voice.is_own and voice.match != "certain"]
+    names = [author.name for author in speakers.authors if author.is_own and author.match != "certain"]
     return upload.replace(claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
 
 
@@ -304,7 +306,7 @@ def build_item_id(item: Item) -> str:
     return item.key or f"said:{hash_parts(normalize_name(item.author), at, item.text)}"
 
 
-def apply_answers(speakers: FileVoices, sha256: str, answers: Sequence[AnsweredFile]) -> FileVoices:
+def apply_answers(speakers: FileAuthors, sha256: str, answers: Sequence[AnsweredFile]) -> FileAuthors:
     """Mark which speakers of the file `sha256` are the uploader, or that the uploader must be asked.
 
     Args:
@@ -313,17 +315,17 @@ def apply_answers(speakers: FileVoices, sha256: str, answers: Sequence[AnsweredF
     direct = [answer for answer in answers if answer.sha256 == sha256]
     own, needs_answer = (set(direct[-1].names), False) if direct else _infer(speakers, answers)
     return speakers.replace(
-        voices=[voice.replace(is_own=voice.name in own) for voice in speakers.voices],
+        authors=[author.replace(is_own=author.name in own) for author in speakers.authors],
         needs_answer=needs_answer,
         is_answered=(own, needs_answer) != _infer(speakers, ()),
     )
 
 
-def _infer(speakers: FileVoices, answers: Sequence[AnsweredFile]) -> tuple[set[str], bool]:
+def _infer(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[str], bool]:
     """Return the uploader's names, and whether to ask because of a name that they have not been asked about."""
-    certain = {voice.name for voice in speakers.voices if voice.match == "certain"}
-    likely = {voice.name for voice in speakers.voices if voice.match == "likely"}
-    unasked = {voice.name for voice in speakers.voices if voice.match != "excluded"}
+    certain = {author.name for author in speakers.authors if author.match == "certain"}
+    likely = {author.name for author in speakers.authors if author.match == "likely"}
+    unasked = {author.name for author in speakers.authors if author.match != "excluded"}
     lasting, remembered = speakers.lasting_names, set[str]()
     for answer in answers:
         if not answer.names and 2 * len({*answer.speakers.sketch} & {*speakers.sketch}) > len(answer.speakers.sketch):
@@ -331,7 +333,7 @@ def _infer(speakers: FileVoices, answers: Sequence[AnsweredFile]) -> tuple[set[s
         is_sole_writer = len(answer.names) > 1 and answer.names == answer.speakers.names
         if is_sole_writer and not speakers.names <= answer.names:  # "Rose" and "Thorn" were the prompts of a journal.
             continue
-        common = lasting & {voice.name for voice in answer.speakers.voices if not voice.is_label}
+        common = lasting & {author.name for author in answer.speakers.authors if not author.is_label}
         chosen, declined = common & answer.names, common - answer.names
         remembered |= chosen
         unasked -= declined

@@ -24,7 +24,7 @@ from ingestion.parsers.chats.signal import SignalParser
 from ingestion.parsers.chats.slack import SlackParser
 from ingestion.parsers.chats.sms import SmsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
-from ingestion.parsers.chats.transcript import split_voices
+from ingestion.parsers.chats.transcript import split_speakers
 from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser, UnsupportedTextChatParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
 from ingestion.parsers.dating import date_document
@@ -147,7 +147,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
             converted = decode_text(name, data)[0].encode()
             if (specific := find_parser(name, converted)) is not parser:
                 return date_document(specific.parse(name, converted, options), options).replace(text_is_upload=False)
-        return date_document(split_voices(parser.parse(name, data, options), options), options)
+        return date_document(split_speakers(parser.parse(name, data, options), options), options)
 
 
 @contextmanager

@@ -350,7 +350,7 @@ def has_narrator(text: str, turns: Sequence[TextTurn]) -> bool:
     return 10 * spoken < len(text) or (narrated > spoken and not is_long)
 
 
-def has_unknown_voices(text: str, own_names: Sequence[str]) -> bool:
+def has_unknown_speakers(text: str, own_names: Sequence[str]) -> bool:
     """Return whether a text in which no turns were found still shows that others wrote parts of it."""
     sample = text[:_UNKNOWN_SAMPLE_CHARS].strip()
     lines = [line.strip() for line in _LINE_BREAK.split(sample) if line.strip()]

@@ -340,7 +340,7 @@ WHERE kind = 'passage_shared'
 -- name: keep_speaker_answers
 UPDATE upload_file f
 SET answered_at = now(),
-    own_names = ARRAY(SELECT jsonb_path_query(f.speakers, '$.voices[*] ? (@.is_own == true).name') #>> '{}')
+    own_names = ARRAY(SELECT jsonb_path_query(f.speakers, '$.authors[*] ? (@.is_own == true).name') #>> '{}')
 FROM upload u
 WHERE u.id = f.upload AND u.person = %(person)s AND f.own_names IS NULL
   AND f.speakers @> '{"is_answered": true, "needs_answer": false}'

@@ -12,7 +12,7 @@ from memory.files.references import FileReferences, check_storage
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job, enqueue_entity_job_if_idle
-from memory.journal.file_queries import AnsweredFile, FileVoices
+from memory.journal.file_queries import AnsweredFile, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK, schedule_reading
 from memory.journal.uploads import (
     READ_FILE_TASK,
@@ -123,14 +123,14 @@ class DocumentStore:
         values = contents.model_dump(include={"found", "owned", "since", "until"})
         await self._update_file("file_contents", file, left_out=left_out, **values)
 
-    async def report_speakers(self, file: FileKey, speakers: FileVoices) -> None:
+    async def report_speakers(self, file: FileKey, speakers: FileAuthors) -> None:
         """Record whose words are in a file."""
         await self._update_file("file_speakers", file, speakers=speakers.model_dump_json())
 
-    async def find_speakers(self, person: str, sha256: str) -> FileVoices | None:
+    async def find_speakers(self, person: str, sha256: str) -> FileAuthors | None:
         """Return whose words are in a person's file, or None if they have no such file that has been parsed."""
         row = await self._postgres.fetch_one("speakers_of_file", person=person, sha256=sha256)
-        return FileVoices.model_validate(row[0]) if row else None
+        return FileAuthors.model_validate(row[0]) if row else None
 
     async def list_projects_with_speaker(self, person: str, name: str) -> list[str]:
         """List the projects for which a person has uploaded a file with this author."""

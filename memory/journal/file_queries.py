@@ -93,7 +93,7 @@ class FileQueries:
         return await self._query("shared_copies", keys=list(keys)) if keys else []
 
 
-class FileVoice(Value):
+class FileAuthor(Value):
     """One author in a file.
 
     Attributes:
@@ -111,7 +111,7 @@ class FileVoice(Value):
     is_own: bool = False
 
 
-class FileVoices(Value):
+class FileAuthors(Value):
     """Whose words are in a file. It holds none of their text.
 
     Attributes:
@@ -122,7 +122,7 @@ class FileVoices(Value):
         sketch: The smallest short hashes of its sentences (MinHash), by which a newer version is recognised.
     """
 
-    voices: tuple[FileVoice, ...] = ()
+    authors: tuple[FileAuthor, ...] = ()
     unattributed: int = 0
     is_received: bool = False
     needs_answer: bool = False
@@ -132,22 +132,22 @@ class FileVoices(Value):
     @property
     def names(self) -> set[str]:
         """The names of all authors."""
-        return {voice.name for voice in self.voices}
+        return {author.name for author in self.authors}
 
     @property
     def lasting_names(self) -> set[str]:
         """The names that identify the same people in other files."""
-        return {voice.name for voice in self.voices if not voice.is_label and voice.match != "excluded"}
+        return {author.name for author in self.authors if not author.is_label and author.match != "excluded"}
 
     @property
     def own_names(self) -> set[str]:
         """The names that were read as the uploader's."""
-        return {voice.name for voice in self.voices if voice.is_own}
+        return {author.name for author in self.authors if author.is_own}
 
 
 class AnsweredFile(Value):
     """The `names` among a file's `speakers` that its uploader has said are theirs."""
 
     sha256: str
-    speakers: FileVoices
+    speakers: FileAuthors
     names: frozenset[str]

@@ -13,7 +13,7 @@ from actors.profile.plain_views import is_releasable
 from actors.twin_memory import TwinMemory
 from ingestion.replacements.files import ImportedFile
 from ingestion.replacements.store import FileHistory, ReplacementStore
-from memory.journal.file_queries import SELF, UNNAMED, FileVoices
+from memory.journal.file_queries import SELF, UNNAMED, FileAuthors
 from memory.journal.uploads import FileRecord, UploadStatus
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
@@ -445,19 +445,19 @@ def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
 
 async def describe_authorship(services: Services, person: str, sha256: str) -> FileAuthorship:
     """List the authors of a person's file. Samples are read from the journal, so they show nothing that was erased."""
-    found = await services.adapters.documents.find_speakers(person, sha256) or FileVoices()
+    found = await services.adapters.documents.find_speakers(person, sha256) or FileAuthors()
     samples = await _load_samples(services, person, sha256, found)
     speakers: list[FileSpeaker] = []
-    for voice in sorted(found.voices, key=lambda each: (not each.is_own, -each.messages, each.name)):
-        sample = " ".join(samples.get(voice.sample, "").split())[:_SAMPLE_CHARS]
-        speakers.append(FileSpeaker(name=voice.name, messages=voice.messages, sample=sample, is_person=voice.is_own))
+    for author in sorted(found.authors, key=lambda each: (not each.is_own, -each.messages, each.name)):
+        sample = " ".join(samples.get(author.sample, "").split())[:_SAMPLE_CHARS]
+        speakers.append(FileSpeaker(name=author.name, messages=author.messages, sample=sample, is_person=author.is_own))
     return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
 
 
-async def _load_samples(services: Services, person: str, sha256: str, found: FileVoices) -> dict[str, str]:
-    """Return the text of each `FileVoice.sample`."""
+async def _load_samples(services: Services, person: str, sha256: str, found: FileAuthors) -> dict[str, str]:
+    """Return the text of each `FileAuthor.sample`."""
     journal, stream = services.adapters.journal, twin_address(person)
-    if ids := [voice.sample for voice in found.voices if voice.sample]:
+    if ids := [author.sample for author in found.authors if author.sample]:
         items = select_events(await journal.read_items(stream, ids), ItemImported)
         return {item.revision.item: item.text for item in items}
     first = await journal.find(stream, f"chunk:{sha256}:0")

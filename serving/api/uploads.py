@@ -296,9 +296,9 @@ async def set_speaker(services: Services, access: Access, uid: Uid, sha256: str,
     if not await services.adapters.originals.has(sha256):
         advice = "Undo its import, and upload it again."
         raise RequestError("Part of this file was erased, so it cannot be read again.", 409, advice)
-    for voice in speakers.voices:
-        if voice.name in body.names and not (voice.is_own or voice.is_label):
-            await _require_free_name(services, uid, voice.name)
+    for author in speakers.authors:
+        if author.name in body.names and not (author.is_own or author.is_label):
+            await _require_free_name(services, uid, author.name)
     await documents.save_speaker_answer(uid, sha256, body.names)
     await services.hosts.reattribute(uid)
 

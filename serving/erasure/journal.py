@@ -11,7 +11,7 @@ from ingestion.events.authorship import apply_answers
 from ingestion.events.versions import get_file_hash, get_item_id
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
-from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileVoices
+from memory.journal.file_queries import SELF, UNNAMED, AnsweredFile, FileAuthors
 from memory.postgres import parse_row
 from parley.errors import RequestError
 from parley.events.base import Event
@@ -71,7 +71,7 @@ async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, p
     The lines of all other authors stay, and so do the person's corrections of what was learned from them.
     """
     rows = await rewrite.fetch_all("take_files_to_check", person=person)
-    files = [(sha256, FileVoices.model_validate(speakers)) for sha256, speakers in rows]
+    files = [(sha256, FileAuthors.model_validate(speakers)) for sha256, speakers in rows]
     answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
     outdated, changed_names = set[str](), set[str]()
     for sha256, before in files:
@@ -90,10 +90,10 @@ async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, p
 
 
 async def _list_wrong_events(
-    rewrite: JournalRewrite, person: str, sha256: str, before: FileVoices, after: FileVoices
+    rewrite: JournalRewrite, person: str, sha256: str, before: FileAuthors, after: FileAuthors
 ) -> list[str]:
     names = list(before.own_names ^ after.own_names)
-    has_items = any(voice.sample for voice in before.voices)
+    has_items = any(author.sample for author in before.authors)
     if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
         return []
     if not has_items:

@@ -11,14 +11,13 @@ from itertools import groupby
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, Field, JsonValue
 
 from actors.directory import TwinHandle
 from actors.profile.citations import describe_entry
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
-from memory.journal.file_queries import FileVoices
 from memory.journal.text_queue import TextState
 from memory.journal.uploads import FileState
 from negotiation.state import RoomHistory
@@ -67,7 +66,7 @@ class ExportedFile(BaseModel):
     items: int
     path: str
     text: str | None
-    speakers: FileVoices | None = None
+    speakers: dict[str, JsonValue] | None = None
     own_names: list[str] | None = None
     answered_at: datetime | None = None
 

@@ -32,7 +32,7 @@ from ingestion.parsers.chats.timestamps import (
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document, report_unnamed
 from ingestion.speakers.labels import Layout
-from ingestion.speakers.turns import TextTurn, find_turns, has_narrator, has_unknown_voices
+from ingestion.speakers.turns import TextTurn, find_turns, has_narrator, has_unknown_speakers
 from parley.text.sentences import ByteOffsets
 from parley.text.temporal.written_dates import parse_leading_date
 
@@ -54,8 +54,8 @@ _REACTION = re.compile(_QUOTATION, re.DOTALL)
 _ENGLISH = ("Replying to ", "Reacted to ", "Removed a ")
 
 
-def split_voices(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:
-    """Give free text with several voices one item per turn. Any other document is returned as it is.
+def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:
+    """Give free text with several speakers one item per turn. Any other document is returned as it is.
 
     Text without a recognised speaker becomes an item without an author. In an unknown layout, that is all of it.
 
@@ -69,7 +69,7 @@ def split_voices(document: ParsedDocument, options: ParseOptions) -> ParsedDocum
     turns = find_turns(text, options.names)
     check_message_limit(document.name, len(turns))
     if not turns or has_narrator(text, turns):
-        if not has_unknown_voices(text, options.names):
+        if not has_unknown_speakers(text, options.names):
             return document
         whole = build_item(ExportedMessage("", text, None), 0, len(text.encode()))
         warnings = (*document.warnings, _UNKNOWN_LAYOUT)
