@@ -151,7 +151,7 @@ def build_node_properties(entity: Entity) -> dict[str, Any]:
     """Return each attribute as a property for Cypher, and all as JSON to preserve their types."""
     attributes = entity.model_dump(mode="json")["attributes"]
     plain = {name: value for name, value in attributes.items() if name not in _RESERVED_PROPERTIES}
-    return {**plain, "key": entity.key, "attributes": dump_attributes(entity.attributes)}
+    return {**plain, "key": entity.key, "attributes": _dump_attributes(entity.attributes)}
 
 
 def build_edge_properties(fact: Fact) -> dict[str, Any]:
@@ -164,11 +164,11 @@ def build_edge_properties(fact: Fact) -> dict[str, Any]:
         "source_key": interval.source.replace("-", ""),  # one word for the full-text index
         "stated_end": interval.stated_end,
         PRECEDENCE: interval.precedence,
-        "attributes": dump_attributes(fact.attributes),
+        "attributes": _dump_attributes(fact.attributes),
     }
 
 
-def dump_attributes(attributes: Mapping[str, Attribute]) -> str:
+def _dump_attributes(attributes: Mapping[str, Attribute]) -> str:
     """Serialise attributes as JSON with sorted keys, so that the strings can be compared."""
     return json.dumps(attributes, sort_keys=True, ensure_ascii=False)
 
@@ -239,7 +239,7 @@ def _should_replace(fact: Fact, stored: StoredFact) -> bool:
         return False
     same = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)
     target = derive_entity_id(fact.group, fact.target)
-    return same != (fact.text, dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
+    return same != (fact.text, _dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
 
 
 def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[str]:

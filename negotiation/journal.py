@@ -59,7 +59,7 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     return events
 
 
-def release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
+def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
     """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
     leaver, events = submission.person if isinstance(submission, Left | Removed) else None, list[NewEvent]()
     for person, held in _list_held(history).items() if leaver or reopens else ():
@@ -215,7 +215,7 @@ def build_submission_events(
         admitted = [Reopened(person=submission.person), submission]
     else:
         admitted = admit_submission(history, submission, clock.now())
-    events = release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
+    events = _release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
     if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))

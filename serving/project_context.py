@@ -48,7 +48,7 @@ class DecisionQuery:
     with_unsettled: bool = False
 
 
-def list_search_texts(proposal: Proposal) -> list[str]:
+def _list_search_texts(proposal: Proposal) -> list[str]:
     """Return a question with the options that it does not name, or a plan's title and each of its items."""
     if proposal.plan:
         return [proposal.issues[0].name, *(each.description for each in proposal.plan.items)]
@@ -159,7 +159,7 @@ class ProjectContextService:
         proposal, known = config.proposal, config.proposal.project_context
         members = (await self._registry.get_project(proposal.project)).members
         return DecisionQuery(
-            texts=list_search_texts(proposal),
+            texts=_list_search_texts(proposal),
             cited={*known.supersedes, *(x.source for x in known.rules), *(x.decision for x in known.precedents)},
             absent=set(members).difference(config.proposal.participants),
             room=proposal.room,

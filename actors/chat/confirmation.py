@@ -47,7 +47,7 @@ STILL_COUNTS = (
     "It still counts in group decisions. The mediator may be told the bare limit in confidence, but never why. "
     'To turn it off, say "do not use this".'
 )
-VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
+_VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
 MESSAGE_WAITS = "Your message waits in the queue, unread. To rule something out now, use the form for limits."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
@@ -81,7 +81,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         is_all = len(entries) == len(recorded.entries) and not (recorded.ended or usual or recorded.protected)
         yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
     if muted:
-        yield VETOES_NOTHING
+        yield _VETOES_NOTHING
     elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
         yield STILL_COUNTS
     if sayable := [entry for entry in recorded.entries if entry.audience == "group" and not entry.superseded_at]:
@@ -132,7 +132,7 @@ def describe_confidential(
     descriptions += [quote_text(each.quote) for each in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
-        return f"{text} {VETOES_NOTHING}"
+        return f"{text} {_VETOES_NOTHING}"
     has_constraint = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)
     return f"{text} {STILL_COUNTS}" if has_constraint else text
 

@@ -20,7 +20,7 @@ from parley.system.models import fetch_spacy_model
 _MAX_PART_CHARS = 50_000  # bounds memory use; spaCy rejects more than a million
 _PIPELINE_LOCK = threading.Lock()
 
-MAX_BATCH_TEXTS = 64  # however short they are
+_MAX_BATCH_TEXTS = 64  # however short they are
 
 log = logging.getLogger(__name__)
 
@@ -118,7 +118,7 @@ async def _run_backend(
         except Exception:
             log.exception("Unexpected error in an entity backend", extra={"extractor": backend.name})
 
-    batches = batch_by_size(pending, lambda index: len(texts[index]), backend.batch_chars, MAX_BATCH_TEXTS)
+    batches = batch_by_size(pending, lambda index: len(texts[index]), backend.batch_chars, _MAX_BATCH_TEXTS)
     await asyncio.gather(*map(run_batch, batches))
     return results
 

@@ -37,18 +37,18 @@ _SKETCHED_CHARS, _SKETCH_SIZE = 20_000, 16
 _SAMPLE_CHARS = 60  # The first message of this length says enough to be recognised.
 
 
-def match_full_name(authors: Set[str], person: Author) -> frozenset[str]:
+def _match_full_name(authors: Set[str], person: Author) -> frozenset[str]:
     """Return the authors with the person's name or an alias. Of several accounts, only one named by its handle."""
     names = (person.name, *person.aliases)
-    matches = match_authors(authors, names)
+    matches = _match_authors(authors, names)
     handles = {author: split_author(author)[1] for author in matches if split_author(author)[1:]}
     if len(set(handles.values())) > 1:
-        return frozenset(author for author, handle in handles.items() if match_authors([handle], names))
+        return frozenset(author for author, handle in handles.items() if _match_authors([handle], names))
     with_pronouns = {author for author in authors if _PRONOUNS.search(author)}
-    return matches | {author for author in with_pronouns if match_authors([_PRONOUNS.sub("", author)], names)}
+    return matches | {author for author in with_pronouns if _match_authors([_PRONOUNS.sub("", author)], names)}
 
 
-def match_short_name(authors: Set[str], person: Author, others: Iterable[str]) -> frozenset[str]:
+def _match_short_name(authors: Set[str], person: Author, others: Iterable[str]) -> frozenset[str]:
     """Return the spellings of the one author who is called "Ana", "Ana S." or "Sousa, Ana (Quay)" for Ana Sousa.
 
     The result is empty if several are, or if the name also fits another author or one of the names in `others`.
@@ -66,7 +66,7 @@ def match_short_name(authors: Set[str], person: Author, others: Iterable[str]) -
     return frozenset()
 
 
-def is_other_full_name(author: str, person: Author) -> bool:
+def _is_other_full_name(author: str, person: Author) -> bool:
     """Return whether a name has several words, none of which is in any of the person's names."""
     return len(split_words(author)) > 1 and not _shares_word(author, person)
 
@@ -98,7 +98,7 @@ def _simplify(name: str) -> str:
     return " ".join(words) or name
 
 
-def match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[str]:
+def _match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[str]:
     """Match authors by name. If both "Ana" and "~Ana" match, keep only the exact spelling."""
     keys = {author: set(map(_exact_name_key, split_author(author))) for author in authors}
     exact = set(map(_exact_name_key, names)) & {key for each in keys.values() for key in each}
@@ -196,7 +196,7 @@ class DocumentAuthorship:
                 )
             )
         is_single = document.source == "mail" and len(document.items) == 1
-        is_received = is_single or bool(match_authors(document.addressed, (person.name, *person.aliases)))
+        is_received = is_single or bool(_match_authors(document.addressed, (person.name, *person.aliases)))
         return FileAuthors(authors=tuple(authors), unattributed=unattributed, is_received=is_received)
 
     def _match_speakers(self, by_speaker: Mapping[str, Sequence[Item]]) -> dict[str, NameMatch]:
@@ -224,13 +224,13 @@ class DocumentAuthorship:
     def _is_foreign_export(self, owners: Set[str], others: Set[str]) -> bool:
         """An export's "Me" is whoever made it. That was somebody else if it says so, or they talk to the uploader."""
         person = self._upload.person
-        if self._upload.own or not owners or match_full_name(owners, person):
+        if self._upload.own or not owners or _match_full_name(owners, person):
             return False
-        if self._document.source == "linkedin" and all(is_other_full_name(owner, person) for owner in owners):
+        if self._document.source == "linkedin" and all(_is_other_full_name(owner, person) for owner in owners):
             return True  # Unlike other services, it has people's real names.
-        if is_person_name(self._document.saved_by) and is_other_full_name(self._document.saved_by, person):
+        if is_person_name(self._document.saved_by) and _is_other_full_name(self._document.saved_by, person):
             return True
-        return " " in person.name and bool(match_authors(others, [person.name]))
+        return " " in person.name and bool(_match_authors(others, [person.name]))
 
     def _match_names(self, authors: Set[str]) -> tuple[Set[str], Set[str]]:
         """Return the authors who certainly are the uploader, and those who likely are.
@@ -240,12 +240,12 @@ class DocumentAuthorship:
         """
         person = self._upload.person
         if self._document.source != "mail":
-            return match_full_name(authors, person), match_short_name(authors, person, self._upload.members)
+            return _match_full_name(authors, person), _match_short_name(authors, person, self._upload.members)
         if addresses := [alias for alias in person.aliases if "@" in normalize_name(alias)]:
-            return match_authors(authors, addresses), set()
-        senders = match_authors(authors, (person.name, *person.aliases))
-        receiving = match_authors(senders, [split_author(each)[-1] for each in self._document.addressed])
-        return receiving or senders, match_short_name(authors, person, self._upload.members)
+            return _match_authors(authors, addresses), set()
+        senders = _match_authors(authors, (person.name, *person.aliases))
+        receiving = _match_authors(senders, [split_author(each)[-1] for each in self._document.addressed])
+        return receiving or senders, _match_short_name(authors, person, self._upload.members)
 
     def _find_writer(self) -> FileAuthors:
         """Return the one author of a continuous text. Tables, calendars and lists of fields have none."""

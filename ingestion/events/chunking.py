@@ -19,7 +19,7 @@ from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_se
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]
-MAX_UNIT_LENGTH = 1_500  # chars; a "sentence" beyond this is cut at spaces
+_MAX_UNIT_LENGTH = 1_500  # chars; a "sentence" beyond this is cut at spaces
 _MAX_DENSE_UNIT_LENGTH = 290  # For multi-byte text, in which every byte may be a token.
 _MAX_CUT_SHIFT = 200  # Characters that a cut may move to reach a space.
 
@@ -115,7 +115,7 @@ def _iter_units(text: str) -> Iterator[Unit]:
         for number, (start, end) in enumerate(spans):
             begin = min(block.line + _measure_indent(text, block.line), start) if number == 0 else start
             is_dense = not text[begin:end].isascii() and len(text[begin:end].encode(errors="replace")) >= CHUNK_TOKENS
-            cuts = [begin, *range(begin, end, _MAX_DENSE_UNIT_LENGTH if is_dense else MAX_UNIT_LENGTH)[1:], end]
+            cuts = [begin, *range(begin, end, _MAX_DENSE_UNIT_LENGTH if is_dense else _MAX_UNIT_LENGTH)[1:], end]
             for piece, (left, right) in enumerate(pairwise(_snap_to_spaces(text, cuts))):
                 yield left, right, 0 if piece else (1 if number else border)
 

@@ -31,12 +31,12 @@ from ingestion.parsers.documents.csv_tables import find_header_row, iter_csv_row
 from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TEXT_SUFFIXES, decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import Record, as_list, as_records, get_first, get_record, get_str, try_parse_json
 
-USER_ROLES = ("user", "human")
-ASSISTANT_ROLES = ("assistant", "ai", "model", "gpt", "bot")
+_USER_ROLES = ("user", "human")
+_ASSISTANT_ROLES = ("assistant", "ai", "model", "gpt", "bot")
 _MIN_MILLISECONDS = 1e11  # The year 1973, or 5138 in seconds.
 
-GEMINI_PRODUCT = r"[\w ]{0,20}\b(?:Gemini|Bard)\b"
-_GEMINI_PAGE = re.compile(rf'class="mdl-typography--title">\s*{GEMINI_PRODUCT}')
+_GEMINI_PRODUCT = r"[\w ]{0,20}\b(?:Gemini|Bard)\b"
+_GEMINI_PAGE = re.compile(rf'class="mdl-typography--title">\s*{_GEMINI_PRODUCT}')
 _GEMINI_PROMPT = re.compile(r"(?:Prompted|Asked|Said|[^:\n]{0,20}[Pp]rompt\s?:)\s")
 _GEMINI_TIME = re.compile(r"^(.{0,20}\d{4}.{1,12}\d:\d\d:\d\d(?:\s[AP]M)?) \S+$", re.MULTILINE)
 _LINE_END = re.compile(r"<br\s?/?>|</(?:p|li|h\d|tr)>")
@@ -55,7 +55,7 @@ _PERPLEXITY_QUESTION = re.compile(r"(?:\A|^---)\s*^# (.*)", re.MULTILINE)
 _SNIFF_BYTES = 1 << 20
 _SIGNATURE = re.compile(
     r'"(?:role|sender|from)"\s*:\s*"(?:user|human|assistant)"|"(?:chat_messages|isCreatedByUser|inserted_at)"\s*:'
-    rf'|"header"\s*:\s*"{GEMINI_PRODUCT}',
+    rf'|"header"\s*:\s*"{_GEMINI_PRODUCT}',
     re.IGNORECASE,
 )
 _CONTENT_KEY = re.compile(r'"(?:content|text|message|value|header)"\s*:')
@@ -108,8 +108,8 @@ class AssistantTurns:
             time: ISO 8601, or Unix time in seconds or milliseconds.
             member: Who had the user's role, in a file with several users.
         """
-        is_user = role.lower() in USER_ROLES
-        if not is_user and role.lower() not in ASSISTANT_ROLES:
+        is_user = role.lower() in _USER_ROLES
+        if not is_user and role.lower() not in _ASSISTANT_ROLES:
             self.skipped["System and tool messages"] += 1
         elif not text.strip():
             self.skipped["Messages without text"] += 1
@@ -199,11 +199,11 @@ class GeminiPageParser:
             prompt, time, answer = parts
             with suppress(ValueError, OverflowError):
                 time = date_parser.parse(time, dayfirst="." in time or "/" in time[:3]).isoformat()
-            add_gemini_activity(turns, prompt, answer, time)
+            _add_gemini_activity(turns, prompt, answer, time)
         return turns.build_document(name, "text/html")
 
 
-def add_gemini_activity(turns: AssistantTurns, title: str, answer: str, time: object) -> None:
+def _add_gemini_activity(turns: AssistantTurns, title: str, answer: str, time: object) -> None:
     """Add an entry of Google's activity log if its `title` is a prompt, and not feedback or a generated document.
 
     Args:
@@ -245,7 +245,7 @@ class AssistantJsonParser:
         for conversation, messages in conversations:
             if "header" in conversation:
                 answer = "".join(get_str(each, "html") for each in as_list(conversation.get("safeHtmlItem")))
-                add_gemini_activity(
+                _add_gemini_activity(
                     turns, get_str(conversation, "title"), html_to_text(answer), conversation.get("time")
                 )
                 continue
@@ -305,7 +305,7 @@ def read_team(users: bytes) -> dict[str, str]:
 def _list_users(conversations: Sequence[tuple[Record, Sequence[Record]]]) -> set[str]:
     users: set[str] = set()
     for conversation, messages in conversations:
-        users.update(_get_user(conversation, each) for each in messages if _get_role(each).lower() in USER_ROLES)
+        users.update(_get_user(conversation, each) for each in messages if _get_role(each).lower() in _USER_ROLES)
     return users - {""}
 
 

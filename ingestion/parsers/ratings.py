@@ -81,7 +81,7 @@ _SERVICES = {
     "Google Maps until 2023": RatingLayout("published", "location.business name", "star rating", 5, "place"),
     "Google Play": RatingLayout("review.starrating", "review.document.title", "review.starrating", 5, "app"),
 }
-RATER_FIELDS = (
+_RATER_FIELDS = (
     "profile name",
     "reviewer",
     "reviewer name",
@@ -92,7 +92,7 @@ RATER_FIELDS = (
     "person",
     "who",
 )
-DATE_FIELDS = (
+_DATE_FIELDS = (
     *("date rated", "rated at", "date read", "last date read", "date", "published", "created at", "event utc ts"),
     *("review.creationtime", "date added"),
 )
@@ -116,7 +116,7 @@ def find_layouts(name: str, records: Sequence[Fields]) -> list[RatingLayout]:
     return known or _infer_layouts(path.stem, fields, records)
 
 
-def parse_rating(text: str) -> float:
+def _parse_rating(text: str) -> float:
     """Read "4", "4.5", "4,5", "4/5" or a row of stars. Anything else is 0, which means no rating."""
     number = re.match(r"\d{1,3}(?:[.,]\d+)?\b", text)
     return float(number[0].replace(",", ".")) if number else _count_stars(text)
@@ -125,7 +125,7 @@ def parse_rating(text: str) -> float:
 def has_ratings(records: Sequence[Fields]) -> bool:
     """Return whether a column holds ratings, whoever gave them."""
     return any(
-        _RATING_FIELD.fullmatch(field) and parse_rating(cell) for each in records for field, cell in each.items()
+        _RATING_FIELD.fullmatch(field) and _parse_rating(cell) for each in records for field, cell in each.items()
     )
 
 
@@ -144,8 +144,8 @@ def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) 
     if column is None or subject not in fields:
         return []
     cells = [record.get(column[0], "") for record in records]
-    ratings = list(map(parse_rating, cells))
-    others = set(filter(_OTHER_PEOPLE_FIELD.fullmatch, fields)) - {subject, *RATER_FIELDS}
+    ratings = list(map(_parse_rating, cells))
+    others = set(filter(_OTHER_PEOPLE_FIELD.fullmatch, fields)) - {subject, *_RATER_FIELDS}
     if is_log := any(map(_PERSONAL_FIELD.fullmatch, fields)):
         others -= {"author", "authors"}  # Of the book, not of the review.
     is_personal = (
@@ -217,8 +217,8 @@ def add_ratings(
 def _read_rating(record: Fields, layouts: Sequence[RatingLayout]) -> _RatedThing | None:
     for layout in layouts:
         subject = _SERIES.sub("", clean_line(record.get(layout.subject, ""), 200))
-        if subject and 0 < (rating := parse_rating(record.get(layout.rating, ""))) <= layout.best:
-            return _RatedThing(subject, rating, _get_field(record, RATER_FIELDS), layout, record)
+        if subject and 0 < (rating := _parse_rating(record.get(layout.rating, ""))) <= layout.best:
+            return _RatedThing(subject, rating, _get_field(record, _RATER_FIELDS), layout, record)
     return None
 
 
@@ -248,7 +248,7 @@ def _get_edition(record: Fields) -> str:
 
 def _find_date(record: Fields, today: date) -> date | None:
     try:
-        day = date.fromisoformat(_get_field(record, DATE_FIELDS)[:10].replace("/", "-"))
+        day = date.fromisoformat(_get_field(record, _DATE_FIELDS)[:10].replace("/", "-"))
     except ValueError:
         return None
     return min(day, today) if day.year >= 1900 else None

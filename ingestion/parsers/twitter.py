@@ -85,7 +85,7 @@ class Tweet:
         return f"twitter:{self.original_id}"
 
 
-def parse_tweet_id(value: object) -> int | None:
+def _parse_tweet_id(value: object) -> int | None:
     """Parse an ID given as a string or number; None if invalid."""
     if isinstance(value, bool) or not isinstance(value, (str, int)):
         return None
@@ -93,14 +93,14 @@ def parse_tweet_id(value: object) -> int | None:
     return int(text) if _ID.fullmatch(text) and text.isascii() else None
 
 
-def decode_id_time(number: int) -> datetime | None:
+def _decode_id_time(number: int) -> datetime | None:
     """Return the creation time encoded in a tweet ID; None for IDs from before November 2010."""
     if not _LAST_SEQUENTIAL_ID < number < 1 << 63:
         return None
     return _EPOCH + timedelta(milliseconds=number >> 22)
 
 
-def clean_tweet_text(text: str, links: Mapping[str, str]) -> str:
+def _clean_tweet_text(text: str, links: Mapping[str, str]) -> str:
     """Unescape HTML entities, expand t.co links using `links`, and drop links to attached media."""
     return clean_text(_SHORT_LINK.sub(lambda short: _expand_link(short[0], links), html.unescape(text)))
 
@@ -110,7 +110,7 @@ def _expand_link(short: str, links: Mapping[str, str]) -> str:
     return "" if _MEDIA_LINK.search(target) else target
 
 
-def build_link_map(*lists: object) -> dict[str, str]:
+def _build_link_map(*lists: object) -> dict[str, str]:
     """Map short links to their targets, given lists of {"url", "expanded_url"} entities.
 
     Links to twitter.com are rewritten to x.com, so that old and new exports give the same text.
@@ -124,14 +124,14 @@ def build_link_map(*lists: object) -> dict[str, str]:
     return links
 
 
-def classify_tweet(text: str, *, retweeted: bool, replied: bool) -> ItemKind:
+def _classify_tweet(text: str, *, retweeted: bool, replied: bool) -> ItemKind:
     """Classify a tweet as a repost, reply or post. Quote tweets are posts."""
     if retweeted or _RETWEET.match(text):
         return "repost"
     return "reply" if replied or text.startswith("@") else "post"
 
 
-def build_tweet_document(
+def _build_tweet_document(
     name: str, media_type: str, title: str, tweets: Iterable[Tweet | None], options: ParseOptions
 ) -> ParsedDocument:
     """Render the latest version of each tweet, oldest first. None counts as an unreadable tweet.
@@ -184,7 +184,7 @@ def _select_latest_versions(
 def _render_tweet(tweet: Tweet, builder: TextBuilder) -> Item:
     """Append a header and the text. `created_at` equals the ID's time without the fraction."""
     edited = tweet.id != tweet.original_id
-    id_time = decode_id_time(tweet.original_id)
+    id_time = _decode_id_time(tweet.original_id)
     at = tweet.at if tweet.at is not None and not edited else id_time.replace(microsecond=0) if id_time else None
     when = f"{at:%Y-%m-%d %H:%M} UTC" if at else "undated"
     builder.add(f"\n[{when}] {tweet.author} {tweet.kind}\n")
@@ -198,14 +198,14 @@ def _render_tweet(tweet: Tweet, builder: TextBuilder) -> Item:
         start=start,
         end=end,
         at=at,
-        revised_at=decode_id_time(tweet.id) if edited else None,
+        revised_at=_decode_id_time(tweet.id) if edited else None,
         reply_to=ReplyTo(parent=f"twitter:{tweet.parent}") if tweet.parent else None,
     )
 
 
-def find_original_id(current_id: int, versions: object, initial: object = None) -> int:
+def _find_original_id(current_id: int, versions: object, initial: object = None) -> int:
     """Return a tweet's ID before any edit: the smallest of `current_id`, `initial` and `versions`."""
-    known = [number for value in (initial, *as_list(versions)) if (number := parse_tweet_id(value)) is not None]
+    known = [number for value in (initial, *as_list(versions)) if (number := _parse_tweet_id(value)) is not None]
     return min([current_id, *known])
 
 
@@ -241,7 +241,7 @@ class TwitterArchiveParser:
         tweets = (_parse_tweet(entry, handle, notes) for entry in upload.iter_entries(_TWEETS))
         media_type = "application/zip" if is_zip(data) else "text/javascript"
         title = f"Tweets by {display_name} ({handle})" if handle else "Tweets"
-        document = build_tweet_document(name, media_type, title, tweets, options).replace(saved_by=display_name)
+        document = _build_tweet_document(name, media_type, title, tweets, options).replace(saved_by=display_name)
         truncated = (
             0
             if is_zip(data)
@@ -336,7 +336,9 @@ def _load_notes(upload: _Upload, options: ParseOptions) -> Notes:
         core = get_nested(entry, "noteTweet", "core")
         at = parse_utc_timestamp(get_str(entry, "noteTweet", "createdAt"))
         if at is not None:
-            notes[at].append(note := clean_tweet_text(get_str(core, "text"), build_link_map(get_nested(core, "urls"))))
+            notes[at].append(
+                note := _clean_tweet_text(get_str(core, "text"), _build_link_map(get_nested(core, "urls")))
+            )
             chars += len(note)
             if chars > options.limit_chars:
                 raise text_limit_error(upload.name, options)
@@ -346,14 +348,14 @@ def _load_notes(upload: _Upload, options: ParseOptions) -> Notes:
 def _parse_tweet(entry: dict[str, Any], author: str, notes: Notes) -> Tweet | None:
     """Parse an entry; None if it is not a tweet. Before 2019 there was no `tweet` wrapper."""
     raw = get_nested(entry, "tweet") or entry
-    number = parse_tweet_id(get_nested(raw, "id_str")) or parse_tweet_id(get_nested(raw, "id"))
+    number = _parse_tweet_id(get_nested(raw, "id_str")) or _parse_tweet_id(get_nested(raw, "id"))
     if number is None:
         return None
-    links = build_link_map(*(get_nested(raw, *path) for path in _LINK_PATHS))
-    text = clean_tweet_text(get_str(raw, "full_text") or get_str(raw, "text"), links)
+    links = _build_link_map(*(get_nested(raw, *path) for path in _LINK_PATHS))
+    text = _clean_tweet_text(get_str(raw, "full_text") or get_str(raw, "text"), links)
     at = _parse_created_at(get_str(raw, "created_at"))
-    parent = parse_tweet_id(get_nested(raw, "in_reply_to_status_id_str") or get_nested(raw, "in_reply_to_status_id"))
-    kind = classify_tweet(text, retweeted=get_nested(raw, "retweeted_status") is not None, replied=parent is not None)
+    parent = _parse_tweet_id(get_nested(raw, "in_reply_to_status_id_str") or get_nested(raw, "in_reply_to_status_id"))
+    kind = _classify_tweet(text, retweeted=get_nested(raw, "retweeted_status") is not None, replied=parent is not None)
     full_text = text if kind == "repost" else _restore_full_text(text, at, notes)
     original = _read_original_id(number, get_nested(raw, "edit_info"))
     return Tweet(number, original, kind, author, own=True, text=full_text, at=at, parent=parent)
@@ -362,10 +364,10 @@ def _parse_tweet(entry: dict[str, Any], author: str, notes: Notes) -> Tweet | No
 def _read_original_id(number: int, info: object) -> int:
     """Read `edit_info`, which has `initial` for a first version and `edit` for later ones."""
     if (later := get_nested(info, "edit")) is not None:
-        return find_original_id(
+        return _find_original_id(
             number, get_nested(later, "editControlInitial", "editTweetIds"), get_nested(later, "initialTweetId")
         )
-    return find_original_id(number, get_nested(info, "initial", "editTweetIds"))
+    return _find_original_id(number, get_nested(info, "initial", "editTweetIds"))
 
 
 def _restore_full_text(text: str, at: datetime | None, notes: Notes) -> str:
@@ -413,7 +415,7 @@ class TwitterApiParser:
         handles = _index_handles(pages)
         tweets = (_parse_api_tweet(raw, handles) for page in pages for raw in as_records(page.get("data")))
         title = f"Tweets by {', '.join(sorted(handles.values())[:3])}" if len(handles) == 1 else "Tweets"
-        return build_tweet_document(name, "application/json", title, tweets, options)
+        return _build_tweet_document(name, "application/json", title, tweets, options)
 
 
 def _index_handles(pages: list[dict[str, Any]]) -> dict[str, str]:
@@ -425,21 +427,21 @@ def _index_handles(pages: list[dict[str, Any]]) -> dict[str, str]:
 
 
 def _parse_api_tweet(raw: dict[str, Any], handles: dict[str, str]) -> Tweet | None:
-    number = parse_tweet_id(raw.get("id"))
+    number = _parse_tweet_id(raw.get("id"))
     if number is None:
         return None
-    links = build_link_map(*(get_nested(raw, *path) for path in _API_LINK_PATHS))
-    short = clean_tweet_text(get_str(raw, "text"), links)
+    links = _build_link_map(*(get_nested(raw, *path) for path in _API_LINK_PATHS))
+    short = _clean_tweet_text(get_str(raw, "text"), links)
     referred = {get_str(each, "type"): each.get("id") for each in as_records(raw.get("referenced_tweets"))}
-    kind = classify_tweet(short, retweeted="retweeted" in referred, replied="replied_to" in referred)
-    text = short if kind == "repost" else clean_tweet_text(get_str(raw, "note_tweet", "text"), links) or short
+    kind = _classify_tweet(short, retweeted="retweeted" in referred, replied="replied_to" in referred)
+    text = short if kind == "repost" else _clean_tweet_text(get_str(raw, "note_tweet", "text"), links) or short
     return Tweet(
         id=number,
-        original_id=find_original_id(number, raw.get("edit_history_tweet_ids")),
+        original_id=_find_original_id(number, raw.get("edit_history_tweet_ids")),
         kind=kind,
         author=handles.get(get_str(raw, "author_id"), ""),
         own=None,
         text=text,
         at=parse_utc_timestamp(get_str(raw, "created_at")),
-        parent=parse_tweet_id(referred.get("replied_to")),
+        parent=_parse_tweet_id(referred.get("replied_to")),
     )

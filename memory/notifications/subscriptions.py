@@ -33,7 +33,7 @@ class WebhookDelivery(Value):
     secret: str = Field(repr=False)
 
 
-def hash_owner(subject: str) -> str:
+def _hash_owner(subject: str) -> str:
     """Return what is stored of the token subject that added a webhook."""
     return derive_id("caller", subject).hex
 
@@ -59,7 +59,7 @@ class WebhookStore(PostgresStore):
         secret = f"whsec_{base64.b64encode(secrets.token_bytes(32)).decode()}"
         new = {"id": uuid.uuid4().hex, "secret": secret, "transaction_id": new_transaction()}
         [(id, secret)] = await self._postgres.fetch_all(
-            "put_webhook", project=project, url=url, owner=hash_owner(subject), person=member, planner=planner, **new
+            "put_webhook", project=project, url=url, owner=_hash_owner(subject), person=member, planner=planner, **new
         )
         return id, secret
 
@@ -69,7 +69,7 @@ class WebhookStore(PostgresStore):
 
     async def was_added_by(self, id: str, subject: str) -> bool:
         """Return whether the caller with this token subject added the webhook."""
-        return await self._postgres.fetch_one("webhook_owner", id=id) == (hash_owner(subject),)
+        return await self._postgres.fetch_one("webhook_owner", id=id) == (_hash_owner(subject),)
 
     async def delete(self, id: str) -> None:
         """Delete a webhook and its deliveries."""

@@ -34,7 +34,7 @@ _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|
 MIN_BULK_MESSAGES = 200
 """Fewer messages than this are cheap enough to be processed one by one, which is more precise."""
 
-WINDOW_DOMAIN = "window"
+_WINDOW_DOMAIN = "window"
 _MAX_MESSAGES = 24
 _MAX_WORDS = 32  # distinct content words; 48 lose two points of recall@5 on LoCoMo's dev split
 _MAX_CHARS = 250  # of those words, for scripts without spaces
@@ -156,7 +156,7 @@ def _build_window(messages: Sequence[Memory], words: Sequence[str]) -> NewMemory
         text="\n".join(each.text for each in messages),
         embedded_text=" ".join(words),
         whose="unknown",
-        domain=WINDOW_DOMAIN,
+        domain=_WINDOW_DOMAIN,
         source="context",
         importance=first["importance"],
         created_at=created_at,
@@ -200,4 +200,4 @@ def unpack_hits(rows: Iterable[Memory], limit: int) -> list[Memory]:
 
 
 def _is_window(row: Memory) -> bool:
-    return row.metadata.get("domain") == WINDOW_DOMAIN
+    return row.metadata.get("domain") == _WINDOW_DOMAIN

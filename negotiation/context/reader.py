@@ -48,7 +48,7 @@ from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import COMPOUND, collect_name_stems, fold_text, split_words
 
-MAX_PROMPT_CHARACTERS = 24_000
+_MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
 
 
@@ -147,7 +147,7 @@ READ_CONTEXT = Job("parse", llm=_output_rules, cached=False)
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
     """Return the sources that the LLM is given, in order. Later ones take precedence."""
     newest_first = (each for each in reversed(sources) if each != UNCHECKED_DECISIONS)
-    kept = take_fitting(newest_first, lambda each: len(each.quote), MAX_PROMPT_CHARACTERS)
+    kept = take_fitting(newest_first, lambda each: len(each.quote), _MAX_PROMPT_CHARACTERS)
     return tuple(reversed(kept))
 
 

@@ -27,14 +27,14 @@ from parley.rooms.context_checks import has_joint_rules, keeps_context
 from parley.rooms.outcomes import IneligibleReason, Member
 from parley.rooms.results import Pool
 
-DEFAULT_SEATS = 10
+_DEFAULT_SEATS = 10
 
 _EPSILON = 1e-9
 _OPINION_MARGIN = 0.25  # Scores closer than this to neutral are neither support nor opposition.
 
 _MAX_ASSIGNMENTS = 8
-MAX_COMPOSED = 16
-MAX_COMBINATIONS = 20_000
+_MAX_COMPOSED = 16
+_MAX_COMBINATIONS = 20_000
 _MAX_COMPROMISES = 12
 _INEQUALITY_AVERSION = 1.5
 
@@ -153,7 +153,7 @@ def _is_affordable(ids: set[str], issue: SubsetIssue) -> bool:
 def _count_seats(issue: SubsetIssue) -> float:
     """A budget replaces the default limit on the number of items, if they have prices."""
     is_budgeted = issue.budget is not None and any(each.price for each in issue.candidates)
-    return issue.seats or (inf if is_budgeted else DEFAULT_SEATS)
+    return issue.seats or (inf if is_budgeted else _DEFAULT_SEATS)
 
 
 def _compute_costs(issue: SubsetIssue) -> dict[str, float]:
@@ -271,7 +271,7 @@ def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
     if proposal.shared_issues:
         shared = proposal.with_issues(proposal.shared_issues)
         rests = _compose(Opinions(shared, opinions.ballots, opinions.now, opinions.unrated))
-    splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))), earlier)
+    splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, _MAX_COMPOSED // max(1, len(rests))), earlier)
     place = {issue.name: at for at, issue in enumerate(proposal.issues)}
     resolved = ((*split, *rest.choices) for split in splits.found for rest in rests)
     options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
@@ -281,13 +281,13 @@ def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
 def _compose(opinions: Opinions) -> list[Option]:
     issues = opinions.proposal.issues
     choices = [_list_choices(issue, opinions, with_losers=True) for issue in issues]
-    if prod(map(len, choices)) <= MAX_COMPOSED:
-        combined = combine_choices(opinions, choices)
+    if prod(map(len, choices)) <= _MAX_COMPOSED:
+        combined = _combine_choices(opinions, choices)
         return list(map(combined.build_option, range(len(combined))))
     if not opinions.people:
         return []
-    choices = shortlist_choices(opinions, [_list_choices(issue, opinions, with_losers=False) for issue in issues])
-    return compose_options(opinions, _avoid_clashes(opinions, combine_choices(opinions, choices)))
+    choices = _shortlist_choices(opinions, [_list_choices(issue, opinions, with_losers=False) for issue in issues])
+    return _compose_options(opinions, _avoid_clashes(opinions, _combine_choices(opinions, choices)))
 
 
 def _list_choices(issue: Issue, opinions: Opinions, *, with_losers: bool) -> list[Choice]:
@@ -319,7 +319,7 @@ class Combinations:
         )
 
 
-def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
+def _combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
     """Enumerate the combinations of one choice per issue that no time conflict, budget or project rule rules out."""
     sizes = [len(issue_choices) for issue_choices in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
@@ -355,9 +355,9 @@ def _avoid_clashes(opinions: Opinions, combined: Combinations) -> Combinations:
     return Combinations(combined.choices, combined.picks[possible]) if possible.any() else combined
 
 
-def shortlist_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> list[tuple[Choice, ...]]:
-    """Trim each issue's choices to stay near `MAX_COMBINATIONS`, keeping group and personal favourites."""
-    limit = max(3, int(MAX_COMBINATIONS ** (1 / max(1, len(choices)))))
+def _shortlist_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> list[tuple[Choice, ...]]:
+    """Trim each issue's choices to stay near `_MAX_COMBINATIONS`, keeping group and personal favourites."""
+    limit = max(3, int(_MAX_COMBINATIONS ** (1 / max(1, len(choices)))))
     return [_shortlist(opinions, issue_choices, limit) for issue_choices in choices]
 
 
@@ -369,7 +369,7 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], limit: int) -> tup
     return tuple(choices[at] for at in sorted(_interleave(rankings, limit)))
 
 
-def compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
+def _compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
     """Select up to 16 of the combinations."""
     if not len(combined):
         return []
@@ -385,9 +385,9 @@ def _select_best(points: FloatArray) -> list[int]:
     criteria.round(9, out=criteria)
     leaders = np.where(criteria == criteria.max(axis=1, keepdims=True), criteria[0], -np.inf).argmax(axis=1)
     chosen = dict.fromkeys([*_rank(_compute_welfare(points), total, _MAX_COMPROMISES), *leaders.tolist()])
-    if len(chosen) < MAX_COMPOSED:  # The leaders are usually enough, and need no sorting.
-        chosen |= dict.fromkeys(_interleave([_rank(values, total) for values in criteria], MAX_COMPOSED))
-    return list(chosen)[:MAX_COMPOSED]
+    if len(chosen) < _MAX_COMPOSED:  # The leaders are usually enough, and need no sorting.
+        chosen |= dict.fromkeys(_interleave([_rank(values, total) for values in criteria], _MAX_COMPOSED))
+    return list(chosen)[:_MAX_COMPOSED]
 
 
 def _compute_welfare(points: FloatArray) -> FloatArray:
@@ -411,7 +411,7 @@ def _score_choices(opinions: Opinions, choices: Sequence[Choice]) -> FloatArray:
     return np.array([[opinions.score_choice(person, choice) for choice in choices] for person in opinions.people])
 
 
-def _rank(values: FloatArray, secondary: FloatArray | None = None, limit: int = MAX_COMPOSED) -> list[int]:
+def _rank(values: FloatArray, secondary: FloatArray | None = None, limit: int = _MAX_COMPOSED) -> list[int]:
     """Return the indices of the highest values, rounded so that summation order cannot break a tie."""
     rounded, last = values.round(9), -min(limit, len(values))
     [leading] = (rounded >= np.partition(rounded, last)[last]).nonzero()

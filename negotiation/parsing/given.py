@@ -21,7 +21,7 @@ from parley.text.words import find_duplicate
 
 MAX_ISSUES = 8
 MAX_DURATION = timedelta(days=366)
-YEARS = range(1970, 2200)
+_YEARS = range(1970, 2200)
 
 _ISSUE = TypeAdapter[Issue](Issue)
 
@@ -116,10 +116,10 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
         return
     if end <= start:
         raise RequestError(f"{label!r} ends before it starts", what_to_do="give an end after its start")
-    if start.year not in YEARS or end.year not in YEARS:
+    if start.year not in _YEARS or end.year not in _YEARS:
         raise RequestError(
             f"{label!r} is outside the supported years",
-            what_to_do=f"give times in the years {YEARS.start} to {YEARS.stop - 1}",
+            what_to_do=f"give times in the years {_YEARS.start} to {_YEARS.stop - 1}",
         )
     if end - start > MAX_DURATION:
         raise RequestError(

@@ -14,7 +14,7 @@ from parley.schedule import Period
 from parley.text.quotation import split_quotable
 
 
-def number_sentences(text: str) -> dict[int, str]:
+def _number_sentences(text: str) -> dict[int, str]:
     """Return a text's sentences and lines by number, from 1."""
     return dict(enumerate(filter(None, map(str.strip, split_quotable(text))), 1))
 
@@ -30,7 +30,7 @@ class TextDiff:
     """
 
     def __init__(self, text: str, previous: Plan) -> None:
-        self.sentences, before = number_sentences(text), number_sentences(previous.text)
+        self.sentences, before = _number_sentences(text), _number_sentences(previous.text)
         moved = _match_sentences(before, self.sentences)
         cited = {each.item: each.sentences for each in previous.origins if each.sentences}
         intact = {id for id, numbers in cited.items() if moved.keys() >= set(numbers)}

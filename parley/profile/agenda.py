@@ -23,17 +23,17 @@ from parley.schedule import MAX_SITTING, Interval, Recurrence, expand, list_occu
 type Span = tuple[datetime, datetime]
 """A half-open range in UTC."""
 
-MIN_FREE_STRETCH = timedelta(hours=4)
+_MIN_FREE_STRETCH = timedelta(hours=4)
 """A whole day is possible while one free stretch of this length is left."""
 
-MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
+_MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
 """Weekly routines do not rule out anything longer than this. The extra hour allows for a clock change."""
 
-DEFAULT_DURATION = timedelta(hours=2)
-HORIZON = timedelta(days=366)
-SAMPLED_OCCURRENCES = 8
+_DEFAULT_DURATION = timedelta(hours=2)
+_HORIZON = timedelta(days=366)
+_SAMPLED_OCCURRENCES = 8
 
-MAX_MISSED_SHARE = 0.2
+_MAX_MISSED_SHARE = 0.2
 """A person who would miss more of a series vetoes it until they say otherwise. For less, they are only asked."""
 
 _MAX_CITED_APPOINTMENTS = 8
@@ -78,7 +78,7 @@ class FreeTime:
         titles = Counter(known.busy.title for known in self._busy if known.busy.all_day)
         for known in self._busy:
             busy = known.busy
-            span = localise_days(busy.start, busy.end, self._zone) if busy.all_day else (busy.start, busy.end)
+            span = _localise_days(busy.start, busy.end, self._zone) if busy.all_day else (busy.start, busy.end)
             if span[0] < self._span[1] and span[1] > self._span[0]:
                 # A single day whose title repeats is a reminder, such as bin day.
                 is_absence = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
@@ -104,7 +104,7 @@ class FreeTime:
         for recurrence in value.recurrences:
             found = expand(recurrence, window, zone)
             if found is None and widen:
-                widened = expand(drop_counting(recurrence), window, zone)
+                widened = expand(_drop_counting(recurrence), window, zone)
                 found = [window] if widened is None else widened
             intervals += found or []
         return intersect(self.find_validity(entry, value), [(each.start, each.end) for each in intervals])
@@ -155,13 +155,13 @@ def is_weekly(value: Availability) -> bool:
     )
 
 
-def drop_counting(recurrence: Recurrence) -> Recurrence:
+def _drop_counting(recurrence: Recurrence) -> Recurrence:
     """Turn "every other Saturday" into "every Saturday" if it has no first day to count from."""
     parts = [part for part in recurrence.rrule.split(";") if not part.startswith(("INTERVAL=", "COUNT="))]
     return recurrence if recurrence.first_day else recurrence.replace(rrule=";".join(parts))
 
 
-def localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:
+def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:
     """Whole days anywhere are the same whole days in `zone`. Other times stay as they are."""
     if start.time() == end.time() == time() and start < end:
         start, end = start.replace(tzinfo=zone), end.replace(tzinfo=zone)
@@ -247,8 +247,8 @@ class _Agenda:
 
     def __init__(self, diary: Diary, start: datetime, end: datetime) -> None:
         self._diary, self._zone = diary, diary.zone
-        start, end = localise_days(start, end, self._zone)
-        self._length = min(end - start, HORIZON) if end > start else DEFAULT_DURATION
+        start, end = _localise_days(start, end, self._zone)
+        self._length = min(end - start, _HORIZON) if end > start else _DEFAULT_DURATION
         self._span = (start, start + self._length)
         self._windows = self._list_windows()
         self._time = FreeTime(diary, self._span)
@@ -285,7 +285,7 @@ class _Agenda:
     def find_covering_entries(self) -> Iterator[tuple[ProfileEntry, Availability]]:
         """Yield the entries that describe the interval. Avoiding some hours says nothing about a whole day."""
         for entry, value in self._entries:
-            if value.state == "unavailable" or (self._length > MAX_ROUTINE_CONFLICT and is_weekly(value)):
+            if value.state == "unavailable" or (self._length > _MAX_ROUTINE_CONFLICT and is_weekly(value)):
                 continue
             covered = self._time.list_times(entry, value)
             needed = 0.5 if self._length < WHOLE_DAY or value.state == "avoided" else 0.2
@@ -311,8 +311,8 @@ class _Agenda:
         if self._length > MAX_FIXED_PERIOD:
             return self.measure_share(absences) > 0.5 or self.measure_share(taken) > 0.9
         only_routines = all(conflict.kind == "routine" for conflict in conflicts)
-        needed = DEFAULT_DURATION if only_routines else MIN_FREE_STRETCH
-        return sum_durations(intersect(self._windows, absences)) >= MIN_FREE_STRETCH or not all(
+        needed = _DEFAULT_DURATION if only_routines else _MIN_FREE_STRETCH
+        return sum_durations(intersect(self._windows, absences)) >= _MIN_FREE_STRETCH or not all(
             any(end - start >= min(needed, sum_durations([window])) for start, end in subtract([window], taken))
             for window in self._windows
         )
@@ -331,12 +331,12 @@ class _Agenda:
     def _takes_much(self, conflict: TimeBlock) -> bool:
         if conflict.kind == "appointment":
             return self.measure_share(conflict.spans) > 0.5
-        return sum_durations(intersect(self._windows, conflict.spans)) >= MIN_FREE_STRETCH
+        return sum_durations(intersect(self._windows, conflict.spans)) >= _MIN_FREE_STRETCH
 
     def _find_stated_conflicts(self) -> Iterator[TimeBlock]:
         """A weekly routine may pause for a trip."""
         for entry, value in self._entries:
-            if not (self._length > MAX_ROUTINE_CONFLICT and value.state == "unavailable" and is_weekly(value)):
+            if not (self._length > _MAX_ROUTINE_CONFLICT and value.state == "unavailable" and is_weekly(value)):
                 yield from self._time.list_blocks(entry, value)
             elif entry.status == "confirmed" and self._length <= MAX_FIXED_PERIOD:
                 yield from (each._replace(certain=False) for each in self._time.list_blocks(entry, value))
@@ -408,7 +408,7 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
     obstacles: dict[str, ConstraintStatus] = {}
     for key, status in (item for result in results for item in result.items()):
         if status != "met" and obstacles.get(key) != "violated":
-            obstacles[key] = status if missed > MAX_MISSED_SHARE else "unknown"
+            obstacles[key] = status if missed > _MAX_MISSED_SHARE else "unknown"
     appointments = [key for key in obstacles if key not in entries][:_MAX_CITED_APPOINTMENTS]
     findings = dict[str, Finding]()
     for key in (*entries, *appointments):
@@ -428,11 +428,11 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
 def _sample_agendas(recurrence: Recurrence, diary: Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:
     """Build agendas for the next occurrences of an undated option. The calendar does not apply to those."""
     tomorrow = datetime.combine(asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
-    occurrences = expand(drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + HORIZON), zone) or []
+    occurrences = expand(_drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + _HORIZON), zone) or []
     stated = Diary(diary.zone, diary.entries)
     return [
         _Agenda(stated, each.start.astimezone(zone), each.end.astimezone(zone))
-        for each in occurrences[:SAMPLED_OCCURRENCES]
+        for each in occurrences[:_SAMPLED_OCCURRENCES]
     ]
 
 

@@ -21,9 +21,9 @@ from parley.text.sentences import HASHES, WRAP_WIDTH, Block, BlockKind, split_bl
 from parley.text.style_forms import SIGN_OFFS, TRAILING_EMOJI
 from parley.text.words import COMPOUND
 
-MAX_SENTENCE_WORDS = 60
+_MAX_SENTENCE_WORDS = 60
 """Longer sentences are counted at this length, so that the histogram stays small."""
-VOCABULARY_SLOTS = 2048
+_VOCABULARY_SLOTS = 2048
 """A word is counted in the slot given by its CRC-32 modulo this number."""
 
 _MAX_SALUTATION_WORDS = 5  # for a greeting on a line of its own
@@ -41,7 +41,7 @@ Counts = dict[str, NonNegativeInt]
 
 _SKIPPED_BLOCKS = (BlockKind.QUOTE, BlockKind.CODE, BlockKind.ROW)
 
-MIN_SENTENCES = 5
+_MIN_SENTENCES = 5
 """With fewer sentences, no style is described."""
 _SAMPLE_WORDS = 42  # the standard sample size of HD-D
 _MIN_WORDS = 200  # fewer say nothing about the vocabulary
@@ -153,9 +153,9 @@ class _TextCounter:
         words = COMPOUND.findall(text)
         if not words:
             return
-        self.lengths[min(len(words), MAX_SENTENCE_WORDS)] += 1
+        self.lengths[min(len(words), _MAX_SENTENCE_WORDS)] += 1
         self.marks.update({mark: found for mark, pattern in _MARKS.items() if (found := len(pattern.findall(text)))})
-        self.vocabulary.update(crc32(word.lower().encode()) % VOCABULARY_SLOTS for word in words)
+        self.vocabulary.update(crc32(word.lower().encode()) % _VOCABULARY_SLOTS for word in words)
         first = words[0][0]
         cased = first.lower() != first.upper() and not follows_salutation
         self.totals.update(
@@ -258,7 +258,7 @@ def _attach_emoji(text: str, spans: list[tuple[int, int]]) -> list[tuple[int, in
     return found
 
 
-def measure_diversity(tally: StyleTally) -> float | None:
+def _measure_diversity(tally: StyleTally) -> float | None:
     """Return lexical diversity (HD-D) from 0 to 1, or None if there are fewer than 42 words.
 
     HD-D is the expected share of distinct words in a random sample of 42 (McCarthy and Jarvis 2007). It needs only word
@@ -281,7 +281,7 @@ def measure_formality(tally: StyleTally) -> float | None:
     pronouns and interjections: the part of Heylighen and Dewaele's F-score (1999) that needs no tagger. The second is
     the balance per sentence of formal markers against slang, contractions, emoji, "du" and lower-case openings.
     """
-    if tally.sentences < MIN_SENTENCES:
+    if tally.sentences < _MIN_SENTENCES:
         return None
     marks = tally.register_marks
     impersonal, personal = marks.get("impersonal", 0), marks.get("personal", 0)
@@ -331,7 +331,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
         "words": tally.words,
         "words_a_sentence_mean": rate(tally.words, tally.sentences),
         "words_a_sentence_median": measure_median_length(tally) or None,
-        "vocabulary_diversity": round_measure(measure_diversity(tally)),
+        "vocabulary_diversity": round_measure(_measure_diversity(tally)),
         "marks_per_100_words": {
             mark: round(tally.marks.get(mark, 0) * 100 / tally.words, 3) for mark in "!?…,–" if tally.words
         },
@@ -355,7 +355,7 @@ def describe_style(tally: StyleTally, name: str) -> str:
     The text uses coarse classes, so one more message rarely changes it. It contains only the name and words from fixed
     lists, so it is safe to put in a prompt.
     """
-    if tally.sentences < MIN_SENTENCES:
+    if tally.sentences < _MIN_SENTENCES:
         return ""
     subject = " ".join(name.split())[:80] or "This person"
     parts = (
@@ -411,7 +411,7 @@ def _describe_greetings(tally: StyleTally) -> str:
 def _describe_tone(tally: StyleTally) -> str:
     level = measure_formality(tally) or 0.0
     clauses = [f"the tone is {'casual' if level < 0.42 else 'formal' if level > 0.6 else 'neither casual nor formal'}"]
-    lexical_diversity = measure_diversity(tally) or 0.0
+    lexical_diversity = _measure_diversity(tally) or 0.0
     if tally.words >= _MIN_WORDS and not 0.8 <= lexical_diversity <= 0.88:
         clauses.append(f"the vocabulary {'varied' if lexical_diversity > 0.88 else 'plain'}")
     if language := _describe_languages(tally):

@@ -48,14 +48,14 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
     started = time.monotonic()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the server is stopped
-    environment = dict(os.environ) if own_stores else remove_external_services(os.environ)  # noqa: TID251
+    environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
     settings, timeouts = load_settings(), Timeouts()
     if settings.has_model and not offline:
         environment |= export_llm_variables(settings) | {"PARLEY_ROOM__ANSWER_S": str(settings.room.answer_s)}
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
     elif story.needs_llm:
         raise ValueError(f"Only an LLM can read the files of {story.name}. Set a key, or run: parley demo barbecue")
-    with run_server(story, console, environment) as server:
+    with _run_server(story, console, environment) as server:
         code = run_story(story, server["url"], out, console, timeouts)
         if "ray_dashboard" in server:
             _print_twin_actors(server["ray_dashboard"], Path(server["ray_token_file"]), console)
@@ -96,7 +96,7 @@ def _get_state_folder(story: Story) -> Path:
 
 
 @contextmanager
-def run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
+def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
     """Start an empty server with the story's clock, yield what `parley serve` reports, and stop it afterwards."""
     state = _get_state_folder(story)
     environment = {
@@ -116,7 +116,7 @@ def run_server(story: Story, console: Console, inherited: dict[str, str]) -> Gen
             _run_parley("stop", environment)
 
 
-def remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
+def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
     """Return the environment of a server with embedded stores, no LLM and no `.env`."""
     prefixes = (
         "PARLEY_STORES__",
@@ -158,10 +158,10 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
     else:
         raise ValueError(f"No server is running and no story has {name!r}. Run `parley serve`, or pass --url.")
     results: list[models.GoldenFactResult] = []
-    environment = remove_external_services(os.environ)  # noqa: TID251
+    environment = _remove_external_services(os.environ)  # noqa: TID251
     environment |= {"PARLEY_RAY__ADDRESS": "none", "PARLEY_INGESTION__ENTITIES": "false"}
     story = story.replace(name=f"{story.name}-selftest")  # so that the demo's own state is kept
-    with run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
+    with _run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
         for person in people:
             client.put_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
             upload = client.upload(person=person.id, files=[*map(story.resolve_file, person.files)])

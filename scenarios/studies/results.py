@@ -56,7 +56,7 @@ def compare_pairs(values: NDArray[np.float64], reference: NDArray[np.float64]) -
     return PairedDifference(pairs, mean, mean - margin, mean + margin)
 
 
-def summarise_rooms(rooms: pa.Table, reference: pa.Table, metrics: Sequence[str]) -> Figures:
+def _summarise_rooms(rooms: pa.Table, reference: pa.Table, metrics: Sequence[str]) -> Figures:
     """Average an arm's rooms. `another_result` is the share of winners that differ from the reference's."""
     winners = rooms["winner"].to_numpy()
     return {
@@ -198,7 +198,7 @@ def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> 
     rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
     references = {arm.label: _find_reference(arm, arms).label for arm in arms}
     metrics = [*_TITLES, *study.metrics, *(["llm_failures"] if any(arm.conditions[0].llm for arm in arms) else [])]
-    summary = {label: summarise_rooms(rooms[label], rooms[other], metrics) for label, other in references.items()}
+    summary = {label: _summarise_rooms(rooms[label], rooms[other], metrics) for label, other in references.items()}
     differences = {
         metric: {
             label: compare_pairs(rooms[label][metric].to_numpy(), rooms[other][metric].to_numpy())

@@ -65,7 +65,7 @@ _KEPT_AS_HASH = "A hash of each sentence and entry, so that it is left out if yo
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
-async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, person: str) -> None:
+async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, person: str) -> None:
     """Erase what was stored under the wrong author, and queue the affected files to be read again.
 
     The lines of all other authors stay, and so do the person's corrections of what was learned from them.
@@ -81,7 +81,7 @@ async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, p
             outdated.add(sha256)
             changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
             wrong = await _list_wrong_events(rewrite, person, sha256, before, after)
-            await restore_replaced(rewrite, person, wrong)
+            await _restore_replaced(rewrite, person, wrong)
             await rewrite.blank(wrong)
     for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
         if speakers.names & changed_names and await originals.has(sha256):
@@ -106,7 +106,7 @@ async def _list_wrong_events(
     return ids
 
 
-async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collection[str]) -> None:
+async def _restore_replaced(rewrite: JournalRewrite, person: str, erased: Collection[str]) -> None:
     """Have the projections write again what a person's events with these IDs retract. Call it before blanking them.
 
     If a message was edited once more, the later edit takes over the retraction instead.
@@ -170,7 +170,7 @@ class JournalErasure:
             case "forgotten":
                 await self._erase_forgotten(target.name)
             case "attribution":
-                await reattribute_files(self._rewrite, self._originals, self._person)
+                await _reattribute_files(self._rewrite, self._originals, self._person)
             case "room":
                 await self._erase_room(target.name)
             case "context":
@@ -283,7 +283,7 @@ class JournalErasure:
         kept = await rewrite.fetch_ids("files_imported_by_others", person=person, files=files)
         events = await rewrite.find_file_events(person, set(files) - set(kept), transactions=transactions)
         incomplete = {*overlapping, *inherited, *await rewrite.fetch_ids("files_of_events", ids=events)}
-        await restore_replaced(rewrite, person, events)
+        await _restore_replaced(rewrite, person, events)
         await rewrite.blank(events)
         await rewrite.reingest_files(person, [each for each in incomplete if await self._originals.has(each)])
 

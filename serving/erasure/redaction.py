@@ -37,7 +37,7 @@ type Payload = dict[str, Any]
 _MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
 _TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "own_words", "rewrite", "context"))
 
-FORMER_MEMBER = "A former member"
+_FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _CODE_FIELDS = ("rule", "code", "project", "room", "revises", "timezone", "model", "source", "currency", "rrule")
@@ -64,16 +64,16 @@ def walk_objects(value: object) -> Iterator[Payload]:
             yield from walk_objects(each)
 
 
-def map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
+def _map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
     """Copy a JSON tree, replacing each string value with `transform(field name, string)`.
 
     Args:
         field: The field name to pass for `value` itself. Items of a list get the name of the list's field.
     """
     if isinstance(value, dict):
-        return {name: map_strings(each, transform, name) for name, each in cast(Payload, value).items()}
+        return {name: _map_strings(each, transform, name) for name, each in cast(Payload, value).items()}
     if isinstance(value, list):
-        return [map_strings(each, transform, field) for each in cast(list[object], value)]
+        return [_map_strings(each, transform, field) for each in cast(list[object], value)]
     return transform(field, value) if isinstance(value, str) else value
 
 
@@ -123,7 +123,7 @@ def _find_max_length(annotation: object) -> int | None:
 def collect_strings(value: object) -> list[str]:
     """List all string values in a JSON tree."""
     found: list[str] = []
-    map_strings(value, lambda _, text: found.append(text) or text)
+    _map_strings(value, lambda _, text: found.append(text) or text)
     return found
 
 
@@ -171,7 +171,7 @@ class SentenceRedactor:
                 else text
             )
 
-        return map_strings(payload, blank)
+        return _map_strings(payload, blank)
 
     def find_spans(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
         """Return the byte ranges [start, end) of the sentences in UTF-8 data.
@@ -280,7 +280,7 @@ class Pseudonym:
         self._issue_names = {issue.name for issue in (*issues, *history.get_config().proposal.issues)}
         spared = [each.label for issue in issues for each in issue.candidates if _is_date(each)]
         spared += [other for other in names.values() if other != name]
-        self._rename = _build_replacer(dict.fromkeys(own, FORMER_MEMBER) | {text: text for text in spared})
+        self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
     def apply(self, event: JournalEvent) -> JournalEvent:
         """Return an event of the room, or a twin's event about it, without the person's identity and limits."""

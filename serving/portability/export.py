@@ -41,8 +41,8 @@ MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 FORMAT = 4
 """The version of the archive's layout and events."""
 
-RENDERED_KINDS = (MessageSent, MessageAnswered, ResultRemembered)
-"""The event kinds that `render_pages` needs."""
+_RENDERED_KINDS = (MessageSent, MessageAnswered, ResultRemembered)
+"""The event kinds that `_render_pages` needs."""
 
 
 class ExportedFile(BaseModel):
@@ -119,12 +119,12 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
             while events := await adapters.journal.read(twin_address(person.uid), after=after):
                 exported = withdrawn.remove_from(events)
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
-                rendered += select(exported, *RENDERED_KINDS)
+                rendered += select(exported, *_RENDERED_KINDS)
                 after = events[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         unread = {row["version"]: row["state"] for row in tables["text_queue"]}
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, text_queue=unread)
-        texts = await asyncio.to_thread(render_pages, manifest, profile, [*rendered, *elsewhere])
+        texts = await asyncio.to_thread(_render_pages, manifest, profile, [*rendered, *elsewhere])
         texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _to_jsonl(elsewhere)}
         for table in filter(tables.get, tables):
             texts[f"records/{table}.json"] = json.dumps(tables[table], indent=2, ensure_ascii=False)
@@ -207,7 +207,7 @@ async def _add_file(
     return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None
 
 
-def render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent]) -> dict[str, str]:
+def _render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent]) -> dict[str, str]:
     """Return the Markdown text of each page, by file name."""
     rendered = {
         "README.md": _render_overview(manifest),

@@ -52,7 +52,7 @@ from serving.room_index import ListedRoom, load_listed_rooms, read_config, read_
 
 log = logging.getLogger(__name__)
 
-CHECK_S = 120.0
+_CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 _ROOMS_AT_ONCE = 50
 _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
@@ -134,7 +134,7 @@ class ConflictNotifier:
         ask_twin, now, conflict = partial(self.twin(person).call, Twin.find_conflicts), self.clock.now(), None
         try:
             if room.is_current(now):
-                with limit_llm_time(CHECK_S):
+                with limit_llm_time(_CHECK_S):
                     conflict = await room.find_conflict(person, ask_twin, self.journal, now)
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:
@@ -202,7 +202,7 @@ class RecountScheduler:
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
         history = await self._load_room(room)
         try:
-            with limit_llm_time(CHECK_S):
+            with limit_llm_time(_CHECK_S):
                 if history.status == "open" and await self._is_affected(history, person, change.recorded_at):
                     await self._request_recount(history, person, change.id.hex)
         except VoteError as error:

@@ -89,7 +89,7 @@ class ApiBackend(Protocol):
         """Stop the API and all actors."""
 
 
-def create_backend(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
+def _create_backend(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
     """Return the backend that `settings.ray.address` selects."""
     if not settings.on_ray:
         return _SingleProcess(settings, reservation.socket)
@@ -261,7 +261,7 @@ def _start(settings: Settings, build: BuildApplication, reservation: PortReserva
         settings.folder.chmod(0o711)
     with ThreadPoolExecutor() as threads:
         stores = [threads.submit(server.start_or_join, folder) for server, folder in list_embedded_servers(settings)]
-        backend = create_backend(settings, build, reservation)
+        backend = _create_backend(settings, build, reservation)
         for store in stores:
             store.result()
     asyncio.run(_migrate(settings))

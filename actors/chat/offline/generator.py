@@ -71,7 +71,7 @@ class _Excerpt(NamedTuple):
     passage: ChatPassage
 
 
-async def search_passages(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
+async def _search_passages(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
     """Return up to three quotations with author and date, or None if nothing is close.
 
     `question` must refer to the twin's person in the first person.
@@ -177,7 +177,7 @@ class OfflineAnswerGenerator:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Return a command, a lookup or search results. Any text goes to `sink` in one piece."""
-        command = read_command(request.command_text)
+        command = _read_command(request.command_text)
         if command and not _opens_statement(command, request):
             return Reply(kind="command", command=command)
         reply = await self._compose_reply(request)
@@ -289,7 +289,7 @@ def _admit_no_result(question: str, request: AnswerRequest) -> Reply:
     return Reply(kind="unknown", text=f"{text}\n{counts}", links=_PAGES)
 
 
-def read_command(text: str) -> Command | None:
+def _read_command(text: str) -> Command | None:
     """Return the command in the owner's own words, with any question that comes with it."""
     command = parse_command(text)
     if command is None:
@@ -374,7 +374,7 @@ async def _search_with_decisions(
             subjects[text.id] = _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
         if not _is_overtaken(passage, [*subjects.get(text.id, ()), *_select_best(scored, _NEAR)]):
             passages.append(passage)
-    found = await search_passages(question, replace(request, passages=passages), similarity)
+    found = await _search_passages(question, replace(request, passages=passages), similarity)
     close = _select_best(scored, _CLOSE)
     for text in found.evidence if found else ():
         close += [each for each in subjects.get(text.id, [])[:1] if each not in close]

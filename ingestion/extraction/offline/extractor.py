@@ -93,7 +93,7 @@ _ENDING = re.compile(r"\n\n.*\?\Z|(?:,\r?\n|\n(?:\u2014|\u2013|--) ?)\w+(?: \w+)
 _MAX_HEADING_WORDS = 6
 
 
-def read_other_languages(sentence: str, context: ExtractionContext, *, whole: bool = True) -> list[Finding]:
+def _read_other_languages(sentence: str, context: ExtractionContext, *, whole: bool = True) -> list[Finding]:
     """Read allergies and diets from a non-English sentence such as "Soy alérgica a los cacahuetes".
 
     Args:
@@ -253,15 +253,15 @@ def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Find
     if findings := read_field(segment.label or segment.heading, segment.text, context):
         return findings
     if segment.label:
-        return read_other_languages(f"{segment.label}: {segment.text}", context)
-    return read_other_languages(segment.text, context) or read_sentence(segment.text, context)
+        return _read_other_languages(f"{segment.label}: {segment.text}", context)
+    return _read_other_languages(segment.text, context) or read_sentence(segment.text, context)
 
 
 def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
     sentence = f"{segment.label}; {segment.text}" if segment.label else segment.text
     return (
         _read_whole(segment, context)
-        or read_other_languages(sentence, context, whole=False)
+        or _read_other_languages(sentence, context, whole=False)
         or read_stated_allergies(sentence, context)
     )
 

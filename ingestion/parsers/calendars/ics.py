@@ -50,7 +50,7 @@ _WEEKDAYS = {names[:2].upper(): names.split()[0].title() for names in get_locale
 
 LIVE_HEADER = "BEGIN:VCALENDAR\nX-PARLEY-CALENDAR:"
 """How a connector's file starts. The calendar's ID follows."""
-MIN_FREE_HORIZON = timedelta(days=60)
+_MIN_FREE_HORIZON = timedelta(days=60)
 _MAX_INLINE_STEPS = 200_000  # One or two seconds of expansion.
 _MAX_INLINE_SIZE = 1 << 20  # bytes
 _EXPORTS_EVERYTHING = ("-//Google Inc//", "-//Apple Inc.//")  # The PRODIDs of programs that offer no date range.
@@ -73,7 +73,7 @@ class RenderedAgenda(NamedTuple):
     notes: tuple[CalendarNote, ...]
 
 
-def render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
+def _render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
     """Render the user's own events, then their invitations, then the notes on their own events."""
     user_zone, owner = ZoneInfo(options.timezone), infer_owner(f"{context.title} {context.name}", events, options.names)
     own = [event for event in events if not is_invitation(event, owner)]
@@ -247,7 +247,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
     has_end = "END:VCALENDAR" in text.upper()
     is_snapshot = identity.whole and _is_snapshot(calendar, events, unreadable, identity)
     context = CalendarContext(name=name, title=title, zone=zone)
-    rendered = render_agenda(events, context, options)
+    rendered = _render_agenda(events, context, options)
     has_authorship = is_snapshot and not identity.id  # Authorship is unknown in invitations and API responses.
     expanded = expand_calendar(calendar, context, rendered.lines, options)
     cancelled = expanded.cancelled if is_snapshot else [*expanded.cancelled, *expanded.free]
@@ -310,7 +310,7 @@ def _describe_origin(
     options: ParseOptions,
 ) -> CalendarOrigin:
     events: list[Any] = calendar.walk("VEVENT")
-    id = identity.id or build_calendar_id(calendar, name)
+    id = identity.id or _build_calendar_id(calendar, name)
     values = (getattr(event.get(field), "dt", None) for event in events for field in ("DTSTAMP", "LAST-MODIFIED"))
     stamps = [each.replace(tzinfo=each.tzinfo or UTC) for each in values if isinstance(each, datetime)]
     own = _collect_uids([event for event in events if "ORGANIZER" not in event and "ATTENDEE" not in event])
@@ -368,7 +368,7 @@ def _parse_timestamp(text: str) -> datetime | None:
         return None
 
 
-def build_calendar_id(calendar: Calendar, name: str) -> str:
+def _build_calendar_id(calendar: Calendar, name: str) -> str:
     """Build a "producer:name" ID that is the same in every export of a calendar, and maybe in those of others.
 
     Version digits in PRODID are ignored. An unnamed calendar uses the file name without download suffixes such as "
@@ -413,4 +413,4 @@ def _infer_window(
     last = max((event.end for event in events), default=today)
     midnight = datetime.combine(last.astimezone(zone).date(), time(), zone)
     close = midnight if midnight == last else midnight + timedelta(days=1)
-    return CalendarWindow(start=start, end=max(close, today + MIN_FREE_HORIZON), name=name)
+    return CalendarWindow(start=start, end=max(close, today + _MIN_FREE_HORIZON), name=name)

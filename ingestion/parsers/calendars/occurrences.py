@@ -37,7 +37,7 @@ _UNREADABLE = "Events without a readable time"
 _EVENT_ERRORS = (ValueError, TypeError, KeyError, AttributeError, OverflowError, IndexError)
 
 
-def classify_busy_status(event: Any, series: Sequence[Any], owner: frozenset[str]) -> BusyStatus:
+def _classify_busy_status(event: Any, series: Sequence[Any], owner: frozenset[str]) -> BusyStatus:
     """Classify an occurrence as "busy", "free" or "unsure".
 
     Apps mark all-day events as free by default. That fits birthdays and weekly reminders, but proves nothing for an
@@ -193,7 +193,7 @@ def expand_calendar(
     seen: set[tuple[str, str, datetime]] = set()
     for component in expand_events(context.name, active, options, expanded.left_out, expanded.unreadable):
         series = by_uid[str(component["UID"])]
-        status = classify_busy_status(component, series, owner)
+        status = _classify_busy_status(component, series, owner)
         try:
             event = _build_event(component, series, lines, user_zone, unsure=status == "unsure")
         except _EVENT_ERRORS:

@@ -34,12 +34,12 @@ from ingestion.parsers.json_fields import (
 from parley.events.imports import ItemKind
 
 SIGNATURE = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"guild"\s*:\s*\{')
-USER_MESSAGE_TYPES = frozenset({"Default", "Reply"})
-MENTION = re.compile(r"<@!?(\d{1,20})>")
+_USER_MESSAGE_TYPES = frozenset({"Default", "Reply"})
+_MENTION = re.compile(r"<@!?(\d{1,20})>")
 DISCRIMINATOR = re.compile(r"#\d{4}$")
 """The "#1234" suffix that user names had until 2023."""
 EMOJI = re.compile(r"<a?(:\w{1,40}:)\d{1,20}>")
-PREAMBLE = re.compile(
+_PREAMBLE = re.compile(
     r"\ufeff?\s*={20,}\r?\n(?:Guild|Server): (?P<guild>[^\r\n]*)\r?\nChannel: (?P<channel>[^\r\n]*)\r?\n"
 )
 HEADER = re.compile(
@@ -97,7 +97,7 @@ def format_channel_name(guild: str, channel: str) -> str:
 
 
 def _is_user_message(message: Record) -> bool:
-    return get_str(message, "type") in USER_MESSAGE_TYPES and get_record(message, "author").get("isBot") is not True
+    return get_str(message, "type") in _USER_MESSAGE_TYPES and get_record(message, "author").get("isBot") is not True
 
 
 def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
@@ -111,7 +111,7 @@ def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMess
     parent = get_int(get_record(message, "reference"), "messageId")
     return ExportedMessage(
         author=author_name,
-        text=resolve_markup(text, message),
+        text=_resolve_markup(text, message),
         at=at,
         key=f"discord:{message_id}",
         kind=kind,
@@ -129,7 +129,7 @@ def _get_text_and_kind(message: Record) -> tuple[str, ItemKind]:
     return text, "reply" if get_str(message, "type") == "Reply" else "message"
 
 
-def resolve_markup(text: str, message: Record) -> str:
+def _resolve_markup(text: str, message: Record) -> str:
     """Replace Discord's mention and emoji markup with names, using the message's "mentions"."""
     if "<" not in text:
         return text
@@ -138,7 +138,7 @@ def resolve_markup(text: str, message: Record) -> str:
         for user in iter_records(message, "mentions")
         if user is not None
     }
-    text = MENTION.sub(lambda match: f"@{mentioned.get(match[1]) or 'somebody'}", text)
+    text = _MENTION.sub(lambda match: f"@{mentioned.get(match[1]) or 'somebody'}", text)
     return EMOJI.sub(r"\1", text)
 
 
@@ -148,13 +148,13 @@ class DiscordTextParser:
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
         head = decode_head(data, 2_000)
-        return PREAMBLE.match(head) is not None or _is_csv(head)
+        return _PREAMBLE.match(head) is not None or _is_csv(head)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages without attachments. These formats do not mark bots or system messages."""
         text, _ = decode_text(name, data)
         entries = _parse_csv(name, data) if _is_csv(text[:2_000]) else _parse_text(text)
-        preamble, collector = PREAMBLE.match(text), MessageCollector()
+        preamble, collector = _PREAMBLE.match(text), MessageCollector()
         thread = _format_thread_name(preamble["guild"], preamble["channel"]) if preamble else PurePosixPath(name).stem
         for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
             author = DISCRIMINATOR.sub("", clean_name(entry.author))
@@ -238,7 +238,7 @@ def _collect_channel(collector: MessageCollector, name: str, data: bytes, thread
     channel = MessageCollector()
     for row in _iter_rows(name, data):
         message_id, at = get_int(row, "ID"), parse_iso_time(get_str(row, "Timestamp"), ZoneInfo("UTC"))
-        text = resolve_markup(get_str(row, "Contents"), {})
+        text = _resolve_markup(get_str(row, "Contents"), {})
         is_valid = message_id is not None and at is not None
         channel.add(
             ExportedMessage("", text, at, f"discord:{message_id}", own=True, thread=thread, fallback_name="me")

@@ -38,19 +38,19 @@ from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
 from ingestion.parsers.mail.quotes import QUOTE_PREFIX, EmailContext, find_quoted_mail, strip_quoted_text
 from parley.iterables import batch_by_size
 
-BLOCKS = ("p", "div", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "table", "ul", "ol", "pre", "hr")
+_BLOCKS = ("p", "div", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "table", "ul", "ol", "pre", "hr")
 QUOTED = "//blockquote | //*[contains(@style, 'border-left') and contains(@style, 'solid')]"
 """Elements that email clients display as quotations."""
-REPLY_SEPARATOR = "//*[contains(@id, 'divRplyFwdMsg') or contains(@id, 'appendonsend')]"
+_REPLY_SEPARATOR = "//*[contains(@id, 'divRplyFwdMsg') or contains(@id, 'appendonsend')]"
 """Outlook's separators. The quoted email follows them instead of being nested in them."""
 _SEPARATOR_MARK = "\ufdd0"  # Unicode reserves it for internal use.
 _MAX_QUOTE_CHARS = 5_000
 
-ENVELOPE = re.compile(
+_ENVELOPE = re.compile(
     rb"^From (?:[^\r\n]{3,300}\d{4}(?: [+-]\d{4}| [A-Z]{3,4})?|-)?[ \t]*\r?\n(?=[\w-]{1,60}:)", re.MULTILINE
 )
 """The "From " line that starts each message in an mbox file. Some programs write no sender or date."""
-TRUNCATED_HEADER = "X-Parley-Truncated"
+_TRUNCATED_HEADER = "X-Parley-Truncated"
 
 _MAX_PART_BYTES = 7_500_000  # Below the default character limit of one file.
 _BLOCK_BYTES = 8 << 20
@@ -60,13 +60,13 @@ _MIN_STRIP_BYTES = 32_768  # Smaller attachments are not worth removing.
 _BOUNDARY = re.compile(rb"(\n--[^\r\n]{4,200}\r?\n)")
 _HEADERS = re.compile(rb".*?\n\r?\n", re.DOTALL)
 
-EMAIL_SUFFIXES = frozenset({".eml", ".emlx", ".mbox", ".mbx"})
-EMLX_LENGTH = re.compile(rb"\A(\d{1,10}) *\r?\n(?=[!-9;-~]{1,60}:)")
+_EMAIL_SUFFIXES = frozenset({".eml", ".emlx", ".mbox", ".mbx"})
+_EMLX_LENGTH = re.compile(rb"\A(\d{1,10}) *\r?\n(?=[!-9;-~]{1,60}:)")
 """The byte count that starts an Apple Mail .emlx file. Apple's metadata follows the message."""
-HEADER_BLOCK = re.compile(
+_HEADER_BLOCK = re.compile(
     rb"^(?:>?From [^\r\n]{0,300}\r?\n)?((?:[!-9;-~]{1,60}:[^\r\n]{0,2000}\r?\n(?:[ \t][^\r\n]{0,2000}\r?\n)*){2,})"
 )
-TRANSPORT_HEADER = re.compile(
+_TRANSPORT_HEADER = re.compile(
     rb"^(?:message-id|mime-version|return-path|received|dkim-signature|x-mailer):", re.I | re.MULTILINE
 )
 ADDRESS = r"(?!~)[!#-'*+./-9=?A-Z^-~-]{1,64}@[A-Za-z0-9._-]{1,190}"
@@ -74,11 +74,11 @@ ADDRESS = r"(?!~)[!#-'*+./-9=?A-Z^-~-]{1,64}@[A-Za-z0-9._-]{1,190}"
 SENDER = re.compile(
     rf'(?P<shown>(?:"(?:[^"\\]|\\.)*"|[^"<>])*)<\s*(?P<in>{ADDRESS})\s*>\s*(?:\([^()]*\))?|(?P<bare>{ADDRESS})'
 )
-NAME_IN_COMMENT = re.compile(r"(?P<address>[^\s<>()]*(?: ?@| at )[^<>()]+) \((?P<name>[^<>]+)\)")
+_NAME_IN_COMMENT = re.compile(r"(?P<address>[^\s<>()]*(?: ?@| at )[^<>()]+) \((?P<name>[^<>]+)\)")
 """The older form "address (name)". Pipermail writes it, with " at " for "@" or with a scrambled address."""
-ESCAPED_FROM = re.compile(rb"^>(?=>*From )", re.MULTILINE)
+_ESCAPED_FROM = re.compile(rb"^>(?=>*From )", re.MULTILINE)
 SNIFF_BYTES = 65_536
-CHARSET_SUPERSETS = {
+_CHARSET_SUPERSETS = {
     "iso-8859-1": "cp1252",
     "us-ascii": "utf-8",
     "gb2312": "gb18030",
@@ -86,13 +86,13 @@ CHARSET_SUPERSETS = {
     "shift_jis": "cp932",
 }
 """The charset that clients really use when they declare a narrower one."""
-MOZILLA_EXPUNGED = 0x8
-MAX_MAILS = 20_000
+_MOZILLA_EXPUNGED = 0x8
+_MAX_MAILS = 20_000
 MAX_PARTS = 100  # MIME parts per email, including nested ones.
-MAX_HEADER_BYTES = 262_144
-MAX_FIELD_LENGTH = 2_000
-MAX_RECIPIENTS = 500  # Per file.
-MAX_ATTACHMENTS = 20  # names of attachments that are listed
+_MAX_HEADER_BYTES = 262_144
+_MAX_FIELD_LENGTH = 2_000
+_MAX_RECIPIENTS = 500  # Per file.
+_MAX_ATTACHMENTS = 20  # names of attachments that are listed
 
 
 def html_to_text(name: str, markup: str) -> str:
@@ -107,13 +107,13 @@ def html_to_text(name: str, markup: str) -> str:
     tree = drop_media(parse_html(name, markup.encode("utf-8", "replace")))
     for head in tree.xpath("//head"):
         head.drop_tree()
-    for marker in tree.xpath(REPLY_SEPARATOR)[:1]:
+    for marker in tree.xpath(_REPLY_SEPARATOR)[:1]:
         marker.text = _SEPARATOR_MARK + (marker.text or "")
     for element in tree.xpath("//*[not(ancestor-or-self::pre)]"):
         element.text = _collapse_whitespace(element.text)
     for element in tree.xpath("//*[not(ancestor::pre)]"):
         element.tail = _collapse_whitespace(element.tail)
-    for block in tree.iter(*BLOCKS):
+    for block in tree.iter(*_BLOCKS):
         block.text = "\n" + (block.text or "") if block.tag != "br" else block.text
         block.tail = ("\n\n" if block.tag == "p" else "\n") + (block.tail or "")
     for quote in reversed(tree.xpath(QUOTED)):  # innermost first
@@ -149,7 +149,7 @@ def _truncate(mail: bytes, limit: int) -> bytes:
     """Cut a long mail and mark it for the report. It must end with a line break, or the next mail would join it."""
     if len(mail) <= limit:
         return mail
-    return mail.replace(b"\n", f"\n{TRUNCATED_HEADER}: yes\n".encode(), 1)[: limit - 1] + b"\n"
+    return mail.replace(b"\n", f"\n{_TRUNCATED_HEADER}: yes\n".encode(), 1)[: limit - 1] + b"\n"
 
 
 def _iter_messages(mailbox: BinaryIO) -> Iterator[bytes]:
@@ -170,7 +170,7 @@ def _find_envelopes(data: bytes) -> Iterator[int]:
     """Yield envelope offsets. Prefiltering with `find` is ten times faster than the regex alone."""
     offset = data.find(b"From ")
     while offset >= 0:
-        if ENVELOPE.match(data, offset):
+        if _ENVELOPE.match(data, offset):
             yield offset
         offset = data.find(b"From ", offset + 1)
 
@@ -196,11 +196,11 @@ class EmailParser:
         if is_outlook(name, data):
             return True
         head = _unwrap_emlx(data[:SNIFF_BYTES]).lstrip(b"\xef\xbb\xbf \t\r\n")
-        fields = HEADER_BLOCK.match(head)
+        fields = _HEADER_BLOCK.match(head)
         if fields is None:
             return False
-        named = get_suffix(name) in EMAIL_SUFFIXES
-        return named or TRANSPORT_HEADER.search(fields[1]) is not None
+        named = get_suffix(name) in _EMAIL_SUFFIXES
+        return named or _TRANSPORT_HEADER.search(fields[1]) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per email, skipping spam, drafts and deleted mail.
@@ -213,9 +213,9 @@ class EmailParser:
         recipients: dict[str, None] = {}
         unreadable = empty = spam = discarded = attachments = quoting = 0
         for number, email in enumerate(_iter_emails(name, data)):
-            if number >= MAX_MAILS:
+            if number >= _MAX_MAILS:
                 raise RejectedInputError(
-                    "too_large", f"{name!r} has more than {MAX_MAILS:,} mails.", "Export a folder or a label of them."
+                    "too_large", f"{name!r} has more than {_MAX_MAILS:,} mails.", "Export a folder or a label of them."
                 )
             if email is None:
                 unreadable += 1
@@ -237,7 +237,7 @@ class EmailParser:
             "Automatic mails and mails without new text": empty,
             "Quoted or forwarded parts and signatures of mails": quoting,
             "Attachments": attachments,
-            "Ends of very long mails": data.count(f"\n{TRUNCATED_HEADER}:".encode()),
+            "Ends of very long mails": data.count(f"\n{_TRUNCATED_HEADER}:".encode()),
         }
         if not items and spam:
             raise RejectedInputError(
@@ -255,7 +255,7 @@ class EmailParser:
             text=builder.text,
             text_is_upload=False,
             source="mail",
-            addressed=tuple(recipients)[:MAX_RECIPIENTS],
+            addressed=tuple(recipients)[:_MAX_RECIPIENTS],
             items=tuple(items),
         ).with_skipped(skipped)
 
@@ -282,7 +282,7 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
     builder.add_line(f"{stamp}{email.author or 'somebody'}:")
     start, end = builder.add_line(email.text)
     if email.attachments:
-        builder.add_line(f"(attached: {', '.join(email.attachments[:MAX_ATTACHMENTS])})")
+        builder.add_line(f"(attached: {', '.join(email.attachments[:_MAX_ATTACHMENTS])})")
     builder.add_line()
     return Item(
         key=email.key,
@@ -305,24 +305,24 @@ def _iter_emails(name: str, data: bytes) -> Iterator[_Email | None]:
         yield _parse_email(name, parse_outlook_message(name, data))
         return
     for raw in _split_messages(data):
-        head = re.split(rb"\r?\n\r?\n", raw[: MAX_HEADER_BYTES + 4], maxsplit=1)[0]
-        bomb = len(head) > MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
+        head = re.split(rb"\r?\n\r?\n", raw[: _MAX_HEADER_BYTES + 4], maxsplit=1)[0]
+        bomb = len(head) > _MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
         yield None if bomb else _parse_email(name, raw)
 
 
 def _split_messages(data: bytes) -> Iterator[bytes]:
     data = _unwrap_emlx(data).lstrip(b"\xef\xbb\xbf \t\r\n")
-    envelopes = list(ENVELOPE.finditer(data))
+    envelopes = list(_ENVELOPE.finditer(data))
     if not envelopes or envelopes[0].start() > 0:
         yield re.sub(rb"\A>?From [^\r\n]*\r?\n", b"", data)
         return
     for number, envelope in enumerate(envelopes):
         end = envelopes[number + 1].start() if number + 1 < len(envelopes) else len(data)
-        yield ESCAPED_FROM.sub(b"", data[envelope.end() : end])
+        yield _ESCAPED_FROM.sub(b"", data[envelope.end() : end])
 
 
 def _unwrap_emlx(data: bytes) -> bytes:
-    match = EMLX_LENGTH.match(data)
+    match = _EMLX_LENGTH.match(data)
     return data if match is None else data[match.end() : match.end() + int(match[1])]
 
 
@@ -378,8 +378,8 @@ def _parse_sender(mail: Mail) -> tuple[str, str]:
     To prevent spoofing, the address is matched before decoding, and a display name that looks like an address is
     dropped.
     """
-    fields = [" ".join(str(field)[:MAX_FIELD_LENGTH].split()) for field in mail.get_all("From", [])]
-    if fields and (older := NAME_IN_COMMENT.fullmatch(fields[0])):
+    fields = [" ".join(str(field)[:_MAX_FIELD_LENGTH].split()) for field in mail.get_all("From", [])]
+    if fields and (older := _NAME_IN_COMMENT.fullmatch(fields[0])):
         fields[0] = f"{older['name']} <{older['address'].replace(' at ', '@')}>"
     match = SENDER.fullmatch(fields[0]) if len(fields) == 1 else None
     address = (match["in"] or match["bare"]).lower() if match else ""
@@ -391,12 +391,12 @@ def _parse_sender(mail: Mail) -> tuple[str, str]:
 
 
 def _parse_recipients(mail: Mail) -> list[tuple[str, str]]:
-    fields = [str(value)[:MAX_FIELD_LENGTH] for field in ("To", "Cc") for value in mail.get_all(field, [])]
+    fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("To", "Cc") for value in mail.get_all(field, [])]
     return [(_decode_field(display_name), address) for display_name, address in getaddresses(fields)]
 
 
 def _build_context(mail: Mail) -> EmailContext:
-    fields = [str(value)[:MAX_FIELD_LENGTH] for field in ("From", "To", "Cc") for value in mail.get_all(field, [])]
+    fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("From", "To", "Cc") for value in mail.get_all(field, [])]
     found = getaddresses(fields)
     sent = _parse_date(_get_header(mail, "Date"))
     return EmailContext(
@@ -439,7 +439,7 @@ def _decode_part(part: Mail) -> str:
     data = payload if isinstance(payload, bytes) else b""
     charset = (part.get_content_charset() or "utf-8").lower()
     try:
-        return data.decode(CHARSET_SUPERSETS.get(charset, charset), "strict")
+        return data.decode(_CHARSET_SUPERSETS.get(charset, charset), "strict")
     except (LookupError, UnicodeDecodeError):
         return decode_text("a mail", data)[0] if data else ""
 
@@ -466,7 +466,7 @@ def _is_discarded(name: str, mail: Mail) -> bool:
             ("trash", "bin", "deleted items", "deleted messages", "draft", "drafts")
         )
         or "D" in _get_header(mail, "X-Status")
-        or bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & MOZILLA_EXPUNGED)
+        or bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & _MOZILLA_EXPUNGED)
     )
 
 
@@ -501,7 +501,7 @@ def _get_header(mail: Mail, key: str) -> str:
 
 def _decode_field(value: str) -> str:
     """Unfold and decode a header, leaving invalid encoded words as they are."""
-    value = " ".join(value[:MAX_FIELD_LENGTH].split())
+    value = " ".join(value[:_MAX_FIELD_LENGTH].split())
     try:
         return str(make_header(decode_header(value)))
     except (ValueError, LookupError, HeaderParseError):

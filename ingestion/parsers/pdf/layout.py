@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ingestion.parsers.pdf.runs import Row, RuledLine, WordGroup
 
-CELL_SEPARATOR = " | "
+_CELL_SEPARATOR = " | "
 _TOLERANCE = 2.0  # Points by which line ends may miss each other.
 
 _GUTTER = 0.8  # Minimum gap between columns, in font sizes.
@@ -94,7 +94,7 @@ def _reaches(line: tuple[float, float, float], across: float) -> bool:
 def _build_table_row(row: list[_Box], boxes: dict[_Box, list[WordGroup]]) -> list[Row]:
     cells = [" ".join(group.text for group in boxes[box]) for box in row]
     first = max((boxes[box][0] for box in row), key=lambda group: group.y)
-    return [(WordGroup(join_cells(cells), row[0].left, row[-1].right, first.y, first.size, alone=True),)]
+    return [(WordGroup(_join_cells(cells), row[0].left, row[-1].right, first.y, first.size, alone=True),)]
 
 
 def _unwrap_frame(groups: list[WordGroup]) -> list[Row]:
@@ -119,11 +119,11 @@ def _merge_rows(text_rows: list[Row], table_rows: list[Row]) -> list[Row]:
     return merged
 
 
-def join_cells(cells: list[str]) -> str:
+def _join_cells(cells: list[str]) -> str:
     """Join non-empty cells as "Name: Ana | Berlin". A cell that ends in a colon labels the next."""
     text = ""
     for cell in filter(None, cells):
-        text += ("" if not text else " " if text.endswith(":") else CELL_SEPARATOR) + cell
+        text += ("" if not text else " " if text.endswith(":") else _CELL_SEPARATOR) + cell
     return text
 
 
@@ -255,7 +255,7 @@ def _split_labelled_rows(grid: Sequence[Sequence[Row]], depth: int) -> Iterator[
     for is_shared, group in groupby(grid, lambda cells: sum(map(bool, cells)) > 1):
         if is_shared:
             yield TableRows(
-                tuple(join_cells([_join_row(cell).text if cell else "" for cell in cells]) for cells in group)
+                tuple(_join_cells([_join_row(cell).text if cell else "" for cell in cells]) for cells in group)
             )
         else:
             yield from find_blocks([next(filter(None, cells)) for cells in group], depth + 1)
@@ -321,4 +321,4 @@ def _render_table(grid: Sequence[Sequence[Row]]) -> list[str]:
         else:
             rows.append(texts)
         last = y
-    return [join_cells(texts) for texts in rows]
+    return [_join_cells(texts) for texts in rows]

@@ -195,7 +195,7 @@ class TaskPlan(NamedTuple):
     unused: list[str]
 
 
-def read_period(text: str, request: ParseRequest) -> Period | None:
+def _read_period(text: str, request: ParseRequest) -> Period | None:
     """Return the days that a text such as "over the next six weeks" or "by 5 March" names, or None."""
     window = find_window("", text, request.today)
     if window.last is None or window.last < request.today:
@@ -203,7 +203,7 @@ def read_period(text: str, request: ParseRequest) -> Period | None:
     return make_period(window.first or min(window.last, request.today + timedelta(days=1)), window.last)
 
 
-def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | None:
+def _read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | None:
     """Read the sentences of a question, or return None if they do not have the form."""
     heading, _, listed = "".join(sentences[:1]).partition(":")
     unused = sentences[1:]
@@ -223,8 +223,8 @@ def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | No
         tasks.append(task)
         unused += unread
     has_rules = any(task.after or task.not_same_person or task.due for task in tasks)
-    dated = read_period(heading, request)
-    period = dated or read_period(heading.replace(" over ", " over the next "), request)
+    dated = _read_period(heading, request)
+    period = dated or _read_period(heading.replace(" over ", " over the next "), request)
     if is_plain_split and not has_rules and period == dated:
         return None  # The general parser also reads shifts and other issues.
     if not (period or is_plain_split) and heading.split()[1:]:
@@ -237,7 +237,7 @@ def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, 
     after, apart, people, unread = list[str](), list[str](), list[str](), list[str]()
     for fact in item.facts:
         words, minutes = fact.casefold(), parse_minutes(fact)
-        deadline = read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
+        deadline = _read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
         named = [request.find_participant(name) for name in split(" or ", fact)]
         if words.startswith(_AFTER):
             after.append(parse_item(fact[len(_AFTER) :]).label)
@@ -281,7 +281,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         return make_proposal_question(intent, request, "rules")
     reader = RuleReader(request)
     sentences = [rest for sentence in split_sentences(request.question) if (rest := reader.take_rules(sentence))]
-    plan = read_task_plan(sentences, request)
+    plan = _read_task_plan(sentences, request)
     if plan and not request.issues:
         return ParsedQuestion(
             issues=number_duplicates(plan.tasks),
@@ -429,7 +429,7 @@ class _IssueBuilder:
         """Return the days that the question names, if it only shares out hours of work that have no fixed time."""
         if all(isinstance(each, AssignmentIssue) and each.hours and not each.is_fixed for each in issues):
             after_hours = [topic.name.partition(")")[2] for topic in self._outline.topics if topic.kind == "task"]
-            return read_period(", ".join([self._context, *after_hours]), self._request)
+            return _read_period(", ".join([self._context, *after_hours]), self._request)
         return None
 
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:

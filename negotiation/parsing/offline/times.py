@@ -62,7 +62,7 @@ _CADENCE = re.compile(
     rf"|(?:for )?(?P<count>{COUNT}) (?:times|sessions)(?! (?:a|per) ))\b",
     re.IGNORECASE,
 )
-LENGTH = re.compile(rf"\bfor (?:the next )?({COUNT}) (week|month)s?\b", re.IGNORECASE)
+_LENGTH = re.compile(rf"\bfor (?:the next )?({COUNT}) (week|month)s?\b", re.IGNORECASE)
 _POSITION = re.compile(rf"\b{join_patterns(_ORDINALS)} {WEEKDAY}s?\b(?! (?:of|in)\b)", re.IGNORECASE)
 
 
@@ -80,7 +80,7 @@ class Cadence(NamedTuple):
         return bool(self.frequency or self.times)
 
 
-def read_cadence(text: str) -> Cadence:
+def _read_cadence(text: str) -> Cadence:
     """Read "fortnightly", "every 3 weeks", "8 times" and "for 6 weeks". Of two values, the later one holds."""
     cadence = Cadence()
     for match in _CADENCE.finditer(text.lower()):
@@ -92,24 +92,24 @@ def read_cadence(text: str) -> Cadence:
         else:
             interval = parse_count(match["step"] or "1") or 2
             cadence = cadence._replace(frequency=_FREQUENCIES[match["unit"]], interval=interval)
-    if length := LENGTH.search(text.lower()):
+    if length := _LENGTH.search(text.lower()):
         unit = relativedelta(weeks=1) if length[2] == "week" else relativedelta(months=1)
         cadence = cadence._replace(length=unit * (parse_count(length[1]) or 1))
     return cadence
 
 
-def remove_cadence(text: str) -> str:
+def _remove_cadence(text: str) -> str:
     """Remove frequencies and counts. A length stays, because it may be that of a stay."""
     return _CADENCE.sub(" ", text)
 
 
 def complete_positions(question: str) -> str:
     """Rewrite "first Monday" as "first Monday of the month" in a question about a monthly meeting."""
-    is_monthly = read_cadence(question).frequency == "MONTHLY"
+    is_monthly = _read_cadence(question).frequency == "MONTHLY"
     return _POSITION.sub(r"\g<0> of the month", question) if is_monthly else question
 
 
-def apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> Recurrence:
+def _apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> Recurrence:
     """Return the dated series. Raises ValueError if the cadence does not fit the days, as in "monthly on Mondays"."""
     rule = recurrence.rrule
     if cadence.frequency not in rule and cadence[:2] != ("DAILY", 1):
@@ -131,7 +131,7 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
     Args:
         minutes: The duration to assume if the text states none. Defaults to `DEFAULT_MINUTES`.
     """
-    text = _unbracket(remove_cadence(remove_zones(text))).replace(" ,", ",")
+    text = _unbracket(_remove_cadence(remove_zones(text))).replace(" ,", ",")
     text = _BOUND_AFTER_CLOCK.sub(r"\1,", text)
     clauses = split("[,;]", _HALF_DAY.sub(lambda x: x[1] + ("morning" if x[2] in "aA" else "afternoon"), text))
     kept = ", ".join(clause for clause in clauses if not search(_NOT_ATTENDED, clause))
@@ -157,7 +157,7 @@ def _close_hours(hours: Hours, text: str, length: int) -> Hours:
 
 def is_qualifier(text: str, today: date) -> bool:
     """Whether the text only adds a zone, a length, a frequency or a first or last day to some time."""
-    pattern = read_time(f"12:00, {LENGTH.sub(' ', text)}", today)
+    pattern = read_time(f"12:00, {_LENGTH.sub(' ', text)}", today)
     is_bound = all(days.first == date.min or days.last == date.max for days in pattern.dates) or search(
         "^(?:starting|from) ", text
     )
@@ -210,7 +210,7 @@ def _share_period(labels: Sequence[str], today: date) -> Iterator[tuple[DateRang
         yield (DateRange(first, last),)
 
 
-def has_skipped_time(text: str, today: date) -> bool:
+def _has_skipped_time(text: str, today: date) -> bool:
     """Whether `read_time` skips a clause that names a time, such as "but not this week"."""
     skipped = (remove(_NOT_ATTENDED, x) for x in split("[,;]", _unbracket(text)) if search(_NOT_ATTENDED, x))
     return any((pattern := read_time(clause, today)).has_days or pattern.hours for clause in skipped)
@@ -274,11 +274,11 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
     hours = _read_hours(f"{name}, {context}", today)
     weekdays = frozenset[int]() if first == last else pattern.weekdays
     span = (max(hours[0][0], min(8 * 60, hours[0][1] - 60)), hours[-1][1]) if hours else None
-    if (cadence := read_cadence(context)).frequency == "WEEKLY":
+    if (cadence := _read_cadence(context)).frequency == "WEEKLY":
         first, until = _find_bounds(context, today)
         first = max(first, today + timedelta(days=1))
         with suppress(ValueError):
-            series = apply_cadence(Recurrence(rrule="FREQ=WEEKLY", last_day=until), cadence, first)
+            series = _apply_cadence(Recurrence(rrule="FREQ=WEEKLY", last_day=until), cadence, first)
             window = TimeWindow(first, series.last_day, rrule=series.rrule)
     return window._replace(weekdays=weekdays, hours=span, minutes=parse_minutes(context), days=_count_days(context))
 
@@ -384,7 +384,7 @@ def _place_item(pattern: TimePattern, text: str, context: str, request: ParseReq
 
 
 def _count_days(text: str) -> int:
-    length = search(DAYS, remove_cadence(text))
+    length = search(DAYS, _remove_cadence(text))
     return (parse_count(length[1].lower()) or 1) if length else 1
 
 
@@ -406,7 +406,7 @@ def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interv
 
 def _place_series(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> Recurrence | None:
     """A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call."""
-    cadence, tomorrow = read_cadence(f"{context}, {text}"), request.today + timedelta(days=1)
+    cadence, tomorrow = _read_cadence(f"{context}, {text}"), request.today + timedelta(days=1)
     if not pattern.has_days and (shared := read_time(context, request.today)).weekdays:
         pattern = shared._replace(hours=pattern.hours)
     is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or search(
@@ -416,7 +416,7 @@ def _place_series(pattern: TimePattern, text: str, context: str, request: ParseR
         return None
     rule = pattern.rrule
     if pattern.dates and pattern.dates[0].first == pattern.dates[0].last:
-        if not (read_cadence(text).repeats or is_plural or cadence.times or cadence.length):
+        if not (_read_cadence(text).repeats or is_plural or cadence.times or cadence.length):
             return None
         rule = rule if pattern.weekdays else f"FREQ={cadence.frequency}"
     elif not (pattern.weekdays or cadence.frequency):
@@ -425,14 +425,14 @@ def _place_series(pattern: TimePattern, text: str, context: str, request: ParseR
     start, end = (to_time(pattern.hours[0][0]), to_time(pattern.hours[-1][1])) if pattern.hours else (None, None)
     try:
         days = Recurrence(rrule=rule, first_day=max(first, tomorrow), last_day=last, start_time=start, end_time=end)
-        return apply_cadence(days, cadence, tomorrow)
+        return _apply_cadence(days, cadence, tomorrow)
     except ValueError:
         return None
 
 
 def _find_bounds(text: str, today: date) -> tuple[date, date | None]:
     """Return the first and last day of a series. A single day is its first."""
-    text = re.sub(r"(?i)\bstarting(?: in| on| from)?\b", "from", LENGTH.sub(" ", text))
+    text = re.sub(r"(?i)\bstarting(?: in| on| from)?\b", "from", _LENGTH.sub(" ", text))
     dates = [days for clause in split("[,;]", _unbracket(text)) for days in read_time(clause, today).dates]
     first = max((days.first for days in dates), default=today)
     return first, min((days.last for days in dates if days.first != days.last != date.max), default=None)
@@ -460,7 +460,7 @@ def find_unread_times(options: Sequence[Candidate], context: Sequence[str], requ
 
 
 def _is_partly_read(option: Candidate, today: date) -> bool:
-    pattern = read_time(LENGTH.sub(" ", option.label) if option.series else option.label, today)
+    pattern = read_time(_LENGTH.sub(" ", option.label) if option.series else option.label, today)
     lost_date = search(DATE, option.label) and not pattern.dates  # 30 February
     minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
     lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
@@ -468,21 +468,21 @@ def _is_partly_read(option: Candidate, today: date) -> bool:
     is_in_clock_change = option.start and not datetime_exists(option.start)
     if pattern.rest or lost_date or lost_hours or is_midnight or is_in_clock_change:
         return True
-    if has_skipped_time(option.description, today):
+    if _has_skipped_time(option.description, today):
         return True
     if option.series:
         return not all(is_qualifier(fact, today) for fact in option.facts)
-    return read_cadence(option.description).repeats or bool(
+    return _read_cadence(option.description).repeats or bool(
         search(_QUANTITY, read_time(option.description, today).rest)
     )
 
 
 def _says_more(text: str, options: Sequence[Candidate], today: date) -> bool:
     if options and all(each.series for each in options):
-        rest = read_time(LENGTH.sub(" ", text), today).rest
+        rest = read_time(_LENGTH.sub(" ", text), today).rest
         return bool(search(rf"{_QUANTITY}|\b(?:{COUNT}|{_BOUND})\b(?![:-])", rest))
     rest = read_time(text if any(map(_has_hours, options)) else remove(DAYS, text), today).rest
-    return read_cadence(text).repeats or bool(options and search(_QUANTITY, rest))
+    return _read_cadence(text).repeats or bool(options and search(_QUANTITY, rest))
 
 
 def _has_hours(option: Candidate) -> bool:
