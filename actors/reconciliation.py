@@ -111,10 +111,7 @@ class ProjectionAuditor:
 
         def account_for(events: Sequence[StoredEvent], due: bool) -> None:
             for memory in build_memories(person, events):
-                id, is_unexpired = (
-                    memory.derive_id(person),
-                    memory.expires_at > self.clock.now(),
-                )
+                id, is_unexpired = memory.derive_id(person), memory.expires_at > self.clock.now()
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
             for fact in build_personal_facts(person, name, events):
                 graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)

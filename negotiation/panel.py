@@ -144,14 +144,10 @@ class RoundContext:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
         context = history.get_context(history.current)
-        if (
-            self.project is not None
-            and (context.rules or context.precedents)
-            and not history.get_config().proposal.plan
-        ):
-            await self._write(
-                await self.project.reader.judge_new_options(history.merge_candidates(history.current, draft))
-            )
+        if self.project is None or history.get_config().proposal.plan or not (context.rules or context.precedents):
+            return
+        proposal = history.merge_candidates(history.current, draft)
+        await self._write(await self.project.reader.judge_new_options(proposal))
 
     async def advise_on_plan(self, count: Count) -> None:
         """Journal an LLM's changes and additions to a plan, unless it has written them since the last ballot."""

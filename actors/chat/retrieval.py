@@ -124,9 +124,8 @@ class Retrieval:
         async with self._indexing:
             if self._namespace is None:
                 uid, memory_store = self._principal.uid, self._dependencies.memory_store
-                oldest_first = reversed(
-                    await memory_store.list_memories(uid)
-                )  # A file's passages then arrive in order.
+                newest_first = await memory_store.list_memories(uid)
+                oldest_first = reversed(newest_first)  # A file's passages then arrive in order.
                 self._namespace = await asyncio.to_thread(Namespace, uid, memory_store, oldest_first)
             return self._namespace
 

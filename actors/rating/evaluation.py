@@ -230,10 +230,8 @@ def _build_wording(proposal: Proposal, mediated: Option) -> MatchOption:
 def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
     """Unless an LLM has read it, a proposal is worth the mean of its choices."""
     profile, proposal, builder = evaluation.profile, evaluation.proposal, RatingBuilder(evaluation.profile)
-    checks, estimate = (
-        [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)],
-        assessment.estimate,
-    )
+    checks = [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)]
+    estimate = assessment.estimate
     if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
         checks = [each for each in checks if not builder.is_avoidable(each)]
     if profile.person in proposal.optional:

@@ -111,11 +111,9 @@ def _set_price(new: Candidate, issue: ListIssue) -> Candidate:
         (each.price, each.attributes.prices[0]) for each in issue.candidates if each.price and each.attributes.prices
     ]
     for counted, listed in priced:
-        is_alike = listed.per in (None, price.per or listed.per) and listed.currency in (
-            None,
-            price.currency or listed.currency,
-        )
-        if is_alike and listed.amount:
+        has_same_unit = listed.per in (None, price.per or listed.per)
+        has_same_currency = listed.currency in (None, price.currency or listed.currency)
+        if has_same_unit and has_same_currency and listed.amount:
             return new.replace(price=round(counted * float(price.amount / listed.amount), 2))
     return new if priced else new.replace(price=float(price.amount))
 
@@ -136,10 +134,8 @@ def _merge_candidates(
             identity = by_label[by_id[candidate.id].label.casefold()].id
             backers[identity] += 1
             rank_points[identity] += 1000 * (len(own) - place) // len(own)
-    kept = sorted(by_label.values(), key=lambda each: (-backers[each.id], -rank_points[each.id], each.id))[
-        : issue.max_proposed
-    ]
-    return tuple(sorted(kept, key=lambda each: each.id))
+    ranked = sorted(by_label.values(), key=lambda each: (-backers[each.id], -rank_points[each.id], each.id))
+    return tuple(sorted(ranked[: issue.max_proposed], key=lambda each: each.id))
 
 
 def _normalise(issue: ListIssue, proposed: Iterable[Candidate], timezone: str) -> list[Candidate]:

@@ -133,10 +133,8 @@ def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issu
     last = min(window.last or first + _DEFAULT_WINDOW, first + MAX_DURATION)
     first = min(first, last)
     if window.rrule:
-        last, window = (
-            min(last, first + timedelta(days=6)),
-            window._replace(minutes=window.minutes or (None if window.hours else 60)),
-        )
+        last = min(last, first + timedelta(days=6))
+        window = window._replace(minutes=window.minutes or (None if window.hours else 60))
     days = [first + timedelta(days=offset) for offset in range((last - first).days + 1)]
     if not (window.weekdays or window.hours or window.days > 1 or window.rrule or _is_meeting(window)):
         whole = span_days(first, last, request.zone)

@@ -302,7 +302,6 @@ class Backoff:
         """
         if retry_after_s is not None:
             return min(max(retry_after_s, 0.0), self.max_s)
-        delay = min(
-            self.initial_s * self.growth ** min(retry, 64), self.max_s
-        )  # The cap on the exponent avoids overflow.
+        exponent = min(retry, 64)  # avoids an overflow
+        delay = min(self.initial_s * self.growth**exponent, self.max_s)
         return delay * (1 - rng.random() / 2) if rng else delay

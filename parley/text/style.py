@@ -87,10 +87,8 @@ class StyleTally(Value):
         """Count one message, post or passage. A text without sentences gives an empty tally."""
         plain = unicodedata.normalize("NFC", text).replace("’", "'")
         parts = [plain[slice(*span)] for span in find_own_sentences(plain)]
-        greeting, sign_off = (
-            _match_form(style_forms.GREETINGS, [each[:120] for each in parts[:1]]),
-            _find_sign_off(parts),
-        )
+        greeting = _match_form(style_forms.GREETINGS, [each[:120] for each in parts[:1]])
+        sign_off = _find_sign_off(parts)
         has_salutation = bool(greeting) and len(parts) > 1 and len(parts[0].split()) <= _MAX_SALUTATION_WORDS
         counter = _TextCounter()
         for index, sentence in enumerate(parts[: sign_off.place] if sign_off else parts):

@@ -107,9 +107,8 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
         file: Receives the export as a ZIP archive.
     """
     person, profile = await adapters.registry.get_person(uid), await twin.call(TwinMemory.profile)
-    tables = await adapters.postgres.run(
-        partial(export_rows, person.uid)
-    )  # Before the journal, which then covers them.
+    # The tables come before the journal, which then covers them.
+    tables = await adapters.postgres.run(partial(export_rows, person.uid))
     shared, withdrawals = await adapters.postgres.run(partial(export_shared_events, uid))
     withdrawn = await _Withdrawn.load(adapters, withdrawals)
     elsewhere = withdrawn.remove_from(shared)

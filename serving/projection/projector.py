@@ -211,9 +211,8 @@ class Projector:
     async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
         """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
         ballots, is_new = select(new, BallotCounted), bool(select(new, RoomOpened))
-        decided = [each for each in select(new, ResultReached) if each.event.closed_by] or select(
-            new, SupersessionConfirmed
-        )
+        closings = [each for each in select(new, ResultReached) if each.event.closed_by]
+        decided = closings or select(new, SupersessionConfirmed)
         if not (ballots or decided or is_new):
             return
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt])

@@ -101,10 +101,8 @@ def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]
     today = request.now.astimezone(request.zone).date()
     times = parse_times(question, today, request.zone)
     for interval in times.intervals:
-        first, length = (
-            interval.start.astimezone(request.zone).date(),
-            round((interval.end - interval.start) / timedelta(days=1)),
-        )
+        first = interval.start.astimezone(request.zone).date()
+        length = round((interval.end - interval.start) / timedelta(days=1))
         days = [first + timedelta(days=offset) for offset in range(length)] if 1 < length <= _MAX_TIMES else []
         yield from [span_days(day, day, request.zone) for day in days] or [interval]
     for recurrence in times.recurrences:
