@@ -82,8 +82,8 @@ def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
 
 
 @pytest.mark.usefixtures("shell")
-def test_readme_example_prints_what_it_shows() -> None:
-    for shown, printed in follow("README.md"):
+def test_the_command_line_example_prints_what_it_shows() -> None:
+    for shown, printed in follow("docs/how-to/decide.md"):
         assert printed == shown
 
 
@@ -156,6 +156,8 @@ def test_setup_commands_and_settings_exist(line: str) -> None:
     match shlex.split(line):
         case ["make", target]:
             assert f"\n{target}:" in (REPOSITORY / "Makefile").read_text()
+        case ["source", ".venv/bin/activate"]:
+            pass  # `make` creates it
         case ["export", assignment]:
             assert f"# {assignment.partition('=')[0]}=" in (REPOSITORY / ".env.example").read_text()
         case ["parley", *arguments]:
@@ -164,7 +166,7 @@ def test_setup_commands_and_settings_exist(line: str) -> None:
             pytest.fail("Add a check for this kind of command.")
 
 
-@pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md"])
+@pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md", "CHANGELOG.md"])
 def test_relative_links_resolve(page: str) -> None:
     targets = re.findall(r"\]\((?!https?:)([^)#]+)", (REPOSITORY / page).read_text())
     assert targets
