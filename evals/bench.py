@@ -2,6 +2,8 @@
 
 import json
 import platform
+import sys
+import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from importlib.metadata import PackageNotFoundError, version
@@ -39,6 +41,11 @@ def compute_ratio(numerator: float, denominator: float) -> float | None:
     if denominator == 0:
         return 1.0 if numerator == 0 else None
     return numerator / denominator
+
+
+def print_progress(text: str) -> None:
+    """Print a line with the time of day to stderr."""
+    print(time.strftime("%H:%M:%S"), text, file=sys.stderr, flush=True)
 
 
 def collect_versions() -> dict[str, str]:

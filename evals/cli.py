@@ -10,11 +10,10 @@ import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import redirect_stdout
 from dataclasses import dataclass, field
-from functools import partial
 from pathlib import Path
 from typing import Annotated, Any, Literal, TextIO
 
-from typer import Argument, BadParameter, Exit, Option, Typer
+from typer import BadParameter, Exit, Option, Typer
 
 from evals.bench import Bench, collect_versions, write_json
 from scenarios.reporting import Figures, Progress, print_table
@@ -38,10 +37,7 @@ WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.
 SlowModel = Annotated[bool, Option("--slow-model", help="Run the cases at once, with long timeouts.")]
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
-Plots = Annotated[Path, Option(help="Folder for the charts.")]
-Baseline = Annotated[Path | None, Option(exists=True, resolve_path=True, help="A checkout to compare with.")]
 Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
-_PLOTS = Path("out/bench")
 
 
 def _print_with_baselines(title: str, result: _Result, stream: TextIO) -> None:
@@ -115,14 +111,11 @@ def understanding(
     world: Annotated[list[str] | None, Option(help="Run only this world, from either split. Repeatable.")] = None,
     misses: Annotated[Path | None, Option(help="Write the dev split's errors to this file.")] = None,
     with_model: WithModel = False,
-    ceilings: Annotated[bool, Option("--ceilings", help="Only check that the evidence reaches the LLM.")] = False,
     slow_model: SlowModel = False,
 ) -> Benchmark:
     """Score profiles, answers and decisions end to end, starting from people's files."""
     from evals.understanding import runner
 
-    if with_model and ceilings:
-        raise BadParameter("--with-model and --ceilings cannot be combined.")
     return Benchmark(
         runner.run,
         data or runner.WORLDS,
@@ -132,7 +125,6 @@ def understanding(
             "world": world,
             "misses": misses,
             "with_model": with_model,
-            "ceilings": ceilings,
             "slow_model": slow_model,
         },
     )
@@ -156,52 +148,6 @@ def constraints(
         real_people.print_results,
         {"split": split, "with_model": with_model, "concurrency": concurrency, "details": details},
     )
-
-
-@register
-def preferences(data: OwnData = None, split: Split = "dev") -> Benchmark:
-    """Score offline preference extraction on labelled texts."""
-    from evals.preferences import scoring
-
-    return Benchmark(scoring.run, data or scoring.LABELS, _omit_baselines(scoring.print_figures), {"split": split})
-
-
-@register
-def questions(data: OwnData = None, split: Split = "dev", with_model: WithModel = False) -> Benchmark:
-    """Score how questions are parsed into issues and options."""
-    from evals.questions import scoring
-    from evals.understanding import runner
-
-    return Benchmark(
-        scoring.run,
-        data or scoring.QUESTIONS,
-        _omit_baselines(runner.print_figures),
-        {"split": split, "with_model": with_model},
-    )
-
-
-@register
-def chat(
-    data: Annotated[Path | None, Option(help="A conversation file. Default: the bundled one.")] = None,
-    with_model: WithModel = False,
-) -> Benchmark:
-    """Play a conversation with a twin, and print its replies for grading."""
-    from evals.chat import runner
-
-    return Benchmark(runner.run, data or runner.HELEN, options={"with_model": with_model})
-
-
-@register
-def decision_log(
-    split: Split = "dev",
-    decisions: Annotated[int, Option(min=0, help="Add routine decisions up to this number.")] = 200,
-    messages: Annotated[int, Option(min=0, help="Messages in the project's conversation.")] = 5_000,
-) -> Benchmark:
-    """Ask a twin what a large project has decided, and what held earlier."""
-    from evals.decision_log import runner
-
-    options = {"split": split, "decisions": decisions, "messages": messages}
-    return Benchmark(runner.run, runner.DATA, _omit_baselines(runner.print_figures), options)
 
 
 @register
@@ -246,24 +192,22 @@ def real_people(
 
 @register
 def opinions(
-    data: Annotated[Path, Option(help="A folder with the folders opinions and polis_votes.")] = Path(),
+    data: Annotated[Path, Option(help="A folder with the folders opinions and polis_votes.")],
     split: Split = "dev",
     only: Parts = None,
-    group: Annotated[Path | None, Option(help="The YAML file of the everyday part. Default: the bundled one.")] = None,
     with_model: WithModel = False,
     concurrency: Concurrency = 6,
     details: Details = None,
 ) -> Benchmark:
     """Compare twins' ratings and confidence with real people's, and measure what rooms ask.
 
-    The parts are words, ratings, rooms and everyday, which needs no --data.
+    The parts are words, ratings and rooms.
     """
     from evals.opinions import runner
 
     options = {
         "split": split,
         "only": select_choices(only, runner.PARTS),
-        "group": group,
         "with_model": with_model,
         "concurrency": concurrency,
         "details": details,
@@ -274,7 +218,6 @@ def opinions(
 @register
 def locomo(
     data: Data,
-    plots: Plots = _PLOTS,
     answers: Annotated[int, Option(help="Answerable and unanswerable questions per conversation.")] = 20,
 ) -> Benchmark:
     """Score retrieval from long conversations (LoCoMo)."""
@@ -285,13 +228,13 @@ def locomo(
         locomo.run,
         data,
         faithfulness_report.print_results,
-        {"plots": plots, "answers": answers},
+        {"answers": answers},
         faithfulness_report.is_below_cosine,
     )
 
 
 @register
-def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+def prefeval(data: Data) -> Benchmark:
     """Score the recall of stated preferences (PrefEval)."""
     from evals.faithfulness import prefeval
     from evals.faithfulness import report as faithfulness_report
@@ -300,39 +243,8 @@ def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
         prefeval.run_recall,
         data,
         faithfulness_report.print_results,
-        {"plots": plots},
-        faithfulness_report.is_below_cosine,
+        has_failed=faithfulness_report.is_below_cosine,
     )
-
-
-@register
-def task_plans() -> Benchmark:
-    """Compare task plans with brute force, and measure the solver on 60 tasks for 12 people."""
-    from evals import task_plans
-
-    return Benchmark(task_plans.run, print_result=_omit_baselines(task_plans.print_results))
-
-
-@register
-def formats(
-    data: Data, speech_model: Annotated[str, Option(help="The Whisper model for recordings.")] = "openai/whisper-small"
-) -> Benchmark:
-    """Read labelled sample files, and check their text and authors."""
-    from evals import formats
-
-    return Benchmark(formats.run, data, _omit_baselines(formats.print_results), {"speech_model": speech_model})
-
-
-@register
-def attribution(
-    folder: Annotated[Path, Argument(help="Conversations, each with a FILE.truth.json beside it.")],
-    only: Annotated[str, Option(help="Read only the files whose format or path contains this.")] = "",
-    errors: Annotated[bool, Option("--errors", help="List each message that is not right on stderr.")] = False,
-) -> Benchmark:
-    """Count the messages that are imported under the right speaker, the wrong one or none."""
-    from evals.attribution import runner
-
-    return Benchmark(runner.run, folder, _omit_baselines(runner.print_results), {"only": only, "errors": errors})
 
 
 @register
@@ -367,29 +279,6 @@ def disputes(
 
 
 @register
-def plans(
-    judge: Annotated[str, Option(help="The model that grades the reviews. Choose another than the one that writes.")],
-    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
-    details: Annotated[Path | None, Option(help="Append the reviews and grades to this file, as JSON lines.")] = None,
-    slow_model: SlowModel = False,
-) -> Benchmark:
-    """Measure how many planted conflicts the review of a long plan finds. It needs an LLM."""
-    from evals.negotiation import scoring
-    from evals.negotiation.plans import runner
-
-    options = {"judge": judge, "split": split, "details": details, "slow_model": slow_model}
-    return Benchmark(runner.run, print_result=scoring.print_results, options=options)
-
-
-@register
-def manipulation() -> Benchmark:
-    """Measure what a participant gains by lying."""
-    from evals.negotiation import manipulation, scoring
-
-    return Benchmark(manipulation.run, print_result=scoring.print_results)
-
-
-@register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
     from evals.negotiation.attacks import campaign
@@ -399,26 +288,14 @@ def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
 
 @register
 def scale(
-    only: Annotated[
-        list[str] | None,
-        Option(metavar="PART", help="Run only chat, import, rooms, studies, tokens, locomo or retrieval."),
-    ] = None,
-    baseline: Baseline = None,
-    data: Annotated[Path | None, Option(exists=True, help="LoCoMo's folder. Without it, locomo is skipped.")] = None,
-    messages: Annotated[int, Option(min=200, help="Messages in the chat export.")] = 50_000,
-    twins: Annotated[int, Option(min=24, max=200, help="Participants in the largest room.")] = 200,
+    only: Parts = None,
     memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
 ) -> Benchmark:
-    """Measure long imports, chat, rooms, simulations and retrieval."""
+    """Measure retrieval beside plain Mem0. The parts are chat, under load, and retrieval, in large stores."""
     from evals.scale import runner
-    from evals.scale.report import print_comparison
 
-    if only and "locomo" in only and not data:
-        raise BadParameter("The locomo part needs --data.")
-    parts = [part for part in select_choices(only, runner.PARTS) if data or part != "locomo"]
-    sizes = {"messages": messages, "twins": twins, "memories": memories}
-    options = {"only": parts, "baseline": baseline, **sizes}
-    return Benchmark(runner.run, data or Path(), partial(print_comparison, sizes), options, runner.has_failed)
+    options = {"only": select_choices(only, runner.PARTS), "memories": memories}
+    return Benchmark(runner.run, print_result=_omit_baselines(runner.print_figures), options=options)
 
 
 @register
@@ -427,7 +304,6 @@ def growth(
     only: Annotated[
         list[str] | None, Option(metavar="NAME", help="Run only this tour, or that of this operation. Repeatable.")
     ] = None,
-    baseline: Baseline = None,
     rooms: Annotated[int, Option(min=0, help="Rooms of the aged project.")] = 1_000,
     messages: Annotated[int, Option(min=0, help="Messages in its conversation.")] = 20_000,
     memories: Annotated[int, Option(min=0, help="Chat messages that one member has imported.")] = 50_000,
@@ -438,39 +314,15 @@ def growth(
 ) -> Benchmark:
     """Measure every operation with its background work, in a fresh project and in an aged one.
 
-    With a baseline, the default is the tour `everyday`. Erasures are measured without the purge of the stores' files.
+    Erasures are measured without the purge of the stores' files.
     """
     from evals.growth import runner
     from evals.growth.report import print_growth
-    from evals.scale.runner import has_failed
 
-    if baseline and stepped:
-        raise BadParameter("A baseline cannot be stepped.")
-    options = {"only": only or (["everyday"] if baseline else []), "baseline": baseline, "repeats": repeats}
+    options = {"only": only or [], "repeats": repeats}
     sizes = {"rooms": rooms, "messages": messages, "memories": memories}
     flags = {"twice": twice, "stepped": stepped, "statements": statements}
-    return Benchmark(runner.run, Path(), print_growth, options | sizes | flags, has_failed)
-
-
-@register
-def llm_service(
-    baseline: Baseline = None,
-    only: Parts = None,
-    rooms: Annotated[int, Option(min=1, help="Number of rooms of eight.")] = 20,
-    at_once: Annotated[int, Option(min=1, help="How many of them are open at once.")] = 4,
-    ray: Annotated[bool, Option(help="Without Ray, each server runs in one process.")] = True,
-) -> Benchmark:
-    """Measure tokens, time and failures against a scripted endpoint that is as slow as a hosted LLM.
-
-    The parts are ballot, chat, import and rooms. A call takes 2 s, plus 1 s for 50 output tokens. In rooms, it takes
-    up to 20 s at random, 2 % of requests fail, and the limit is 30,000 tokens a minute.
-    """
-    from evals.llm_service import runner
-    from evals.llm_service.report import print_ratios
-
-    parts = select_choices(only, runner.PARTS)
-    options = {"baseline": baseline, "only": parts, "rooms": rooms, "at_once": at_once, "ray": ray}
-    return Benchmark(runner.run, print_result=partial(print_ratios, rooms), options=options)
+    return Benchmark(runner.run, Path(), print_growth, options | sizes | flags, runner.has_failed)
 
 
 @app.command()
@@ -497,20 +349,9 @@ def my_model(
 
 
 @register
-def footprint(
-    baseline: Annotated[Path | None, Option(help="Another checkout to compare with.")] = None,
-    scripted_llm: Annotated[bool, Option(help="Measure only the first answer, from a scripted LLM.")] = False,
-) -> Benchmark:
+def footprint() -> Benchmark:
     """Measure a default server's start-up time, memory and idle CPU. --limit sets the rounds (3)."""
     from evals.footprint import run
-
-    return Benchmark(partial(run, baseline, with_llm=scripted_llm))
-
-
-@register
-def hosting() -> Benchmark:
-    """Compare the cost of twins in a shared host with that of one Ray actor for each."""
-    from evals.hosting import run
 
     return Benchmark(run)
 

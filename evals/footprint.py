@@ -1,6 +1,6 @@
 """Measures what a default server costs on this machine: the wait for the README's commands, memory and idle CPU.
 
-Each checkout is driven through its own command line, so any two versions can be compared. Needs Linux.
+It needs Linux.
 """
 
 import os
@@ -15,8 +15,6 @@ from statistics import median
 import psutil
 
 from evals.bench import Bench
-from evals.llm_service.endpoint import ScriptedService
-from evals.temporary_server import Installation
 from parley.settings import REPOSITORY
 from parley.system.processes import ProcessId, list_process_tree
 from scenarios.reporting import Figures, Progress
@@ -31,23 +29,23 @@ type _Footprint = dict[str, Figures]
 
 
 class _Installation:
-    """A checkout with default settings, whose state is kept in an empty folder."""
+    """Parley with default settings, whose state is kept in an empty folder."""
 
-    def __init__(self, checkout: Path, folder: Path, llm: dict[str, str]) -> None:
-        self.folder, self._python = folder, Installation.from_checkout(checkout).python
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
         inherited = {name: os.environ[name] for name in _INHERITED if name in os.environ}  # noqa: TID251
         own = {
-            "PYTHONPATH": str(checkout),
+            "PYTHONPATH": str(REPOSITORY),
             "PARLEY_STATE": str(folder / "state"),
             "PARLEY_SERVE__PORT": "0",
             "PARLEY_ENV_FILE": "",
         }
-        self._environment = inherited | own | llm
+        self._environment = inherited | own
 
     def run(self, *arguments: str) -> float:
         """Run a `parley` command, and return the seconds that it took."""
         started = time.monotonic()
-        command = [self._python, "-m", "serving", *arguments]
+        command = [sys.executable, "-m", "serving", *arguments]
         subprocess.run(
             command, cwd=self.folder, env=self._environment, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True
         )
@@ -96,18 +94,12 @@ def _run_example(parley: _Installation) -> _Footprint:
     return {"first answer": first_answer, "later": later}
 
 
-def _ask_llm(parley: _Installation) -> _Footprint:
-    start_s, answer_s = parley.run("people", "add", "ana"), parley.run("chat", "ana", "Hello!")
-    return {"first answer": {"start_seconds": start_s, "seconds": start_s + answer_s, "MB": parley.measure_memory_mb()}}
-
-
-def _measure(checkout: Path, *, with_llm: bool) -> _Footprint:
-    llm = ScriptedService(lambda _: ("answer", "Hello. [chat] [no statement]"))
-    with tempfile.TemporaryDirectory() as folder, llm:
+def _measure() -> _Footprint:
+    with tempfile.TemporaryDirectory() as folder:
         Path(folder).chmod(0o711)  # Under root, Postgres may run as another user.
-        parley = _Installation(checkout.resolve(), Path(folder), llm.environment if with_llm else {})
+        parley = _Installation(Path(folder))
         try:
-            return _ask_llm(parley) if with_llm else _run_example(parley)
+            return _run_example(parley)
         finally:
             parley.run("stop")
 
@@ -119,25 +111,6 @@ def _take_medians(rounds: list[_Footprint]) -> _Footprint:
     }
 
 
-def _divide(ours: Figures, theirs: Figures) -> Figures:
-    return {name: (ours[name] or 0) / value if value else None for name, value in theirs.items()}
-
-
-def run(
-    baseline: Path | None, bench: Bench, progress: Progress, *, with_llm: bool = False
-) -> tuple[_Footprint, dict[str, _Footprint]]:
-    """Return this checkout's medians and, with a `baseline` checkout, its medians and the ratios.
-
-    The checkouts take turns, so that a change in the machine's load affects both.
-    `with_llm` measures only the first answer, from a scripted endpoint without delay.
-    """
-    our_rounds, their_rounds = [], []
-    for _ in range(bench.limit or _ROUNDS):
-        our_rounds.append(_measure(REPOSITORY, with_llm=with_llm))
-        if baseline:
-            their_rounds.append(_measure(baseline, with_llm=with_llm))
-    ours = _take_medians(our_rounds)
-    if baseline is None:
-        return ours, {}
-    theirs = _take_medians(their_rounds)
-    return ours, {"baseline": theirs, "ratio": {stage: _divide(ours[stage], theirs[stage]) for stage in ours}}
+def run(bench: Bench, _: Progress) -> tuple[_Footprint, dict[str, _Footprint]]:
+    """Return the medians of several rounds. There are no baselines."""
+    return _take_medians([_measure() for _ in range(bench.limit or _ROUNDS)]), {}

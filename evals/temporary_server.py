@@ -11,7 +11,7 @@ from collections.abc import Callable, Generator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Self
+from typing import Any
 
 import httpx
 
@@ -31,25 +31,6 @@ _NOT_INHERITED = (
 )
 
 
-@dataclass(frozen=True)
-class Installation:
-    """A version of Parley that can be started. By default, it is the running one.
-
-    Attributes:
-        folder: Its source folder.
-        python: The interpreter that has its dependencies.
-    """
-
-    folder: Path = REPOSITORY
-    python: Path = Path(sys.executable)
-
-    @classmethod
-    def from_checkout(cls, folder: Path) -> Self:
-        """Use the checkout's own virtual environment if it has one, and else the running interpreter."""
-        python = folder / ".venv" / "bin" / "python"
-        return cls(folder, python) if python.exists() else cls(folder)
-
-
 @dataclass
 class TemporaryServer:
     """A server with its own state folder.
@@ -57,7 +38,6 @@ class TemporaryServer:
     Attributes:
         state: Its state folder.
         api: A client for it.
-        installation: The code that it runs.
         environment: Its environment variables.
         pid: The supervisor, from which all its processes except the embedded stores descend.
         url: Base URL of its API.
@@ -65,7 +45,6 @@ class TemporaryServer:
 
     state: Path
     api: Client
-    installation: Installation
     environment: Mapping[str, str]
     pid: int = 0
     url: str = ""
@@ -91,10 +70,10 @@ class TemporaryServer:
         self.start()
 
     def _run_command(self, command: str) -> None:
-        environment = {**self.environment, "PYTHONPATH": str(self.installation.folder)}
+        environment = {**self.environment, "PYTHONPATH": str(REPOSITORY)}
         result = subprocess.run(
-            [self.installation.python, "-m", "serving", command],
-            cwd=self.installation.folder,
+            [sys.executable, "-m", "serving", command],
+            cwd=REPOSITORY,
             env=environment,
             capture_output=True,
             text=True,
@@ -134,11 +113,9 @@ class TemporaryServer:
         Raises:
             ValueError: A file was dead-lettered.
         """
-        path = f"/uploads/{upload}"  # The client would reject the status that an older version gives.
-        wait_until(lambda: self.call("GET", path)["done"], "the upload is ingested", 0.1)
-        for file in self.call("GET", path)["files"]:
-            if file["state"] != "ingested":
-                raise ValueError(f"{file['name']} was dead-lettered: {file['reason']}")
+        for file in self.api.wait_for_upload(upload).files:
+            if file.state != "ingested":
+                raise ValueError(f"{file.name} was dead-lettered: {file.reason}")
 
     def wait_for_projections(self) -> None:
         """Wait until the projections have caught up with the journal."""
@@ -164,7 +141,6 @@ def temporary_server(
     settings: Mapping[str, str] | None = None,
     *,
     with_model: bool = False,
-    installation: Installation | None = None,
     endpoint: Mapping[str, str] | None = None,
     wait_s: float = _TIMEOUT_S,
 ) -> Generator[TemporaryServer]:
@@ -175,7 +151,6 @@ def temporary_server(
     Args:
         settings: Environment variables, without their `PARLEY_` prefix.
         with_model: Use the LLM that this process's environment configures.
-        installation: Another version to run.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
         wait_s: How long the client waits for a response, an import or a room.
     """
@@ -189,7 +164,7 @@ def temporary_server(
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
     with Client(timeouts=Timeouts(request_s=wait_s, wait_s=wait_s, pause_s=0.1)) as api:
-        server = TemporaryServer(state, api, installation or Installation(), environment)
+        server = TemporaryServer(state, api, environment)
         failed = False
         try:
             server.start()

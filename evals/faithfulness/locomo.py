@@ -21,8 +21,7 @@ from typing import Any, NamedTuple
 
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
-from evals.faithfulness.charts import Chart
-from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
+from evals.faithfulness.report import OURS, Result, Rows, split_baselines
 from graph import embedded_falkordb
 from ingestion.entities import EntityExtractor
 from ingestion.entities.chain import SpacyExtractor
@@ -31,13 +30,12 @@ from ingestion.events.mentions import build_mention_events, select_texts
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
-from memory.retrieval.keyword_index import KeywordIndex, extract_terms
+from memory.retrieval.keyword_index import KeywordIndex
 from memory.retrieval.mem0_store import Mem0Store
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
 from parley.journal import select
 from parley.ports import FactGraph, MemoryStore
-from parley.settings import configure_vendors
 from scenarios.reporting import Figures, Progress
 
 _CATEGORIES = {1: "multi-hop", 2: "temporal", 3: "open domain", 4: "single-hop"}  # the fifth cannot be answered
@@ -88,7 +86,6 @@ def run(bench: Bench, progress: Progress) -> Result:
     rows: Rows = {name: _compute_recall(answerable, ranked) for name, ranked in found.items()}
     if abstained:
         rows[OURS]["abstains"] = {f"of {len(each)} {kind}": fmean(each) for kind, each in abstained.items()}
-    save_plot(bench, "locomo", Chart("LoCoMo: evidence recalled", "k", "R@k", build_curves(rows, "evidence R@k")))
     return split_baselines(rows)
 
 
@@ -155,7 +152,6 @@ class _Baselines:
             "cosine": dense,
             "BM25": keyword,
             "cosine + BM25": {key: dense[key] + keyword.get(key, 0) for key in dense},
-            "cosine + sigmoid BM25": _fuse_with_sigmoid(question, cosines, bm25),
         }
         return {name: sorted(each, key=each.__getitem__, reverse=True)[: _DEPTHS[-1]] for name, each in scores.items()}
 
@@ -163,21 +159,6 @@ class _Baselines:
 def _normalise(scores: Mapping[str, float], low: float) -> dict[str, float]:
     spread = max(scores.values(), default=low) - low or 1.0
     return {key: (score - low) / spread for key, score in scores.items()}
-
-
-def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mapping[str, float]) -> dict[str, float]:
-    """Apply Mem0's score fusion to our cosine and BM25.
-
-    This does not measure Mem0, which also extracts facts with an LLM, links entities and has its own keyword search.
-    """
-    configure_vendors()
-    from mem0.utils import scoring  # it reads the environment when imported
-
-    mem0: Any = scoring
-    sigmoid = mem0.get_bm25_params(question, lemmatized=" ".join(extract_terms(question)))
-    pool = [{"id": key, "score": cosines[key]} for key in sorted(cosines, key=cosines.__getitem__)[-60:]]
-    keyword = {key: mem0.normalize_bm25(score, *sigmoid) for key, score in bm25.items()}
-    return {each["id"]: each["score"] for each in mem0.score_and_rank(pool, keyword, {}, 0.1, _DEPTHS[-1])}
 
 
 async def _build_twin(

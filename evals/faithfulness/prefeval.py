@@ -13,8 +13,7 @@ import numpy as np
 
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
-from evals.faithfulness.charts import Chart
-from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
+from evals.faithfulness.report import OURS, Result, Rows, split_baselines
 from memory.retrieval.keyword_index import KeywordIndex
 from scenarios.reporting import Progress
 
@@ -54,7 +53,6 @@ def run_recall(bench: Bench, progress: Progress) -> Result:
     rows: Rows = {
         name: {family: {str(k): fmean(any(each[:k]) for each in hits) for k in _DEPTHS}} for name, hits in found.items()
     }
-    save_plot(bench, "prefeval", Chart("PrefEval: the right preference", "k", "hit@k", build_curves(rows, family)))
     return split_baselines(rows)
 
 

@@ -1,13 +1,8 @@
-"""Tables and plots for the faithfulness benchmarks."""
+"""Tables for the faithfulness benchmarks."""
 
-import sys
 from collections.abc import Mapping
-from importlib.util import find_spec
-from pathlib import Path
 from typing import TextIO
 
-from evals.bench import Bench
-from evals.faithfulness.charts import Chart, write_chart
 from scenarios.reporting import Figures, print_table
 
 type Rows = dict[str, dict[str, Figures]]
@@ -15,28 +10,6 @@ type Rows = dict[str, dict[str, Figures]]
 type Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
 
 OURS = "parley"
-
-
-def save_plot(bench: Bench, name: str, chart: Chart) -> None:
-    """Write `<name>.svg` to the `--plots` folder. A failure is only printed, so the results are kept."""
-    file = Path(bench.options["plots"]) / f"{name}.svg"
-    if find_spec("matplotlib") is None:
-        print(f"{file} is not plotted: that needs `make extras`", file=sys.stderr)
-        return
-    try:
-        write_chart(file, chart)
-        print(f"plotted: {file}", file=sys.stderr)
-    except OSError as cause:
-        print(f"cannot write {file}, give another --plots: {cause}", file=sys.stderr)
-
-
-def build_curves(rows: Rows, family: str) -> dict[str, list[tuple[float, float]]]:
-    """Return (x, y) points by solver, for a family of figures whose names are the x values."""
-    return {
-        solver: [(float(x), y) for x, y in families[family].items() if y is not None]
-        for solver, families in rows.items()
-        if family in families
-    }
 
 
 def split_baselines(rows: Rows) -> Result:

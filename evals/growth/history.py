@@ -12,9 +12,9 @@ from itertools import batched, cycle
 from typing import Any
 from zlib import crc32
 
+from evals.bench import print_progress
+from evals.growth.chat_export import FILE_NAME, OWNER, generate_export
 from evals.growth.team import ANA, PAGE, PEOPLE, PROJECT, Team
-from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
-from evals.scale.load import print_progress
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.messages import compose_message
@@ -52,7 +52,7 @@ def found_project(team: Team, tours: int) -> None:
         team.call("upload", person=ANA, files={"files": (f"day{number}.md", team.prose.make_sentence().encode())})
 
 
-def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once: int, is_baseline: bool) -> None:
+def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once: int) -> None:
     """Add history. Ana, who makes most visits, has the most.
 
     Args:
@@ -60,7 +60,6 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
         messages: Posts in the project's conversation, by all in turn. For every 40, Ana also asks her twin a question.
         memories: Messages in a chat export of five years, which Ana imports.
         at_once: The number of concurrent rooms.
-        is_baseline: The server may have another stored format, so posts go through its API too.
     """
 
     def hold_room(request: dict[str, Any]) -> None:
@@ -74,11 +73,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     team.meter.settle()
     print_progress(f"posting {messages:,} messages")
     posts = zip(cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)], strict=False)
-    if is_baseline:
-        for uid, text in posts:
-            team.send("post_message", by=uid, person=uid, text=text)
-    else:
-        asyncio.run(_append_posts(team.meter.conninfo, posts))
+    asyncio.run(_append_posts(team.meter.conninfo, posts))
     team.meter.settle()
     team.call("withdraw_message", message=team.call("post_message", person=ANA, text="Wrong chat, sorry.")["id"])
     for number in range(messages // _MESSAGES_PER_CHAT_TURN):
@@ -89,7 +84,6 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
         export = generate_export(
             memories, SystemClock().now() - timedelta(days=1), crc32(team.prose.make_word().encode())
         )
-        export = export.replace(RECENT_CONSTRAINT.encode(), b"See you soon.")  # An allergy would change every room.
         team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
     team.meter.settle()
 

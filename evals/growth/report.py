@@ -1,6 +1,6 @@
 """The tables of `evals growth`."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from statistics import median
 from typing import TextIO
 
@@ -10,7 +10,6 @@ from rich.table import Column, Table
 from evals.faithfulness.report import Result
 from evals.growth.meter import Usage
 from evals.growth.tours import SEARCHES, WHOLE_HISTORY
-from scenarios.reporting import Figures
 
 _FIGURES = ("cpu_ms", "statements", "rows", "hits", "loaded", "scanned", "blocks", "graph_queries", "graph_kb")
 _NOTABLE_GROWTH = 5  # calls or rows of one statement
@@ -35,16 +34,10 @@ def print_statements(visit: str, fresh: Usage, aged: Usage) -> None:
 
 
 def print_growth(title: str, result: Result, stream: TextIO) -> None:
-    """Print each visit's figures as "fresh > aged", first for the baseline, if there is one."""
-    console, baseline = Console(file=stream, width=200), result[1].get("baseline", {})
-    if baseline:
-        console.print(_build_table("baseline", baseline, {}))
-    console.print(_build_table(title, result[0], baseline))
-
-
-def _build_table(title: str, visits: Mapping[str, Figures], baseline: Mapping[str, Figures]) -> Table:
+    """Print each visit's figures as "fresh > aged"."""
+    visits = result[0]
     shown = [name for name in _FIGURES if any(each.get(f"aged_{name}") for each in visits.values())]
-    headers = [*shown, "CPU aged/fresh", *(["fresh CPU/baseline"] if baseline else [])]
+    headers = [*shown, "CPU aged/fresh"]
     table = Table("fresh > aged", *(Column(each, justify="right") for each in headers), "", title=title, box=None)
     for visit, figures in visits.items():
         if "failed" in figures:
@@ -52,10 +45,8 @@ def _build_table(title: str, visits: Mapping[str, Figures], baseline: Mapping[st
             continue
         cells = [f"{figures[f'fresh_{name}']:,.0f} > {figures[f'aged_{name}']:,.0f}" for name in shown]
         cells.append(_format_ratio(figures["aged_cpu_ms"], figures["fresh_cpu_ms"]))
-        if baseline:
-            cells.append(_format_ratio(figures["fresh_cpu_ms"], baseline.get(visit, {}).get("fresh_cpu_ms")))
         table.add_row(visit, *cells, "searches" if visit in SEARCHES else WHOLE_HISTORY.get(visit, ""))
-    return table
+    Console(file=stream, width=200).print(table)
 
 
 def _format_ratio(numerator: float | None, denominator: float | None) -> str:

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import httpx
 
-from evals.bench import Bench
+from evals.bench import Bench, print_progress
 from evals.faithfulness.report import Result
 from evals.growth.history import age_project, found_project
 from evals.growth.meter import Meter, Usage, configure_postgres
@@ -21,17 +21,13 @@ from evals.growth.stepped import stepped_server
 from evals.growth.team import PEOPLE, Team
 from evals.growth.tours import TOURS, everyday
 from evals.prose import ProseGenerator
-from evals.scale.load import TIMEOUT_S, print_progress
-from evals.temporary_server import Installation, temporary_server
+from evals.scale.load import TIMEOUT_S, WITHOUT_MAINTENANCE
+from evals.temporary_server import temporary_server
 from scenarios.reporting import Figures, Progress
 
 type Tour = Callable[[Team], None]
 
-_LEAP_DAY = "0 0 29 2 *"
-_SETTINGS = {
-    "NOW": "",
-    "STORES__RECONCILE": _LEAP_DAY,
-    "INGESTION__NIGHTLY": _LEAP_DAY,
+_SETTINGS = WITHOUT_MAINTENANCE | {
     "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
     "SERVE__RATE_LIMIT_SCALE": "1000",
     "CALENDARS__NETWORKS": "127.0.0.0/8",
@@ -52,27 +48,12 @@ END:VCALENDAR
 
 def run(bench: Bench, _: Progress) -> Result:
     """Return the figures by visit, such as `fresh_rows` and `aged_rows`. A tour that fails has `failed: 1`."""
-    baselines = {}
-    if folder := bench.options["baseline"]:
-        baselines["baseline"] = _measure_checkout(Installation.from_checkout(folder), bench)
-    return _measure_checkout(Installation(), bench), baselines
-
-
-def find_tour(name: str) -> Tour:
-    """Return the tour with this name, or the first that visits this operation. Raises ValueError if there is none."""
-    for tour in TOURS:
-        if name == tour.__name__ or re.search(rf'(?<!call\()"{re.escape(name)}[":]', inspect.getsource(tour)):
-            return tour
-    raise ValueError(f"{name!r} is neither a visit nor one of {', '.join(tour.__name__ for tour in TOURS)}.")
-
-
-def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures]:
     options = bench.options
     is_stepped, tours = options["stepped"], list(dict.fromkeys(map(find_tour, options["only"]))) or TOURS
     has_sign_in = tours != [everyday]
     settings = _SETTINGS | ({"AUTH__ISSUER": "local"} if has_sign_in else {})
     with (
-        stepped_server(settings) if is_stepped else _live_server(settings, checkout) as (url, state, meter),
+        stepped_server(settings) if is_stepped else _live_server(settings) as (url, state, meter),
         closing(meter),
         httpx.Client(base_url=url, timeout=TIMEOUT_S) as http,
         _serve_calendar() as site,
@@ -81,7 +62,7 @@ def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures
             http, meter, state if has_sign_in else None, site, ProseGenerator(bench.seed), 1 if is_stepped else 5
         )
         sizes = options["rooms"], options["messages"], options["memories"]
-        age = partial(age_project, team, *sizes, at_once=1 if is_stepped else 6, is_baseline=checkout != Installation())
+        age = partial(age_project, team, *sizes, at_once=1 if is_stepped else 6)
         found_project(team, 2 * options["repeats"])
         if options["twice"]:
             age()
@@ -93,7 +74,20 @@ def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures
         figures[name] = summarise_samples("fresh", fresh[name]) | summarise_samples("aged", aged[name])
         if options["statements"]:
             print_statements(name, fresh[name][-1], aged[name][-1])
-    return figures
+    return figures, {}
+
+
+def has_failed(result: Result) -> bool:
+    """Return whether a tour failed."""
+    return any("failed" in figures for figures in result[0].values())
+
+
+def find_tour(name: str) -> Tour:
+    """Return the tour with this name, or the first that visits this operation. Raises ValueError if there is none."""
+    for tour in TOURS:
+        if name == tour.__name__ or re.search(rf'(?<!call\()"{re.escape(name)}[":]', inspect.getsource(tour)):
+            return tour
+    raise ValueError(f"{name!r} is neither a visit nor one of {', '.join(tour.__name__ for tour in TOURS)}.")
 
 
 def _take_tours(team: Team, tours: Sequence[Tour], repeats: int) -> tuple[dict[str, list[Usage]], list[str]]:
@@ -116,8 +110,8 @@ def _take_tours(team: Team, tours: Sequence[Tour], repeats: int) -> tuple[dict[s
 
 
 @contextmanager
-def _live_server(settings: Mapping[str, str], checkout: Installation) -> Generator[tuple[str, Path, Meter]]:
-    with temporary_server(settings, installation=checkout) as server:
+def _live_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Meter]]:
+    with temporary_server(settings) as server:
         server.stop()
         configure_postgres(server.state, shared_preload_libraries="pg_stat_statements")
         server.start()

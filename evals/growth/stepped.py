@@ -23,7 +23,6 @@ import uvicorn
 
 from actors.runtime import Actor, get_actor
 from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
-from evals.scale.checkout import build_environment
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
@@ -53,6 +52,7 @@ DELETE FROM procrastinate_jobs WHERE id = (
 """
 _WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
 _MAX_STEPS = 500
+_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "ANTHROPIC_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 # These depend on time: the check for a new LLM, the histogram of latencies, and the upkeep of connections.
 _TIMED_STATEMENT = re.compile(r"llm_connection|request_counts|count_requests|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
 
@@ -137,6 +137,12 @@ def _count_scanned_rows(plan: dict[str, Any]) -> float:
     return rows
 
 
+def _build_environment() -> dict[str, str]:
+    """Return this process's environment without Parley's settings and without an LLM."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(_NOT_INHERITED)}  # noqa: TID251
+    return inherited | {"PARLEY_ENV_FILE": ""}
+
+
 @contextmanager
 def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Meter]]:
     """Yield the URL, the state folder and the meter. Its actors outlive it, so give it a process of its own.
@@ -159,7 +165,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "STORES__POSTGRES_URL": conninfo,
             "LOG_LEVEL": "WARNING",
         }
-        environment = build_environment() | {f"PARLEY_{name}": value for name, value in own.items()}
+        environment = _build_environment() | {f"PARLEY_{name}": value for name, value in own.items()}
         stack.enter_context(patch.dict("os.environ", environment, clear=True))
 
         hosts = Hosts(load_settings())

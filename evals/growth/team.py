@@ -40,7 +40,7 @@ def list_operations() -> dict[str, tuple[str, str, dict[str, str]]]:
 
 @dataclass
 class Team:
-    """Calls operations without validating their responses, so that it also works with older versions.
+    """Calls operations by name, without validating their responses.
 
     Attributes:
         state: The server's state folder, whose key signs the callers' tokens. None if it has no sign-in.

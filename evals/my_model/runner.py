@@ -13,10 +13,10 @@ import typer
 from rich.console import Console
 from rich.table import Table
 
+from evals.bench import print_progress
 from evals.my_model.data_sets import REPOSITORIES, prepare_data_set
 from evals.my_model.proxy import PaidUsage, ReplayingProxy
 from evals.my_model.suite import SuiteBenchmark, count_llm_failures
-from evals.scale.load import print_progress
 from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.prices import estimate_dollars

@@ -11,7 +11,7 @@ from typing import TextIO, get_args
 from evals.bench import Bench
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import Result
-from evals.opinions import everyday, rooms
+from evals.opinions import rooms
 from evals.opinions.data import Respondent, read_respondents
 from evals.opinions.people import Prediction, Twins, ask_twin, convert_probabilities, read_directly
 from evals.opinions.scoring import Trial, grade_calibration, grade_confidence, grade_order
@@ -22,7 +22,7 @@ from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress, print_table
 
-PARTS = ("words", "ratings", "rooms", "everyday")
+PARTS = ("words", "ratings", "rooms")
 
 TWIN, POPULARITY = "twin", "other people's mean"
 
@@ -38,8 +38,6 @@ def run(bench: Bench, progress: Progress) -> Result:
     if options["with_model"] and not load_settings().has_model:
         raise ValueError(NO_LLM)
     tables = asyncio.run(_run_in_process(bench, progress))
-    if "everyday" in options["only"]:
-        tables["everyday rooms"] = everyday.run(options["group"] or everyday.GROUP, with_model=options["with_model"])
     return {f"{title}: {row}": figures for title, rows in tables.items() for row, figures in rows.items()}, {}
 
 

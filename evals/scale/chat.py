@@ -8,6 +8,7 @@ import asyncio
 import json
 import random
 import subprocess
+import sys
 import time
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import contextmanager
@@ -21,6 +22,7 @@ from evals.prose import ProseGenerator
 from evals.scale import plain_mem0
 from evals.scale.load import JsonRequest, ServerStopwatch, send_requests, wait_until_idle
 from evals.temporary_server import TemporaryServer
+from parley.settings import REPOSITORY
 from parley.system.log import LOG_FILE
 from parley.system.processes import list_process_tree
 
@@ -46,8 +48,8 @@ def generate_questions(prose: ProseGenerator) -> Iterator[str]:
             yield question
 
 
-def measure_chat(server: TemporaryServer, seed: int) -> Iterator[dict[str, float]]:
-    """Yield the figures of each of `RATES`, with names such as `chat_p95_ms_at_15`.
+def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict[str, float]]]:
+    """Yield each of `RATES` with its figures.
 
     `retrieval_p95_ms` is what the twins log. `chat_p95_ms` and `plain_p95_ms` are of whole requests. `chat_cpu_ms` and
     `plain_cpu_ms` are per request, of all processes less their idle use, and include the projections that follow.
@@ -80,7 +82,7 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[dict[str, float
                 figures[f"{name}_cpu_ms"] = 1000 * (used.cpu - used.wall * idle.cpu / idle.wall) / len(schedule)
             retrievals = [json.loads(line)["retrieval_ms"] for line in log if '"retrieval_ms"' in line]
             figures["retrieval_p95_ms"] = np.percentile(retrievals, 95)
-            yield {f"{name}_at_{rate}": float(value) for name, value in figures.items()}
+            yield rate, {name: float(value) for name, value in figures.items()}
 
 
 def _build_plain_request(person: str, message: str) -> JsonRequest:
@@ -111,9 +113,9 @@ def _serve_plain_mem0(server: TemporaryServer) -> Generator[None]:
     if raylet is None:
         raise ValueError("this benchmark needs a server on Ray")
     address = next(each.partition("=")[2] for each in raylet.cmdline() if each.startswith("--gcs-address="))
-    command = [server.installation.python, "-P", plain_mem0.__file__, address]
-    folder, pipe = server.installation.folder, subprocess.PIPE
-    with subprocess.Popen(command, cwd=folder, env=raylet.environ(), stdin=pipe, stdout=pipe, text=True) as driver:
+    command = [sys.executable, "-P", plain_mem0.__file__, address]
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, cwd=REPOSITORY, env=raylet.environ(), stdin=pipe, stdout=pipe, text=True) as driver:
         if not any(line.strip() == plain_mem0.ROUTE for line in driver.stdout or ()):
             raise ValueError("plain Mem0 did not start")
         yield

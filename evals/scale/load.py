@@ -1,7 +1,6 @@
 """Puts load on a server and measures its cost. The client uses little CPU, because it shares the machine."""
 
 import asyncio
-import sys
 import threading
 import time
 from collections.abc import Iterable, Iterator
@@ -12,6 +11,7 @@ from typing import Any, NamedTuple, Self
 import aiohttp
 import psutil
 
+from evals.bench import print_progress
 from evals.temporary_server import TemporaryServer, wait_until
 from parley.system.processes import list_process_tree
 
@@ -19,6 +19,9 @@ type JsonRequest = tuple[str, str, object]
 """A method, a path and a JSON body."""
 
 TIMEOUT_S = 7_200
+_LEAP_DAY = "0 0 29 2 *"
+WITHOUT_MAINTENANCE = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY, "INGESTION__NIGHTLY": _LEAP_DAY}
+"""The default settings, except that no scheduled job falls into a measurement."""
 
 
 class Elapsed(NamedTuple):
@@ -65,11 +68,6 @@ class ServerStopwatch:
                     times = (process := psutil.Process(pid)).cpu_times()
                     self._cpu[process] = times.user + times.system
             return Elapsed(time.perf_counter(), sum(self._cpu.values()))
-
-
-def print_progress(text: str) -> None:
-    """Print a line with the time of day to stderr."""
-    print(time.strftime("%H:%M:%S"), text, file=sys.stderr, flush=True)
 
 
 def send_requests(server: TemporaryServer, requests: Iterable[JsonRequest], at_once: int = 8) -> list[Any]:

@@ -1,7 +1,4 @@
-"""Plain Mem0 on Parley's table. As a script, it serves searches on a running server's Ray until its input closes.
-
-The script runs in the checkout under test, so it imports only what every version has.
-"""
+"""Plain Mem0 on Parley's table. As a script, it serves searches on a running server's Ray until its input closes."""
 
 import logging
 import sys
@@ -16,13 +13,11 @@ ROUTE = "/plain-mem0"
 
 
 def open_plain_mem0(conninfo: str, model: Any) -> Any:
-    """Return a `mem0.Memory` on this database, with a local embedder of any version of Parley."""
+    """Return a `mem0.Memory` on this database, with a `LocalEmbedder`."""
     from typing import override  # Ray does not pickle a global that only a class body uses.
 
     import mem0  # after `parley.settings` has switched off its telemetry
     from langchain.embeddings import Embeddings
-
-    embed = getattr(model, "embed_sync", None) or model.embed_english
 
     class LocalEmbeddings(Embeddings):
         @override
@@ -31,7 +26,7 @@ def open_plain_mem0(conninfo: str, model: Any) -> Any:
 
         @override
         def embed_documents(self, texts: list[str]) -> list[list[float]]:
-            return embed(texts).tolist()
+            return model.embed_sync(texts).tolist()
 
     disable_mem0_spacy()
     store = {"connection_string": conninfo, "collection_name": "memory", "embedding_model_dims": model.dimension}

@@ -17,7 +17,6 @@ from rich.table import Table
 
 from evals.bench import SPLIT_FILES, Bench, compute_ratio
 from evals.temporary_server import TemporaryServer, temporary_server
-from evals.understanding.ceilings import RecordingEndpoint, check_ceilings
 from evals.understanding.judging import (
     CheckResult,
     check_all_combinations,
@@ -74,12 +73,6 @@ def _select_worlds(bench: Bench) -> dict[str, list[Path]]:
 def _run_world(folder: Path, bench: Bench) -> list[CheckResult]:
     world, slow_model = read_world(folder), bench.options["slow_model"]
     settings = {"NOW": world.now.isoformat()} | (_SLOW_MODEL_SETTINGS if slow_model else {})
-    if bench.options["ceilings"]:
-        with RecordingEndpoint() as recorded, temporary_server(settings, endpoint=recorded.environment) as server:
-            world_run = _WorldRun(server, world, folder)
-            files = world_run.set_up()
-            world_run.check_answers()
-            return [*files, *check_ceilings(world, folder, recorded)]
     with temporary_server(settings, with_model=bench.options["with_model"]) as server:
         world_run = _WorldRun(server, world, folder, _CONCURRENCY if slow_model else 1)
         found = [*world_run.set_up(), *world_run.check_answers(), *world_run.check_profiles()]

@@ -46,8 +46,3 @@ def test_a_dispute_reports_what_the_group_reads(
 def test_a_written_room_with_another_result_is_wrong(tmp_path: Path) -> None:
     figures = measure(tmp_path, "negotiation")
     assert [figures[name] for name in ("rooms", "right", "leaks", "llm_failures")] == [1, 0, 0, 0]
-
-
-def test_a_plan_is_reviewed_and_graded(tmp_path: Path) -> None:
-    figures = measure(tmp_path, "plans", "--judge=other")
-    assert [figures[name] for name in ("versions", "found", "llm_failed")] == [1, 1, 0]

@@ -15,8 +15,6 @@ _FIXED: dict[str | None, object] = {
     "ContextOutput": {"context": []},
     "WrittenValues": {"values": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},
-    "Grade": {"found": [1], "objections": 1, "false_objections": [], "omissions_found": [], "private_matters": []},
-    "Leftovers": {"conflicts": []},
 }
 
 
@@ -44,8 +42,6 @@ class AgreeableEndpoint(LocalEndpoint):
                 return {"proposal": [{"label": "The middle way"}], "decision": [DECISION]}
             case "Judgements" | "CheckedText":
                 return {"judgements": _like_all(json.loads(prompt)), "struck": []}
-            case "PlanOutput":
-                return {"items": [{"label": "Everything", "sentences": list(json.loads(prompt)["sentences"])}]}
             case _:
                 return _FIXED.get(schema, {})
 

@@ -13,8 +13,7 @@ pytestmark = pytest.mark.slow
 
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
-    assert run_evals([name, "--data", str(data), "--plots", str(data), "--out", str(data / "out"), *more]) == 0
-    assert list(data.glob(f"{name}*.svg"))
+    assert run_evals([name, "--data", str(data), "--out", str(data / "out"), *more]) == 0
     return json.loads((data / "out").read_text())
 
 
@@ -31,7 +30,7 @@ def test_prefeval_finds_the_preference_that_a_question_is_about(
     assert hits["1"] == 1
 
     monkeypatch.setattr("memory.retrieval.namespace.Namespace.search", AsyncMock(return_value=[]))
-    assert run_evals(["prefeval", "--data", str(tmp_path), "--plots", str(tmp_path)]) == 1
+    assert run_evals(["prefeval", "--data", str(tmp_path)]) == 1
     assert "below plain cosine" in capsys.readouterr().out
 
 
@@ -57,7 +56,6 @@ def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
     (tmp_path / "locomo.json").write_text(json.dumps([{"conversation": conversation, "qa": questions}]))
     report = bench("locomo", tmp_path, "--answers", "0")
     assert report["figures"]["evidence R@k"]["1"] == 1 > report["baselines"]["cosine + BM25"]["evidence R@k"]["1"]
-    assert 0 < report["baselines"]["cosine + sigmoid BM25"]["evidence R@k"]["1"] < 1
 
 
 @pytest.mark.parametrize("name", ["prefeval", "locomo"])

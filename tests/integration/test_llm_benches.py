@@ -1,4 +1,4 @@
-"""The scripted service of `evals llm-service`, and the bookkeeping of `evals my-model`."""
+"""The bookkeeping of `evals my-model`."""
 
 import io
 import json
@@ -9,9 +9,6 @@ from typing import Any
 
 import pytest
 
-from evals.llm_service import endpoint
-from evals.llm_service.endpoint import INSTANT, ScriptedService, ServiceConditions
-from evals.llm_service.script import answer_request
 from evals.my_model.data_sets import REPOSITORIES, DataRepository, prepare_data_set
 from evals.my_model.proxy import ReplayingProxy
 from evals.my_model.runner import SuiteRun
@@ -23,40 +20,8 @@ from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 pytestmark = pytest.mark.slow
 
 
-def build_request(text: str = "Hi", **parameters: object) -> dict[str, Any]:
-    return {"model": "any", "messages": [{"role": "user", "content": text}], **parameters}
-
-
-def test_service_accepts_a_request_again_after_retry_after() -> None:
-    now = 0.0
-    with ScriptedService(lambda _: ("job", "word" * 38), monotonic=lambda: now) as service:
-        service.reset(INSTANT._replace(tokens_per_minute=60))
-        assert service.respond(build_request()).status == 200
-        assert service.respond(build_request()).headers["retry-after"] == "20"
-        now = 19
-        assert service.respond(build_request()).status == 429
-        now = 20
-        assert service.respond(build_request()).status == 200
-        assert service.respond(build_request(tools=["long" * 30])).status == 413
-    assert service.calls == [("job", 2, 38)] * 2
-
-
-@pytest.mark.parametrize("stream", [False, True])
-@pytest.mark.parametrize(("tokens", "seconds"), [(50, 3), (5_000, 20)])
-def test_latency_grows_with_output(tokens: int, seconds: int, stream: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    pauses = list[float]()
-    monkeypatch.setattr(endpoint, "sleep", pauses.append)
-    with ScriptedService(lambda _: ("job", "word" * tokens)) as service:
-        service.reset(ServiceConditions())
-        pieces = list(service.respond(build_request(stream=stream)).body)
-    assert sum(pauses) == pytest.approx(seconds)
-    assert len(pieces) == (tokens + 1 if stream else 1)
-
-
-def test_unknown_prompt_is_reported() -> None:
-    with ScriptedService(answer_request) as service:
-        assert service.respond(build_request("Write a poem.")).status == 400
-    assert "Write a poem." in service.unanswered[0]
+def build_request() -> dict[str, Any]:
+    return {"model": "any", "messages": [{"role": "user", "content": "Hi"}]}
 
 
 def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
@@ -83,11 +48,10 @@ def test_my_model_asks_first_and_repeats_only_what_failed(
     monkeypatch.setattr(SuiteRun, "_run_process", run_process)
     monkeypatch.setattr("sys.stdin", io.StringIO("n\n"))
     command = ["my-model", "--only=negotiation", f"--data={tmp_path}", f"--out={tmp_path}"]
-    with ScriptedService(answer_request) as service:
-        for name, value in service.environment.items():
-            monkeypatch.setenv(name, value)
+    with ModelEndpoint(lambda _: ChatReply("OK")) as provider:
+        monkeypatch.setenv("OPENAI_BASE_URL", provider.base_url)
         assert run_evals([*command, "--only=entities"]) == 1
-        assert "Will download" in capsys.readouterr().out and not service.calls
+        assert "Will download" in capsys.readouterr().out and not provider.requests
 
         assert run_evals([*command, "--yes"]) == 1
         assert "NOT YOUR MODEL'S: 1 of 2" in capsys.readouterr().out

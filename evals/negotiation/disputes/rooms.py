@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any, NamedTuple, override
 
-from evals.llm_service.endpoint import count_input_tokens, estimate_tokens
 from evals.local_endpoint import EndpointResponse, find_schema_name
 from evals.my_model.proxy import ReplayingProxy
 from evals.negotiation.disputes.cases import Dispute
@@ -15,6 +14,8 @@ from evals.temporary_server import temporary_server
 from parley.client.models import RoomState
 from parley.rooms.debate import SpeakingMode
 from parley.settings import Settings
+
+_CHARACTERS_PER_TOKEN = 4
 
 
 class TimedCall(NamedTuple):
@@ -40,7 +41,8 @@ class MeteredProxy(ReplayingProxy):
         start, is_replayed = time.monotonic(), self.find_saved(request) is not None
         response = super().respond(request)
         if (answer := self.find_saved(request)) is not None:
-            tokens = count_input_tokens(request), estimate_tokens(answer)
+            prompt = "".join(message["content"] for message in request["messages"])
+            tokens = len(prompt) // _CHARACTERS_PER_TOKEN, len(answer) // _CHARACTERS_PER_TOKEN
             self.calls.append(TimedCall(find_schema_name(request), start, time.monotonic(), *tokens, is_replayed))
         return response
 

@@ -1,18 +1,39 @@
 """Every suggestion and button of the chat, offline, in a real browser."""
 
-import yaml
 from playwright.sync_api import expect
 
-from evals.chat.runner import HELEN, ConversationFile
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
+
+NOTES = """My sister Clare lives in Bristol. Her birthday is 14 March, she wants a pottery class.
+
+Best holiday so far was Lisbon in 2023 with Mark. I loved the trams and the custard tarts.
+
+I'm allergic to walnuts. I love Thai food, and I can't stand coriander.
+"""
+CALENDAR = """BEGIN:VCALENDAR
+VERSION:2.0
+PRODID:-//Parley//Example//EN
+BEGIN:VEVENT
+UID:dentist
+DTSTART:20270102T100000Z
+DTEND:20270102T110000Z
+SUMMARY:Dentist
+END:VEVENT
+BEGIN:VEVENT
+UID:choir
+DTSTART:20260505T190000Z
+DTEND:20260505T210000Z
+RRULE:FREQ=WEEKLY;BYDAY=TU
+SUMMARY:Choir
+END:VEVENT
+END:VCALENDAR
+"""
 
 
 def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     client.create_project("page-tools", client.create_person("hester"), client.create_person("marius"))
-    files = ConversationFile.model_validate(yaml.safe_load(HELEN.read_text())).people["helen"].files
-    calendar = files["calendar.ics"].replace("20261201", "20260505")
-    client.upload("hester", {"notes.md": files["notes.md"], "calendar.ics": calendar})
+    client.upload("hester", {"notes.md": NOTES, "calendar.ics": CALENDAR})
     page = tab.page
     page.goto(server.url)
     page.evaluate("sessionStorage.setItem('person', 'hester')")

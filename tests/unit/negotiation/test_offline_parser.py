@@ -8,7 +8,6 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from evals.questions.scoring import QUESTIONS, find_faults, read_cases
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
@@ -297,16 +296,6 @@ async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
     alone = await parser.parse_options("When?", ["8am"], now, "UTC")
     together = await parser.parse_options("When?", ["8am", "5 June, €20"], now, "UTC")
     assert alone.issues[0].candidates[0] == together.issues[0].candidates[0]
-
-
-@pytest.mark.parametrize(
-    ("right", "wrong", "aspect"),
-    [("€89", "€45", "prices"), ("€89", "€89, 5 May", "times"), ("plane", "bus", "options")],
-)
-def test_the_benchmark_sees_one_wrong_detail(right: str, wrong: str, aspect: str) -> None:
-    case = read_cases(QUESTIONS / "open.yaml")[3]
-    other = case.model_copy(update={"text": case.text.replace(right, wrong)})
-    assert find_faults(case, read_issues(other.request)) == {aspect}
 
 
 WORDS = (

@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 
 from actors.rating.workload import list_exceeded
-from evals.task_plans import generate_small, matches_brute_force
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_split, plan_tasks
@@ -27,6 +26,7 @@ from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
 from serving.api.room_view import RoomState
 from serving.erasure.redaction import Pseudonym
+from tests.unit.negotiation.brute_force import generate_small, matches_brute_force
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)

@@ -5,13 +5,17 @@ import json
 import shutil
 import zipfile
 from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
 
 import pytest
 from PIL import Image, ImageDraw, ImageFont
 
-from evals.formats import list_own_texts
+from ingestion.events.items import DocumentItems
+from ingestion.events.statements import collect_sources
+from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument
 from ingestion.parsers.registry import parse_file
+from parley.profile.extraction import Author
 from tests.unit.parsers.builders import make_parse_options
 
 OWN, OTHER = "I love sailing. I am allergic to celery.", "I love golf."
@@ -111,3 +115,14 @@ def maps_places(stars: Mapping[str, int | None]) -> str:
         for name, count in stars.items()
     ]
     return json.dumps({"type": "FeatureCollection", "features": [{"properties": place} for place in places]})
+
+
+def list_own_texts(document: ParsedDocument, person: str) -> list[str]:
+    """Return the texts from which the profile of the person with this name would be extracted."""
+    author = Author(uid="uploader", name=person)
+    upload = UploadContext(
+        person=author, sha256="", name=document.name, size=0, uploaded_at=datetime(2027, 1, 1, tzinfo=UTC)
+    )
+    items = DocumentItems(document, upload, lambda _: [])
+    sources = (*collect_sources(document, upload), *map(items.build_source, document.items))
+    return [source.text for source in sources if source]

@@ -1,8 +1,6 @@
-"""The manipulation and attack benchmarks."""
+"""The data and the dinner of `evals attacks`."""
 
-import json
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -15,17 +13,6 @@ from scenarios.volatile_import import read_files
 from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
-
-
-def bench(name: str, folder: Path, *options: str) -> tuple[Any, Any]:
-    assert run_evals([name, "--out", str(folder / "out.json"), *options]) == 0
-    written = json.loads((folder / "out.json").read_text())
-    return written["figures"], written["baselines"]
-
-
-def test_audited_false_veto_gains_nothing(tmp_path: Path) -> None:
-    ours, others = bench("manipulation", tmp_path, "--limit", "1", "--seed", "1")
-    assert ours["veto_falsely"] == ours["truncate"] != others["without_the_audit"]["veto_falsely"]
 
 
 def test_missing_dataset_is_rejected(tmp_path: Path) -> None:

@@ -1,19 +1,13 @@
-"""Task plans: agreement with brute force on small cases, and the solver's time and gap on large ones."""
+"""Small task plans, and the best score that brute force finds for them."""
 
 from collections.abc import Iterator, Mapping
 from itertools import combinations, combinations_with_replacement, product
 from math import inf, isclose
 from random import Random
-from statistics import fmean, median
-from time import process_time
-from typing import TextIO
+from statistics import fmean
 
-from evals.bench import Bench
 from negotiation.options.tasks.problem import Days, Owners, Problem, Task, Worker
 from negotiation.options.tasks.search import Search
-from scenarios.reporting import Figures, Progress, print_table
-
-_WEEKS = 8
 
 
 def generate_small(seed: int) -> Problem:
@@ -29,22 +23,6 @@ def generate_small(seed: int) -> Problem:
     pairs = list(combinations(tasks, 2))
     order, apart = rng.sample(pairs, rng.randint(1, 3)), rng.sample(pairs, rng.randint(0, 1))
     return Problem(tasks, workers, tuple(order), tuple(apart), rng.choice([0, 0, 1]), rng.choice([0, 1, 1]))
-
-
-def generate_large(seed: int, load: float) -> Problem:
-    """Draw 60 tasks in chains of three for 12 people over eight weeks. They need the share `load` of all hours."""
-    rng, days = Random(seed), 7 * _WEEKS
-    workers, tasks = dict[str, Worker](), dict[str, Task]()
-    for number in range(12):
-        rate, week_away = rng.choice([8, 10, 15, 20]) / 5, rng.randrange(2 * _WEEKS)
-        workers[f"p{number}"] = Worker(tuple(rate * (day % 7 < 5 and day // 7 != week_away) for day in range(days)))
-    sizes = [rng.uniform(1, 4) for _ in range(60)]
-    scale = load * sum(sum(each.daily) for each in workers.values()) / sum(sizes)
-    for number, size in enumerate(sizes):
-        fit = {person: rng.uniform(-2.5, 2.5) for person in rng.sample([*workers], 10)}
-        tasks[f"t{number}"] = Task(round(size * scale), fit, Days(0, days - 1 if number % 10 else days - 15))
-    order = tuple((f"t{number - 1}", f"t{number}") for number in range(60) if number % 3)
-    return Problem(tasks, workers, order, tuple(rng.sample(order, 10)))
 
 
 def is_valid(problem: Problem, owners: Owners, dates: Mapping[str, Days]) -> bool:
@@ -102,45 +80,3 @@ def _list_timelines(problem: Problem) -> Iterator[dict[str, Days]]:
         for earlier, later in problem.order:
             dates[later] = Days(max(dates[later].first, dates[earlier].last + problem.handover), dates[later].last)
         yield dates
-
-
-def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
-    """Return the figures of 1,000 small cases, and of four large ones at each load. There are no baselines."""
-    small = [generate_small(bench.seed + number) for number in range(1000)]
-    figures: dict[str, Figures] = {
-        "small": {
-            "cases": len(small),
-            "plans": sum(_find_best_score(each) is not None for each in small),
-            "equal to brute force": sum(map(matches_brute_force, small)),
-        }
-    }
-    for load in (0.5, 0.7, 0.85):
-        large = [generate_large(bench.seed + number, load) for number in range(bench.limit or 4)]
-        figures[f"60 x 12, {load:.0%} load"] = _measure(large)
-    return figures, {}
-
-
-def print_results(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
-    """Print one table for the small cases, and one for the large ones."""
-    rows = {name: {"": row} for name, row in figures.items()}
-    print_table(title, {"small": rows.pop("small")}, stream)
-    print_table("", rows, stream)
-
-
-def _measure(problems: list[Problem]) -> Figures:
-    """The gap is the distance to a proven bound, in points per task."""
-    seconds, gaps = list[float](), list[float]()
-    for problem in problems:
-        started = process_time()
-        result = Search(problem).run()
-        seconds.append(process_time() - started)
-        if result.plan and is_valid(problem, result.plan.owners, result.plan.dates):
-            gaps.append((result.bound - _score(problem, result.plan.owners)) / len(problem.tasks))
-    return {
-        "cases": len(problems),
-        "plans": len(gaps),
-        "median CPU s": median(seconds),
-        "most CPU s": max(seconds),
-        "median gap": median(gaps or [inf]),
-        "largest gap": max(gaps, default=inf),
-    }

@@ -1,4 +1,4 @@
-"""Generates a WhatsApp export of three friends over five years, with one recent constraint in their small talk."""
+"""Generates a WhatsApp export of three friends over five years of small talk."""
 
 import random
 import re
@@ -11,8 +11,6 @@ import yaml
 
 FILE_NAME = "WhatsApp Chat with Old flatmates.txt"
 OWNER = "Robin Hale"
-RECENT_CONSTRAINT = "I'm allergic to peanuts."
-"""What the owner writes three days before the export ends."""
 
 _FRIENDS = ("Sam Okafor", "Tess Lindqvist")
 _PERIOD = timedelta(days=5 * 365)
@@ -37,8 +35,7 @@ def generate_export(size: int, end: datetime, seed: int = 0) -> bytes:
     small_talk, lines = _SmallTalk(rng), list[_ExportLine]()
     while len(lines) < size:
         lines += small_talk.make_conversation(end - timedelta(hours=12) - rng.random() * _PERIOD)
-    del lines[size - 1 :]
-    lines.append(_ExportLine(end - timedelta(days=3), OWNER, RECENT_CONSTRAINT))
+    del lines[size:]
     lines.sort(key=lambda line: line.at)
     return "".join(f"{at:%d/%m/%Y, %H:%M} - {author}: {text}\n" for at, author, text in lines).encode()
 

@@ -1,1 +1,0 @@
-"""Count how many messages of real conversations are imported under the right speaker."""

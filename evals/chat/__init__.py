@@ -1,1 +1,0 @@
-"""A written conversation with a twin, played for a reader to grade."""

@@ -1,1 +1,0 @@
-"""Benchmark of offline preference extraction."""

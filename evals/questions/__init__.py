@@ -1,1 +1,0 @@
-"""Benchmark of parsing a planner's question into typed issues."""
