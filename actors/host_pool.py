@@ -69,7 +69,7 @@ class TwinHosts:
     def _count_hosts(self, cpus: float) -> int:
         if not self._settings.on_ray:
             return 1
-        return self._settings.ray.twin_hosts or max(1, math.ceil(cpus / _CPUS_PER_HOST))
+        return max(1, math.ceil(cpus / _CPUS_PER_HOST))
 
 
 async def broadcast[**P](

@@ -26,6 +26,7 @@ from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive
 from parley.system.processes import ServerFailed
 
 _PACKAGE = Path(__file__).parent
+POOL_SIZE = 6  # connections of one process
 MIGRATIONS = _PACKAGE / "migrations"
 _MIGRATION_LOCK = 7_021_977  # any number, the same in every process
 _SHUTDOWN_STATES = {"57P01", "57P02", "57P03"}  # shutting down, crashed or starting
@@ -100,7 +101,7 @@ class Postgres:
         deadline_s: How long an operation keeps retrying while the server is unavailable.
     """
 
-    def __init__(self, source: PostgresSource, *, connections: int = 6, deadline_s: float = 30.0) -> None:
+    def __init__(self, source: PostgresSource, *, connections: int = POOL_SIZE, deadline_s: float = 30.0) -> None:
         self._source = source if isinstance(source, str) else SingleFlight(source)
         self._conninfo: str | None = None  # where the server was last found
         self._monitor = LivenessMonitor(lambda: ping(self._conninfo))

@@ -90,7 +90,6 @@ class RoomEnvironment(Value):
     description: str = ""
     answer_s: float = 30.0
     deadline_s: float = DEADLINE_S
-    concurrent_twins: int = CONCURRENT_TWINS
     model: str | None = None  # the LLM's name; None in offline mode
 
 
@@ -132,7 +131,6 @@ def build_room_config(
         title=parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
-        concurrent_twins=environment.concurrent_twins,
         unused=parsed.unused,
     )
     if request.seed is not None:
@@ -278,7 +276,7 @@ def _resolve_quorum(request: RoomRequest) -> int:
 
 def _resolve_deadline(request: RoomRequest, environment: RoomEnvironment) -> float:
     """By default, a room whose twins have to queue gets the time for that."""
-    queued = ceil(max(len(request.participants), request.expected or 0) / environment.concurrent_twins) - 1
+    queued = ceil(max(len(request.participants), request.expected or 0) / CONCURRENT_TWINS) - 1
     default = min(WEEK_S, environment.deadline_s + queued * _CALLS_PER_TWIN * environment.answer_s)
     seconds = default if request.deadline_s is None else request.deadline_s
     if not 0 < seconds <= WEEK_S:

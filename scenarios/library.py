@@ -290,7 +290,6 @@ async def _hold_room(
         description=context,
         answer_s=settings.room.answer_s,
         deadline_s=LLM_DEADLINE_S,
-        concurrent_twins=settings.room.concurrent_twins,
         model=settings.llm.name if settings.llm else None,
     )
     parsed = await build_parser(model).parse(make_parse_request(request, environment))

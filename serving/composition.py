@@ -27,7 +27,7 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
 from memory.llm import ModelLedger, RedisTrafficStore
-from memory.postgres import Postgres
+from memory.postgres import POOL_SIZE, Postgres
 from memory.streams import RedisStreams
 from negotiation.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
@@ -126,11 +126,11 @@ def move_originals(settings: Settings) -> None:
             folder.delete(key)
 
 
-async def open_adapters(settings: Settings, connections: int | None = None) -> Adapters:
+async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Adapters:
     """Connect this process to the stores, using embedded servers where no URL is configured.
 
     Args:
-        connections: Maximum size of the Postgres pool. None uses the configured size.
+        connections: Maximum size of the Postgres pool.
 
     Raises:
         SyncError: Postgres is unavailable.
@@ -140,8 +140,8 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     start_tracing(settings)
     start_cache_sweeper()
     load_server_rules(settings.room.voting_rules)
-    stores, clock = settings.stores, settings.clock
-    postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
+    clock = settings.clock
+    postgres = await Postgres(postgres_source(settings), connections=connections).open()
     return Adapters(
         settings=settings,
         clock=clock,

@@ -67,7 +67,6 @@ class StoreSettings(SettingsGroup):
     graph_password: SecretStr = Field(SecretStr(""), description="Password of the graph database")
     redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Token streams, locks, limits")
     reconcile: str = Field("17 * * * *", description="Cron schedule (UTC) for checking projections against the journal")
-    connections: int = Field(6, ge=2, le=100, description="Maximum Postgres connections per process")
 
 
 class S3Settings(SettingsGroup):
@@ -153,7 +152,6 @@ class AuthSettings(SettingsGroup):
     send_resource: bool = Field(
         True, description="Send a URI audience as `resource` (RFC 8707); disable if the issuer rejects it"
     )
-    jwks_url: str | None = Field(None, pattern=_URL_PATTERN, description="JWKS URL; empty: found by OIDC discovery")
     person_claim: str = Field("sub", description="Claim that identifies the user; it must not be editable by them")
     client_id: str | None = Field(None, description="OAuth client ID of the web page")
     trust_person_scopes: bool = Field(
@@ -187,7 +185,6 @@ class RaySettings(SettingsGroup):
         ge=1,
         description="CPUs of a local Ray; empty: up to 4, as cores and memory allow",
     )
-    twin_hosts: int = Field(0, ge=0, description="Twin host processes on each node; 0: one per 8 of its CPUs in Ray")
     twins_per_actor: int = Field(
         1000, ge=1, description="Twins that one Ray actor keeps loaded. With 1, each twin is its own named actor"
     )
@@ -300,5 +297,4 @@ class RoomSettings(SettingsGroup):
     """Defaults for new rooms."""
 
     answer_s: float = Field(30.0, gt=0, description="Seconds for a twin's answer, apart from waiting for the LLM")
-    concurrent_twins: int = Field(32, ge=1, description="Twins that one room asks at once if they use an LLM")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")

@@ -19,7 +19,7 @@ from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, Re
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.issues.plan import MAX_PLAN_ITEMS
 from parley.issues.request import ItemRequest, PlanRequest
-from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
+from parley.rooms.config import CONCURRENT_TWINS, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.public import PlanReview
 from parley.schedule import Period, Timestamp
 from parley.text.quotation import quote_text, sanitise_name
@@ -326,7 +326,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
     """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
     people = await services.adapters.registry.list_people(list(uids))
     names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
-    slots = asyncio.Semaphore(services.settings.room.concurrent_twins)
+    slots = asyncio.Semaphore(CONCURRENT_TWINS)
 
     async def ask_one(uid: str) -> R:
         try:

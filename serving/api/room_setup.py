@@ -167,6 +167,5 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
         description=description,
         answer_s=services.settings.room.answer_s,
         deadline_s=LLM_DEADLINE_S if adapters.model else DEADLINE_S,
-        concurrent_twins=services.settings.room.concurrent_twins,
         model=services.adapters.llm.name,
     )

@@ -168,9 +168,7 @@ class IssuerKeys:
         self._tried_at = self._clock()
 
     async def _find_jwks_url(self, http: httpx.AsyncClient) -> str:
-        """Use the configured URL, else OpenID Connect discovery, else the conventional path."""
-        if self._auth.jwks_url:
-            return self._auth.jwks_url
+        """Use OpenID Connect discovery, else the conventional path."""
         well_known = f"{str(self._auth.issuer).rstrip('/')}/.well-known"
         discovery = await http.get(f"{well_known}/openid-configuration")
         return (discovery.is_success and dict(discovery.json()).get("jwks_uri")) or f"{well_known}/jwks.json"

@@ -66,7 +66,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
                 await asyncio.Event().wait()
             return await super().cast_ballot(proposal)
 
-    harness = RoomHarness(make_config(PEOPLE, POLL, model="scripted", concurrent_twins=4))
+    harness = RoomHarness(make_config(PEOPLE, POLL, model="scripted").replace(concurrent_twins=4))
     running = asyncio.create_task(harness.room(*map(Stalling, PEOPLE)).run())
     await full.wait()
     running.cancel()
