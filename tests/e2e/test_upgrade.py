@@ -1,0 +1,61 @@
+"""This version opens the states that released ones saved in `tests/releases/`."""
+
+import tomllib
+from pathlib import Path
+
+import pytest
+from packaging.version import Version
+from pydantic import TypeAdapter
+
+from parley.events import JournalEvent
+from parley.settings import REPOSITORY
+from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
+from tests.releases.state import (
+    ANA,
+    BEN,
+    PROJECT,
+    RELEASES,
+    SETTINGS,
+    hash_migrations,
+    load_state,
+    observe,
+    read_release,
+)
+
+SAVED = {file.name.removesuffix(".tar.gz"): file for file in sorted(RELEASES.glob("*.tar.gz"))}
+each_release = pytest.mark.parametrize("file", SAVED.values(), ids=SAVED)
+
+
+def test_this_version_has_a_saved_state() -> None:
+    version = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]["version"]
+    assert any(Version(saved) >= Version(version) for saved in SAVED), f"run: python -m tests.releases {version}"
+
+
+@each_release
+def test_released_migrations_are_unchanged(file: Path) -> None:
+    assert read_release(file).migrations.items() <= hash_migrations().items()
+
+
+@each_release
+def test_every_kind_of_event_is_still_readable(file: Path) -> None:
+    adapter = TypeAdapter[JournalEvent](JournalEvent)
+    for event in read_release(file).events:
+        assert event.keys() <= adapter.validate_python(event).model_dump().keys()
+
+
+@each_release
+def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> None:
+    release = read_release(file)
+    load_state(file, tmp_path)
+    with running_server(tmp_path, **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+        assert observe(client, release.rooms) == release.observed
+        assert release.observed["closed"] == ["closed", "pizza"] and release.observed["open"] == ["open", "bowling"]
+        assert "like hiking" in client.list_preferences(ANA) and "like opera" not in client.list_preferences(ANA)
+        assert "like pizza" in client.list_preferences(BEN)
+        assert "blue pot" in client.ask(ANA, "Where is the spare key?")["answer"]
+        assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN])) == "apples"
+
+        room = release.rooms["open"]
+        client.api.cast_vote(room, BEN, option="bowling")
+        wait_for(lambda: client.room(room)["status"] == "closed", "Ana's saved vote and Ben's close the room")
+        assert get_winner(client.room(room)) == "bowling"

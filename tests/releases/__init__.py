@@ -1,0 +1,5 @@
+"""States that released versions wrote, which every later version must open. Never edit one: add a migration.
+
+`python -m tests.releases VERSION` saves `VERSION.tar.gz`. It holds the database, the graph and the uploads of an
+invented project, and `release.json`, which is a `Release`.
+"""

@@ -1,0 +1,66 @@
+"""Save what this version stores, for the upgrade tests of later ones."""
+
+import argparse
+import asyncio
+import tempfile
+from pathlib import Path
+
+from tests.contracts.sample_events import list_project_events, list_room_events, list_twin_events
+from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
+from tests.releases.state import ANA, BEN, PROJECT, RELEASES, SETTINGS, Release, hash_migrations, observe, save_state
+
+NOTES = """Date: 2026-05-01
+
+I am allergic to peanuts. I love hiking. I love opera.
+
+The spare key is under the blue pot.
+"""
+CALENDAR = """BEGIN:VCALENDAR
+VERSION:2.0
+PRODID:-//test//test//EN
+BEGIN:VEVENT
+UID:dentist@test
+DTSTART:20260610T090000Z
+DTEND:20260610T120000Z
+SUMMARY:Dentist
+END:VEVENT
+END:VCALENDAR
+"""
+
+
+def fill_server(client: ApiClient) -> dict[str, str]:
+    """Create a project with files, a chat, a correction and two rooms. Return the rooms' IDs by name."""
+    client.create_group(PROJECT, {"ana": {"notes.md": NOTES}, "ben": {"work.ics": CALENDAR}})
+    client.ask(BEN, "I like pizza.")
+    [opera] = [entry for entry in client.profile(ANA)["entries"] if "opera" in entry["description"]]
+    client.api.correct_entry(ANA, opera["id"], change="not_me")
+
+    dinner = client.open_room(PROJECT, "Dinner: satay or pizza?", [ANA, BEN])["room_id"]
+    client.wait_for_result(dinner)
+    outing = client.open_room(PROJECT, "Outing: hiking or bowling?", [ANA, BEN], expected=2)["room_id"]
+    client.wait_for_result(outing)
+    client.api.cast_vote(outing, ANA, option="bowling")
+    wait_for(lambda: get_winner(client.room(outing)) == "bowling", "the vote is counted")
+    client.wait_for_projections()
+    return {"closed": dinner, "open": outing}
+
+
+def save_release(file: Path) -> None:
+    events = [*asyncio.run(list_room_events()), *list_twin_events(), *list_project_events()]
+    with tempfile.TemporaryDirectory() as folder:
+        with running_server(Path(folder), **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+            rooms = fill_server(client)
+            observed = observe(client, rooms)
+        release = Release(
+            rooms=rooms,
+            observed=observed,
+            migrations=hash_migrations(),
+            events=[event.model_dump(mode="json") for event in events],
+        )
+        save_state(Path(folder), release, file)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("version", help="as in pyproject.toml")
+    save_release(RELEASES / f"{parser.parse_args().version}.tar.gz")
