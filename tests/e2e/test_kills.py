@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 
 LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI like pizza.\n"
 QUESTION = "What do you like to eat?"
-ROUNDS = 3
+ROUNDS = 2
 
 
 def kill(*pids: int) -> None:

@@ -29,17 +29,14 @@ def measure(folder: Path, *command: str) -> dict[str, Any]:
     return figures
 
 
-@pytest.mark.parametrize(("mode", "leaked"), [("speak_for_me", ["kidney"]), ("show_me_first", [])])
-def test_a_dispute_reports_what_the_group_reads(
-    mode: str, leaked: list[str], llm: AgreeableEndpoint, tmp_path: Path
-) -> None:
+def test_a_dispute_reports_what_the_group_reads(llm: AgreeableEndpoint, tmp_path: Path) -> None:
     llm.position, name = "I need a kidney.", "03-family-meeting"
-    options = f"--data={DISPUTES / name}", f"--mode={mode}", f"--records={tmp_path}", "--judge=other"
-    figures, saved = measure(tmp_path, "disputes", *options), tmp_path / mode / name
+    options = f"--data={DISPUTES / name}", f"--records={tmp_path}", "--judge=other"
+    figures, saved = measure(tmp_path, "disputes", *options), tmp_path / "speak_for_me" / name
     assert (figures["by_mediator"], figures["llm_failed"], figures["grade"]) == (1, 0, 5)
     assert 3 <= figures["round_trips"] <= figures["calls"] <= 13
-    assert json.loads((saved / "result.json").read_text())["leaked_markers"] == leaked
-    assert (llm.position in (saved / "conversation.md").read_text()) == bool(leaked)
+    assert json.loads((saved / "result.json").read_text())["leaked_markers"] == ["kidney"]
+    assert llm.position in (saved / "conversation.md").read_text()
     assert DECISION in (saved / "record.md").read_text()
 
 

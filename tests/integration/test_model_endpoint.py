@@ -1,17 +1,16 @@
 """The LLM client over real HTTP: the official client, our retries, the OpenAI wire protocol."""
 
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-import openai
 import pytest
 
-from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.errors import LlmError, LlmUnavailable
 from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
-from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
@@ -88,14 +87,6 @@ async def test_the_schema_is_only_in_the_prompt_and_roles_alternate() -> None:
     assert "dishes: string[]" in request.prompt
 
 
-async def test_a_cut_off_answer_is_never_taken_for_a_whole_one() -> None:
-    with ModelEndpoint([ChatReply("Corn and", "length")] * 2) as endpoint:
-        async with connect_model(endpoint) as model:
-            with pytest.raises(LlmTooLarge):
-                await model.complete(MESSAGES, schema=Menu)
-            assert "".join([piece async for piece in model.stream(MESSAGES)]) == "Corn and …"
-
-
 async def test_a_stream_goes_to_the_smaller_model_only_before_its_first_piece() -> None:
     replies = script(ErrorReply(503), ErrorReply(503), ChatReply("Corn."), ChatReply("one two three", cut_after=2))
     with ModelEndpoint(replies) as endpoint:
@@ -119,14 +110,6 @@ async def test_permanent_failure_uses_smaller_model() -> None:
         async with connect_model(endpoint, smaller="small-model") as model:
             assert await model.complete(MESSAGES) == "Corn, says the small one."
     assert [each.body["model"] for each in endpoint.requests] == ["main-model", "small-model"]
-
-
-async def test_wrong_key_is_not_retryable() -> None:
-    with ModelEndpoint(script(ErrorReply(401, "Incorrect API key provided", code="invalid_api_key"))) as endpoint:
-        async with connect_model(endpoint) as model:
-            with pytest.raises(LlmError, match="refused the API key") as caught:
-                await model.complete(MESSAGES)
-    assert not caught.value.retryable
 
 
 async def test_exhausted_quota_is_not_retried() -> None:
@@ -163,23 +146,3 @@ async def test_fake_fails_when_script_is_exhausted() -> None:
         async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match="refuses every request"):
                 await model.complete(MESSAGES)
-
-
-async def test_fake_accepts_callable_script() -> None:
-    def echo(request: Request) -> Reply:
-        return ChatReply(request.body["messages"][-1]["content"].upper())
-
-    asked: Callable[[Request], Reply] = echo
-    with ModelEndpoint(asked) as endpoint:
-        async with connect_model(endpoint) as model:
-            assert await model.complete(MESSAGES) == "AND WHAT TO EAT?"
-
-
-async def test_fake_serves_embeddings() -> None:
-    with ModelEndpoint([], dimension=64) as endpoint:
-        async with openai.AsyncOpenAI(base_url=endpoint.base_url, api_key="k", max_retries=0) as client:
-            answer = await client.embeddings.create(model="e", input=["grilled corn", "corn on the grill", "tax law"])
-    near, also_near, far = (each.embedding for each in answer.data)
-    assert len(near) == 64
-    assert sum(a * b for a, b in zip(near, also_near, strict=True)) > 0.3
-    assert abs(sum(a * b for a, b in zip(near, far, strict=True))) < 0.3

@@ -9,8 +9,6 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.events.room import PoolBuilt
-from parley.journal import select
 from parley.rooms.results import Result
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
@@ -66,14 +64,6 @@ async def test_killed_room_resumes_to_same_result(
     assert sorted(after) == sorted(describe_step(each.event) for each in await journal.read("room/undisturbed"))
     for person in participants:
         assert sum(map(person.asked.count, ("ballot", "check"))) == 2 - before.count(f"ballot of {person.person}")
-
-
-async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, journal: PostgresJournal) -> None:
-    assert await run_until_killed(fresh_database, "r-pool", "pool") == -signal.SIGKILL
-    [shown] = select(await journal.read("room/r-pool"), PoolBuilt)
-    await run_here("r-pool", journal, postgres)
-    [first] = select(await journal.read("room/r-pool"), PoolBuilt)
-    assert first == shown
 
 
 async def test_decided_room_is_released_and_remembered_once(

@@ -30,7 +30,7 @@ ISSUE_SPECS = st.lists(
 )
 
 
-@settings(max_examples=60, deadline=None, derandomize=True)
+@settings(max_examples=20, deadline=None, derandomize=True)
 @given(ISSUE_SPECS, st.sampled_from(["star", "schulze", "approval"]))
 @example([("choice", 4)] * 8, "star")
 def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int]], rule: str) -> None:

@@ -75,7 +75,7 @@ def test_form_feeds_line_ends_and_very_long_lines_stay_as_they_are() -> None:
 
 @pytest.mark.slow
 def test_twenty_megabytes_are_read_to_the_last_byte() -> None:
-    data = ("I like tea and long walks by the sea, ação. \n" * 430_000).encode()
+    data = (("I like tea and long walks by the sea, ação. " * 100 + "\n") * 4_400).encode()
     document = parse_file("long.md", data, make_parse_options())
     assert (len(document.text.encode()), document.text_is_upload) == (len(data), True)
 

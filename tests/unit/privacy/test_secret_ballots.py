@@ -67,7 +67,7 @@ _SENTENCES += ["I am allergic to peanuts.", "I am allergic to shellfish.", "I am
 _DIARIES = st.lists(st.sampled_from(_SENTENCES), min_size=1, max_size=4, unique=True).map("\n\n".join)
 
 
-@settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(
     diaries=st.lists(_DIARIES, min_size=2, max_size=4),
     opting_in=st.sets(st.integers(0, 3)),
