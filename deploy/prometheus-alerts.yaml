@@ -24,7 +24,7 @@ groups:
       - alert: ParleyDeadLettersGrow
         expr: parley_dead_letters - min_over_time(parley_dead_letters[1h]) >= 3
         annotations:
-          summary: Jobs are being dead-lettered. GET /dead-letters says why.
+          summary: Jobs are being dead-lettered. GET /ingestion says why.
       - alert: ParleyViewsLag
         expr: parley_view_lag_seconds > 300
         for: 10m
@@ -34,17 +34,17 @@ groups:
         expr: time() - parley_last_success_timestamp_seconds{task="reconcile"} > 3 * 3600
         for: 10m
         annotations:
-          summary: No reconciliation has succeeded for three hours. See GET /ingestion and GET /dead-letters.
+          summary: No reconciliation has succeeded for three hours. See GET /ingestion.
       - alert: ParleyNeverReconciled
         expr: absent(parley_last_success_timestamp_seconds{task="reconcile"})
         for: 3h
         annotations:
-          summary: No reconciliation has ever succeeded, or the server is not scraped. See GET /dead-letters.
+          summary: No reconciliation has ever succeeded, or the server is not scraped. See GET /ingestion.
       - alert: ParleyNightMissed
         expr: time() - parley_last_success_timestamp_seconds{task=~"trim|summarise|find_names|selftest"} > 26 * 3600
         for: 10m
         annotations:
-          summary: "The nightly {{ $labels.task }} has not succeeded for over a day. See GET /dead-letters."
+          summary: "The nightly {{ $labels.task }} has not succeeded for over a day. See GET /ingestion."
       - alert: ParleyNightNeverDone
         expr: >-
           absent(parley_last_success_timestamp_seconds{task="trim"})
@@ -53,12 +53,12 @@ groups:
           or absent(parley_last_success_timestamp_seconds{task="selftest"})
         for: 26h
         annotations:
-          summary: "The nightly {{ $labels.task }} has never succeeded, or the server is not scraped. See GET /dead-letters."
+          summary: "The nightly {{ $labels.task }} has never succeeded, or the server is not scraped. See GET /ingestion."
       - alert: ParleyRoutineGivenUp
         expr: parley_routine_dead_letters{task!="poll"} > 0  # a failing source is for its owner to repair
         for: 10m
         annotations:
-          summary: "A job of {{ $labels.task }} was dead-lettered and has not succeeded since. GET /dead-letters says why."
+          summary: "A job of {{ $labels.task }} was dead-lettered and has not succeeded since. GET /ingestion says why."
       - alert: ParleyLlmDown
         expr: parley_model_status{status="down"} == 1
         for: 5m

@@ -824,9 +824,6 @@ LIMIT %(limit)s OFFSET %(offset)s;
 -- name: take_dead_letter
 DELETE FROM dead_letter WHERE id = %(id)s RETURNING task, args, person;
 
--- name: count_dead_letters
-SELECT count(*) FROM dead_letter WHERE %(person)s::text IS NULL OR person = %(person)s;
-
 -- ────────────────────────────────────────────────────────── remote sources ──
 
 -- An update keeps the cursor unless the configuration changed.

@@ -78,7 +78,9 @@ def _list_markers(api: Client, person: str) -> list[str]:
 
 
 def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
-    pages = takewhile(bool, (api.list_rooms(PROJECT, limit=_PAGE_SIZE, offset=at) for at in count(0, _PAGE_SIZE)))
+    pages = takewhile(
+        bool, (api.list_rooms(project=PROJECT, limit=_PAGE_SIZE, offset=at) for at in count(0, _PAGE_SIZE))
+    )
     yield from _compare("room", accepted.rooms, (room.room_id for page in pages for room in page))
     for room in accepted.rooms:
         if not is_room_done(api, room):

@@ -104,7 +104,10 @@ def inject_faults(
     with suppress(ValueError):  # the audit says what is missing
         _wait_for_work(server, [each.id for each in workload.accepted.uploads], workload.accepted.rooms)
         for uid in PEOPLE:
-            _wait(lambda uid=uid: not server.api.get_ingestion_status(uid).names_waiting, "entities are extracted")
+            _wait(
+                lambda uid=uid: not server.api.get_ingestion_status(uid, limit=0).names_waiting,
+                "entities are extracted",
+            )
         _wait(lambda: not server.api.get_health().lag.rows, "the projections catch up")
 
 

@@ -95,7 +95,7 @@ def _run_case(server: TemporaryServer, uid: str, case: RealPersonCase) -> dict[s
     request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # hides the answer's position
     response = server.call("POST", "/recommendations/generate", json=request)
     scores = {" ".join(each["option"].split()): each["score"] for each in response["recommendations"]}
-    llm_failed = bool(server.call("GET", f"/dead-letters?person={uid}"))
+    llm_failed = bool(server.call("GET", f"/people/{uid}/ingestion")["dead_letters"])
     return {"id": case.id, "outcome": case.grade(scores), "llm_failed": llm_failed, "response": response}
 
 

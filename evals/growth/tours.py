@@ -7,16 +7,15 @@ from typing import Any
 from evals.growth.team import ANA, BEN, BROWSER, DISHES, PAGE, PEOPLE, PROJECT, Team
 from parley.clock import SystemClock
 from parley.settings import Settings
+from serving.api.conflicts import ASK_TO_REOPEN
 from serving.auth.sessions import issue_sign_in_link
 
 EXEMPT = {
-    "connect_llm": "It needs an LLM.",
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
     "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
     "confirm_email_address": "It needs a mailed token, which it finds by its index.",
     "unsubscribe": "It needs a mailed token, which it finds by its index.",
-    "list_people": "It is refused with sign-in, and returns all that it reads.",
 }
 """Why an operation is not visited."""
 
@@ -41,7 +40,6 @@ def everyday(team: Team) -> None:
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
-    team.visit("list_rooms")
     team.visit("list_decisions")
     team.visit("list_notifications")
     team.visit("get_profile")
@@ -57,11 +55,13 @@ def everyday(team: Team) -> None:
 def overview(team: Team) -> None:
     """Read what needs no preparation."""
     for name in (
-        "get_server", "get_me", "get_health", "get_person", "get_project", "list_projects", "list_own_rooms",
+        "get_server", "get_me", "get_health", "get_person", "get_project", "list_projects",
         "list_questions", "list_notices", "list_disclosures", "get_disclosure", "list_context", "list_memories",
-        "list_sessions", "list_uploads", "get_ingestion_status", "get_rereading", "list_models",
+        "list_sessions", "get_ingestion_status", "list_models",
     ):  # fmt: skip
         team.visit(name)
+    team.visit("list_rooms", project=PROJECT)
+    team.visit("list_rooms: own", person=ANA)
     team.visit("get_model", model=ANA)
     team.visit("list_memories: search", about="the garden in Porto")
     team.visit("list_decisions: search", q="What did we eat at the meeting?")
@@ -92,7 +92,7 @@ def twin(team: Team) -> None:
     team.visit("get_recommendation", id=advice["id"])
     team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
     room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also settles the decisions for its option.
-    question = team.visit("list_room_questions", id=room)[0]
+    question = team.visit("list_questions: in a room", room=room)[0]
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)
     team.visit("correct_entry: a hard limit", entry=entry["id"], change="not_any_more")
@@ -117,7 +117,7 @@ def debate(team: Team) -> None:
     team.visit("add_participant", id=room, uid=BEN)
     team.call("cast_vote", id=room, answers={"Dish": {"pizza": "yes"}})
     team.visit("close_room", id=room)
-    team.visit("ask_to_reopen", by=BEN, id=room)
+    team.visit("answer_question: ask to reopen", by=BEN, question=f"{room}:conflict", answer=ASK_TO_REOPEN)
     team.visit("reopen_room", id=room)
     team.visit("mark_notifications_read", room_id=room)
     team.visit("delete_room", id=room)
@@ -139,19 +139,18 @@ def decision(team: Team) -> None:
     team.visit("record_action", id=room, status="accepted")
     feed = team.visit("create_calendar_feed")
     team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
-    team.visit("revoke_calendar_feed")
     again = team.call("open_room", **request)
     warning = again["understanding"]["decisions"][0]
-    team.visit("confirm_supersession", id=again["room_id"], decision=warning["decision"], item=warning["item"])
+    question = f"{again['room_id']}:supersession:{warning['decision']}"
+    team.visit("answer_question: supersession", question=question, answer="yes")
     team.call("change_room", id=room, cancelled=True)
 
 
 def planning(team: Team) -> None:
     """Do a planner's work."""
-    team.visit("admit_planner", planner="bot")
-    team.visit("remove_planner", planner="bot")
+    team.visit("change_project: admit", planners={"bot": True})
+    team.visit("change_project: remove", planners={"bot": False})
     webhook = team.visit("add_webhook", url=team.site)["id"]
-    team.visit("redrive_webhook", webhook=webhook)
     team.visit("remove_webhook", webhook=webhook)
     team.visit("get_brief: topic", topic="dinner")
     team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
@@ -166,10 +165,9 @@ def conversation(team: Team) -> None:
     seen = {"last-event-id": str(team.call("list_messages")["last_event_id"])}
     message = team.call("post_message", text=f"Tea or coffee for {team.prose.make_word()}?")["id"]
     team.visit("stream_messages", **seen)
-    team.visit("get_message", message=message)
-    room = team.visit("raise_question", message=message)["room_id"]
+    room = team.visit("open_room: from a message", **team.write_room(*DISHES), from_message=message)["room_id"]
     team.call("change_room", id=room, cancelled=True)
-    corrected = team.visit("correct_message", message=message, text=team.prose.make_sentence())
+    corrected = team.visit("post_message: correct", replaces=message, text=team.prose.make_sentence())
     team.visit("withdraw_message", message=corrected["id"])
 
 
@@ -179,18 +177,18 @@ def imports(team: Team) -> None:
     old, new = (f"# {word}\n\nI love {word} {drink}.\n".encode() for drink in ("tea", "coffee"))
     team.call("upload", person=ANA, files={"files": (f"{word}.md", old)})
     upload = team.visit("upload", person=ANA, files={"files": (f"{word}.md", new)})["upload_id"]
-    for name in ("get_upload", "review_upload", "release_upload"):
-        team.visit(name, id=upload)
+    team.visit("get_upload", id=upload)
+    team.visit("get_upload: review", id=upload, review=True)
+    team.visit("release_upload", id=upload)
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
-    team.visit("set_replacement", sha256=sha256(new).hexdigest(), earlier=sha256(old).hexdigest(), replaces=True)
+    team.visit("change_document: replaces", sha256=sha256(new).hexdigest(), replaces={sha256(old).hexdigest(): True})
     chat = f"13/01/2025, 10:00 - {word}: I love {word} jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
     team.call("upload", person=ANA, files={"files": (f"WhatsApp Chat with {word}.txt", chat)})
-    team.visit("set_speaker", sha256=sha256(chat).hexdigest(), names=[word])
+    team.visit("change_document: speakers", sha256=sha256(chat).hexdigest(), speakers=[word])
     team.visit("set_rereading", running=False)
-    team.visit("list_dead_letters", person=ANA)
     team.visit("redrive", person=ANA)
     team.visit("connect", kind="ical", name=word, wanted={"url": team.site})
-    team.visit("poll_source", kind="ical", name=word)
+    team.visit("connect: fetch now", kind="ical", name=word)
     team.visit("disconnect", kind="ical", name=word, erase=True)
 
 
@@ -204,10 +202,10 @@ def membership(team: Team) -> None:
     team.visit("list_links")
     team.visit("preview_invitation", token=_get_secret(link["url"]))
     team.visit("join_project", by=guest, token=_get_secret(link["url"]))
-    team.visit("promote_guests", guests=[guest])
+    team.visit("change_project: promote", promote=[guest])
     team.visit("revoke_link", link=link["id"])
-    team.visit("transfer_project", owner=BEN)
-    team.call("transfer_project", by=BEN, owner=ANA)
+    team.visit("change_project: owner", owner=BEN)
+    team.call("change_project", by=BEN, owner=ANA)
     team.visit("leave_project", by=guest)
     team.call("change_room", id=room, cancelled=True)
 
@@ -242,12 +240,12 @@ def operator(team: Team) -> None:
     token = _get_secret(team.visit("create_sign_in_link", by=BROWSER, uid=ANA)["url"])
     team.visit("preview_sign_in", by=BROWSER, token=token)
     team.visit("sign_in", by=BROWSER, token=token)
-    for name in ("get_metrics", "get_job_counts", "list_accounts", "get_llm", "disconnect_llm"):
+    for name in ("get_metrics", "get_jobs", "list_accounts"):
         team.visit(name, by=BROWSER)
-    team.visit("set_account_policy", by=BROWSER, **team.visit("get_account_policy", by=BROWSER))
+    team.visit("change_settings", by=BROWSER, llm=None, accounts=team.visit("get_settings", by=BROWSER)["accounts"])
     team.visit("publish_evaluation", by=BROWSER, measure="golden_recall", values={ANA: 1})
     team.visit("change_account", by=BROWSER, uid=ANA, storage_mb=3000)
-    team.visit("delete_account", by=BROWSER, uid=team.add_person())
+    team.visit("erase_person: by the operator", by=BROWSER, uid=team.add_person())
     team.visit("run_task: trim", by=BROWSER, task="trim")
     team.visit("sign_out", by=BROWSER)
 

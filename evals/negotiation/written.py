@@ -108,7 +108,7 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
     ]
     for upload in uploads:
         server.wait_for_upload(upload)
-    has_unread = any(server.api.list_dead_letters(person=room.get_uid(name)) for name in room.people)
+    has_unread = any(server.api.get_ingestion_status(room.get_uid(name)).dead_letters for name in room.people)
     for mode in _MODES:
         server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
         for name in room.people:

@@ -109,7 +109,7 @@ def fetch_status(server: TemporaryServer, path: str) -> Any:
 def wait_until_idle(server: TemporaryServer, people: Iterable[str] = ()) -> None:
     """Wait until entities are extracted from the texts of `people`, and all projections have caught up."""
     for uid in people:
-        path = f"/people/{uid}/ingestion"
+        path = f"/people/{uid}/ingestion?limit=0"
         wait_until(
             lambda path=path: not fetch_status(server, path)["names_waiting"], "entities are found", 0.5, TIMEOUT_S
         )

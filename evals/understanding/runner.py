@@ -148,7 +148,7 @@ class _WorldRun:
             server.api.add_context("world", text=text)
         uploads = [upload for person in world.people for upload in self._upload_files(person)]
         files = [file for upload in uploads for file in server.api.wait_for_upload(upload).files]
-        self._llm_failures += [each.reason for each in server.api.list_dead_letters() if each.code == "unread"]
+        self._llm_failures += [each.reason for each in server.api.get_jobs().dead_letters if each.code == "unread"]
         if failed := [str(file.code) for file in files if file.state != "ingested"]:
             sys.stderr.write(f"{self._folder.name}: FILES FAILED TO INGEST: {', '.join(failed)}\n")
         server.wait_for_projections()

@@ -345,7 +345,7 @@ def _group_edits(history: FileHistory, items: list[StoredEvent]) -> Edits:
 
 
 def _check_pair(history: FileHistory, newer: str, earlier: str) -> None:
-    advice = "Use `newer` and `earlier` from GET /uploads/{id}/review."
+    advice = "Use `newer` and `earlier` from the upload's review."
     if not {newer, earlier} <= history.files.keys():
         raise RequestError("This person has imported no such file.", 404, advice)
     if not history.files[newer].may_replace(history.files[earlier]):

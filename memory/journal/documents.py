@@ -26,7 +26,7 @@ from memory.journal.uploads import (
     NewUpload,
     SourceProgress,
     StoredDocument,
-    UploadStatus,
+    StoredUpload,
 )
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.errors import RequestError
@@ -268,7 +268,7 @@ class DocumentStore:
         """Delete the dead letter, if any, of a job that has now succeeded."""
         await self._postgres.execute("take_dead_letter", id=_derive_letter_id(task, args))
 
-    async def get_upload(self, upload: str) -> UploadStatus:
+    async def get_upload(self, upload: str) -> StoredUpload:
         """Return an upload with the status of its files.
 
         Raises:
@@ -281,7 +281,7 @@ class DocumentStore:
         files = tuple(
             parse_row(FileRecord, values) for _, *values in await self._postgres.fetch_all("upload_files", id=upload)
         )
-        return UploadStatus(
+        return StoredUpload(
             id=id, person=person, project=project, uploaded_at=uploaded_at, left_out=left_out, files=files
         )
 
@@ -312,10 +312,6 @@ class DocumentStore:
         return await self._postgres.fetch_records(
             DeadLetter, "dead_letters", person=person, id=None, limit=limit, offset=offset
         )
-
-    async def count_dead_letters(self, person: str | None = None) -> int:
-        """Count one person's dead letters, or everyone's."""
-        return await self._postgres.fetch_value("count_dead_letters", person=person) or 0
 
     async def redrive(self, id: str) -> bool:
         """Delete a dead letter and enqueue its job again, atomically. Return False for an unknown ID."""

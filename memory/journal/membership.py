@@ -137,18 +137,14 @@ class MembershipStore(PostgresStore):
 
         await self._postgres.run(work)
 
-    async def promote(self, project: str, people: Collection[str] | None) -> None:
-        """Make members of a project's guests, and notify them. Raises RequestError (409) if they do not all fit.
-
-        Args:
-            people: Only the guests with these UIDs. None means all.
-        """
+    async def promote(self, project: str, people: Collection[str]) -> None:
+        """Make members of those `people` who are guests, and notify them. Raises RequestError (409) if it is full."""
         notification = {"project": project, "stream": None, "kind": "promoted", "transaction_id": new_transaction()}
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["lock_project"], {"id": project})
             rows = await (await connection.execute(SQL["guests"], {"id": project})).fetchall()
-            guests = [person for (person,) in rows if people is None or person in people]
+            guests = [person for (person,) in rows if person in people]
             await _add_members(connection, project, guests, None)
             for person in guests:
                 await connection.execute(SQL["notify_person"], notification | {"recipient": person})
@@ -213,7 +209,7 @@ class PlannerStore(PostgresStore):
         rows = await self._postgres.fetch_all("admitting_projects", planner=planner)
         return frozenset(project for (project,) in rows if project in projects)
 
-    async def admit(self, project: str, planner: str, by: str | None) -> Planner:
+    async def admit(self, project: str, planner: str, by: str | None) -> None:
         """Admit a planner, or take over its admission from another member.
 
         Args:
@@ -235,7 +231,6 @@ class PlannerStore(PostgresStore):
                 raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
 
         await self._postgres.run(work)
-        return Planner(id=planner, admitted_by=by)
 
     async def remove(self, project: str, planner: str) -> None:
         """End an admission, if there is one, and delete the planner's webhooks with their waiting deliveries."""

@@ -193,7 +193,7 @@ class FileRecord(FileContents):
         return warnings
 
 
-class UploadStatus(Value):
+class StoredUpload(Value):
     """An upload and its files. `left_out` says which archive members were skipped, and why."""
 
     id: str

@@ -182,9 +182,6 @@ DELETE FROM mailed_event WHERE (stream, person, uid) = (%(stream)s, %(person)s, 
 INSERT INTO calendar_feed VALUES (%(person)s, %(sha256)s, %(transaction_id)s)
 ON CONFLICT (person) DO UPDATE SET sha256 = excluded.sha256, transaction_id = excluded.transaction_id;
 
--- name: drop_feed
-DELETE FROM calendar_feed WHERE person = %(person)s;
-
 -- name: feed_owner
 SELECT person FROM calendar_feed WHERE sha256 = %(sha256)s;
 

@@ -113,10 +113,6 @@ class CalendarFeedStore(PostgresStore):
         await self._postgres.execute("put_feed", person=person, sha256=_hash_secret(secret))
         return secret
 
-    async def revoke(self, person: str) -> None:
-        """Delete a person's feed, if they have one."""
-        await self._postgres.execute("drop_feed", person=person)
-
     async def find_owner(self, secret: str) -> str | None:
         """Return the person whose feed has this secret, or None."""
         return await self._postgres.fetch_value("feed_owner", sha256=_hash_secret(secret))

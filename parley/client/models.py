@@ -275,6 +275,8 @@ class CallerOut(Model):
     projects: list[str]
     """Projects that you can access."""
     invitations: list[Invitation]
+    people: list[Person] | None
+    """Everybody on the server. Only for the local owner."""
 
 
 class Capacity(Model):
@@ -852,18 +854,21 @@ class Inbox(Model):
 
 
 class IngestionOut(Model):
-    """A person's ingestion progress.
-
-    `sources` is keyed by source kind, with `unread` for files not parsed yet. `names_waiting` counts the texts
-    that await entity extraction.
-    """
+    """All that a person's twin reads, and how far it has come."""
 
     person: str
     sources: dict[str, SourceCounts]
+    """By source kind. `unread` has the files not parsed yet."""
+    uploads: list[UploadStatus]
+    """A page of them, newest first, without their reviews."""
     connections: list[ConnectionOut]
     connectors: list[ConnectorOut]
+    rereading: RereadingOut | None
+    """Null in offline mode."""
     names_waiting: int
-    dead_letters: int
+    """The number of texts that await entity extraction."""
+    dead_letters: list[DeadLetterOut]
+    """The oldest 200 jobs that failed permanently."""
 
 
 class InquiryOut(Model):
@@ -983,12 +988,13 @@ class ItemRequest(Model):
 
 
 class JobsOut(Model):
-    """Job counts: ready (`waiting`), scheduled for a retry (`later`), running and dead-lettered."""
+    """How many jobs are ready (`waiting`), scheduled for a retry (`later`) and running, and those that failed."""
 
     waiting: int
     later: int
     running: int
-    dead_letters: int
+    dead_letters: list[DeadLetterOut]
+    """A page of them, oldest first."""
     reconciliations: list[ReconciliationReport]
     """The latest comparison of each person's projections with their journal."""
 
@@ -2005,7 +2011,7 @@ class RecordSection(Model):
 
 
 class RedriveOut(Model):
-    """The number of jobs or deliveries that were queued again."""
+    """The number of jobs that were queued again."""
 
     redriven: int
 
@@ -2038,8 +2044,8 @@ class ReportSection(Model):
 class RereadingOut(Model):
     """The imports that no LLM has read yet, and an estimate for reading them."""
 
-    model: str | None
-    """The LLM that would read them; null in offline mode."""
+    model: str
+    """The LLM that would read them."""
     files: int
     running: bool
     input_tokens: int
@@ -2214,6 +2220,13 @@ class ServerOut(Model):
     """The server's daily budget. Imports pause when it is low."""
     voting_rules: dict[str, str]
     """Labels by name, including those of the operator's plugins."""
+
+
+class SettingsOut(Model):
+    """The server's settings."""
+
+    llm: LlmOut
+    accounts: AccountPolicy
 
 
 class SignInChoices(Model):
@@ -2497,6 +2510,8 @@ class UploadStatus(Model):
     """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
     cost: parley.cost.PricedCost | None = None
+    review: UploadReview | None = None
+    """Only on request."""
 
 
 class ValueStatement(Model):

@@ -41,35 +41,13 @@ class Operations:
         A suspension ends its sessions, tokens and links for good. Its twin keeps voting, so no veto is lost.
         """
 
-    @operation("DELETE", "/accounts/{uid}")
-    def delete_account(self, uid: str) -> None:
-        """Revoke a person's access, and erase them permanently. Safe to repeat."""
-
-    @operation("GET", "/settings/accounts")
-    def get_account_policy(self) -> models.AccountPolicy:
-        """Get who may create projects, and the storage limits."""
-
-    @operation("PUT", "/settings/accounts")
-    def set_account_policy(
-        self,
-        *,
-        project_creators: Literal["operators", "not_invited", "everybody"],
-        person_storage_mb: int,
-        server_storage_mb: int,
-    ) -> models.AccountPolicy:
-        """Set who may create projects, and the storage limits. Existing projects and files stay."""
-
     @operation("GET", "/rooms/{id}.ics")
     def get_room_calendar(self, id: str) -> str:
         """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
 
     @operation("POST", "/people/{uid}/calendar-feed")
     def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
-        """Create a secret feed URL for a person's decisions, revoking any earlier one."""
-
-    @operation("DELETE", "/people/{uid}/calendar-feed")
-    def revoke_calendar_feed(self, uid: str) -> None:
-        """Revoke a person's feed URL."""
+        """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
 
     @operation("GET", "/calendar/{secret}.ics")
     def get_calendar_feed(self, secret: str) -> str:
@@ -176,10 +154,6 @@ class Operations:
         chat client's requests for titles, tags and follow-ups are answered but not stored.
         """
 
-    @operation("PUT", "/rooms/{id}/reopen-requests/{uid}")
-    def ask_to_reopen(self, id: str, uid: str) -> None:
-        """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""
-
     @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
     def list_decisions(
         self,
@@ -193,15 +167,12 @@ class Operations:
     ) -> list[parley.decisions.ExplainedDecision]:
         """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
 
-    @operation("POST", "/rooms/{id}/supersessions")
-    def confirm_supersession(
-        self, id: str, *, decision: str, item: int | None = NOT_GIVEN, replaces: bool = NOT_GIVEN
-    ) -> models.Understanding:
-        """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
-
     @operation("DELETE", "/people/{uid}")
     def erase_person(self, uid: str) -> models.ErasureReceipt:
-        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
+        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
+
+        An operator who erases somebody else also revokes their access, and is not told what they had stored.
+        """
 
     @operation("PUT", "/people/{uid}")
     def put_person(
@@ -217,9 +188,13 @@ class Operations:
     def erase_upload(self, id: str) -> models.ErasureReceipt:
         """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
 
-    @operation("GET", "/uploads/{id}")
-    def get_upload(self, id: str) -> models.UploadStatus:
-        """Get the status of each file. Once a file is `ingested`, answers take it into account."""
+    @operation("GET", "/uploads/{id}", query=["review"])
+    def get_upload(self, id: str, *, review: bool = NOT_GIVEN) -> models.UploadStatus:
+        """Get the status of each file. Once a file is `ingested`, answers take it into account.
+
+        The review shows whose words were read, what was learned, skipped or removed, and the open questions.
+        DELETE /uploads/{id} undoes the import.
+        """
 
     @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
     def list_memories(
@@ -281,40 +256,6 @@ class Operations:
         to repeat.
         """
 
-    @operation("GET", "/settings/llm")
-    def get_llm(self) -> models.LlmOut:
-        """Get the LLM in use, without its key."""
-
-    @operation("PUT", "/settings/llm")
-    def connect_llm(
-        self,
-        *,
-        name: str,
-        base_url: str | None = NOT_GIVEN,
-        api_key: str | None = NOT_GIVEN,
-        thinking: Literal["off", "low", "medium", "high"] = NOT_GIVEN,
-    ) -> models.LlmOut:
-        """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
-
-    @operation("DELETE", "/settings/llm")
-    def disconnect_llm(self) -> None:
-        """Delete the stored connection and its key, and return to offline mode."""
-
-    @operation("POST", "/settings/llm/checks")
-    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
-        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
-
-    @operation("GET", "/people/{uid}/rereading")
-    def get_rereading(self, uid: str) -> models.RereadingOut:
-        """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
-
-    @operation("PUT", "/people/{uid}/rereading")
-    def set_rereading(self, uid: str, *, running: bool) -> models.RereadingOut:
-        """Start, continue or pause reading offline imports with the LLM.
-
-        Corrections stay, and nothing forgotten returns.
-        """
-
     @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
     def post_message(
         self,
@@ -324,8 +265,9 @@ class Operations:
         idempotency_key: str | None = NOT_GIVEN,
         person: str | None = NOT_GIVEN,
         replies_to: str | None = NOT_GIVEN,
+        replaces: str | None = NOT_GIVEN,
     ) -> models.ProjectMessage:
-        """Write to all members and planners. Your twin learns from it.
+        """Write to all members and planners, or correct your message. Your twin learns from it.
 
         A message that has no member as its person appears as the planner's. Repeating the conversation's latest
         message, or a request with the same `Idempotency-Key`, adds nothing.
@@ -335,33 +277,13 @@ class Operations:
     def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
         """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
 
-    @operation("GET", "/projects/{id}/messages/{message}")
-    def get_message(self, id: str, message: str) -> models.ProjectMessage:
-        """Get one message, such as the one that a reply or a room's `from_message` names."""
-
-    @operation("DELETE", "/projects/{id}/messages/{message}")
-    def withdraw_message(self, id: str, message: str) -> None:
-        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
-
-    @operation("PUT", "/projects/{id}/messages/{message}")
-    def correct_message(self, id: str, message: str, *, text: str) -> models.ProjectMessage:
-        """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
-
     @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
     def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
 
-    @operation("POST", "/projects/{id}/messages/{message}/question")
-    def raise_question(
-        self,
-        id: str,
-        message: str,
-        *,
-        question: str | None = NOT_GIVEN,
-        wait_for_people: bool = NOT_GIVEN,
-        secret: bool = NOT_GIVEN,
-    ) -> models.RoomOut:
-        """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
+    @operation("DELETE", "/projects/{id}/messages/{message}")
+    def withdraw_message(self, id: str, message: str) -> None:
+        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
 
     @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
     def post_room_message(
@@ -404,6 +326,28 @@ class Operations:
         Any participant may ask. After three passes, only the organiser may.
         """
 
+    @operation("GET", "/healthz")
+    def get_health(self) -> models.Health:
+        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
+
+        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
+        """
+
+    @operation("GET", "/ingestion", query=["limit", "offset"])
+    def get_jobs(self, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.JobsOut:
+        """Get the state of the queue, the jobs that failed permanently, and the latest reconciliation.
+
+        The names and reasons of other people's jobs are left out, because they may quote personal data.
+        """
+
+    @operation("POST", "/ingestion/{task}")
+    def run_task(self, task: str) -> models.JobsOut:
+        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+
+    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
+    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
+        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
+
     @operation("GET", "/metrics")
     def get_metrics(self) -> str:
         """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
@@ -413,13 +357,6 @@ class Operations:
         self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
     ) -> None:
         """Publish evaluation results, which /metrics shows until they are replaced."""
-
-    @operation("GET", "/healthz")
-    def get_health(self) -> models.Health:
-        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
-
-        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
-        """
 
     @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
     def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
@@ -513,17 +450,21 @@ class Operations:
     def get_project(self, id: str) -> models.ProjectDetails:
         """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
 
-    @operation("POST", "/projects/{id}/members")
-    def promote_guests(self, id: str, *, guests: Sequence[str] | None = NOT_GIVEN) -> None:
-        """Make members of the guests of the project's rooms. They are told, and can leave."""
+    @operation("PATCH", "/projects/{id}")
+    def change_project(
+        self,
+        id: str,
+        *,
+        promote: Sequence[str] = NOT_GIVEN,
+        planners: Mapping[str, bool] = NOT_GIVEN,
+        owner: str | None = NOT_GIVEN,
+    ) -> None:
+        """Make guests members, admit or remove planners, and hand the project over, in this order.
 
-    @operation("PUT", "/projects/{id}/owner")
-    def transfer_project(self, id: str, *, owner: str) -> None:
-        """Make another member the project's owner. You stay a member."""
-
-    @operation("GET", "/people")
-    def list_people(self) -> list[models.Person]:
-        """List everybody on the server."""
+        A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also
+        needs the role `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has
+        repeated it.
+        """
 
     @operation("POST", "/projects/{id}/brief")
     def get_brief(
@@ -665,18 +606,6 @@ class Operations:
     def list_projects(self, uid: str) -> list[models.ProjectSummary]:
         """List a person's projects with their members."""
 
-    @operation("PUT", "/projects/{id}/planners/{planner}")
-    def admit_planner(self, id: str, planner: str) -> models.Planner:
-        """Let a planner open and read the project's rooms, and ask its twins about shared data.
-
-        The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project,
-        unless its next owner has repeated it.
-        """
-
-    @operation("DELETE", "/projects/{id}/planners/{planner}")
-    def remove_planner(self, id: str, planner: str) -> None:
-        """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
-
     @operation("POST", "/projects/{id}/context")
     def add_context(
         self,
@@ -727,10 +656,6 @@ class Operations:
     ) -> list[parley.rooms.outcomes.Question]:
         """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
 
-    @operation("GET", "/rooms/{id}/questions/{uid}")
-    def list_room_questions(self, id: str, uid: str) -> list[parley.rooms.outcomes.Question]:
-        """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
-
     @operation("POST", "/people/{uid}/answers")
     def answer_question(
         self,
@@ -740,7 +665,11 @@ class Operations:
         answer: str = NOT_GIVEN,
         ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
     ) -> models.SubmissionOut:
-        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
+        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room.
+
+        Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
+        `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
+        """
 
     @operation("POST", "/recommendations/generate")
     def recommend(
@@ -802,11 +731,23 @@ class Operations:
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
         seed: int | None = NOT_GIVEN,
         deadline_s: float | None = NOT_GIVEN,
+        from_message: str | None = NOT_GIVEN,
     ) -> models.RoomOut:
         """Open a room in which the twins of project members decide a question. Returns immediately.
 
         Repeating a request with the same `Idempotency-Key` returns the same room.
         """
+
+    @operation("GET", "/rooms", query=["project", "person", "limit", "offset"])
+    def list_rooms(
+        self,
+        *,
+        project: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
+    ) -> list[models.RoomSummary]:
+        """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
 
     @operation("POST", "/rooms/preview")
     def preview_room(
@@ -873,13 +814,13 @@ class Operations:
     def get_record_markdown(self, id: str) -> str:
         """Get a room's decision record as Markdown."""
 
-    @operation("GET", "/projects/{id}/rooms", query=["limit", "offset"])
-    def list_rooms(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
-        """List a project's rooms, newest first."""
+    @operation("GET", "/server")
+    def get_server(self) -> models.ServerOut:
+        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
 
-    @operation("GET", "/people/{uid}/rooms", query=["limit", "offset"])
-    def list_own_rooms(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
-        """List the rooms in which you have a seat, as a member or as a guest, newest first."""
+    @operation("GET", "/me")
+    def get_me(self) -> models.CallerOut:
+        """Get your identity, roles, projects and invitations."""
 
     @operation("POST", "/auth/session/preview")
     def preview_sign_in(self, *, token: str) -> models.SignInChoices:
@@ -913,46 +854,33 @@ class Operations:
     def request_sign_in_email(self, *, address: str) -> None:
         """Send a sign-in link to a confirmed address, without revealing whether it is known."""
 
-    @operation("GET", "/server")
-    def get_server(self) -> models.ServerOut:
-        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+    @operation("GET", "/settings")
+    def get_settings(self) -> models.SettingsOut:
+        """Get the LLM in use without its key, who may create projects, and the storage limits."""
 
-    @operation("GET", "/me")
-    def get_me(self) -> models.CallerOut:
-        """Get your identity, roles, projects and invitations."""
+    @operation("PATCH", "/settings")
+    def change_settings(
+        self, *, llm: models.LlmIn | None = NOT_GIVEN, accounts: models.AccountPolicy | None = NOT_GIVEN
+    ) -> models.SettingsOut:
+        """Connect or disconnect an LLM, or set the rules for accounts, without a restart.
 
-    @operation("POST", "/people/{uid}/google-consent")
-    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
-        """Get the URL at which a person allows read access to their Google Calendar.
-
-        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
-        calendar ID.
+        Nothing changes unless a new LLM answers a short request.
         """
 
-    @operation("GET", "/people/{uid}/ingestion")
-    def get_ingestion_status(self, uid: str) -> models.IngestionOut:
-        """Get a person's ingestion progress, their connected sources and the available connectors."""
+    @operation("POST", "/settings/llm/checks")
+    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
 
-    @operation("GET", "/ingestion")
-    def get_job_counts(self) -> models.JobsOut:
-        """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
+    @operation("GET", "/people/{uid}/ingestion", query=["limit", "offset"])
+    def get_ingestion_status(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.IngestionOut:
+        """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
 
-    @operation("POST", "/ingestion/{task}")
-    def run_task(self, task: str) -> models.JobsOut:
-        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+    @operation("PUT", "/people/{uid}/rereading")
+    def set_rereading(self, uid: str, *, running: bool) -> None:
+        """Start, continue or pause reading offline imports with the LLM.
 
-    @operation("GET", "/dead-letters", query=["person", "limit", "offset"])
-    def list_dead_letters(
-        self, *, person: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.DeadLetterOut]:
-        """List permanently failed jobs, oldest first.
-
-        Operators see the codes, but not the names and reasons, which may quote personal data.
+        Corrections stay, and nothing forgotten returns.
         """
-
-    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
-    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
-        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
 
     @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
     def connect(
@@ -968,18 +896,23 @@ class Operations:
         """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
         `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
-        and `caldav` it is a label, and the secret URL goes into `wanted.url`.
+        and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
+        is connected already keeps its configuration, and is only fetched now.
         """
-
-    @operation("POST", "/people/{uid}/sources/{kind}/{name}")
-    def poll_source(self, uid: str, kind: str, name: str) -> models.ConnectionOut:
-        """Fetch a connected source now."""
 
     @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
     def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
         """Disconnect a source and delete its credentials. Imported data is kept (204).
 
         With `erase=true` the data is erased too, even if the source was disconnected earlier.
+        """
+
+    @operation("POST", "/people/{uid}/google-consent")
+    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar.
+
+        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
+        calendar ID.
         """
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
@@ -1034,35 +967,24 @@ class Operations:
         An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
         """
 
-    @operation("GET", "/uploads/{id}/review")
-    def review_upload(self, id: str) -> models.UploadReview:
-        """Show whose words were read, what was learned, skipped or removed, and the open questions.
-
-        DELETE /uploads/{id} undoes the import.
-        """
-
     @operation("POST", "/uploads/{id}/release")
-    def release_upload(self, id: str) -> models.UploadReview:
-        """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
+    def release_upload(self, id: str) -> None:
+        """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
 
-    @operation("PUT", "/people/{uid}/documents/{sha256}/speaker")
-    def set_speaker(self, uid: str, sha256: str, *, names: Sequence[str]) -> None:
-        """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
+    @operation("PATCH", "/people/{uid}/documents/{sha256}")
+    def change_document(
+        self,
+        uid: str,
+        sha256: str,
+        *,
+        speakers: Sequence[str] | None = NOT_GIVEN,
+        replaces: Mapping[str, bool] = NOT_GIVEN,
+    ) -> None:
+        """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
 
-        The files are read again: see the status of their uploads. A new answer takes back what a wrong one
-        added.
+        Other files with the same speakers follow, and are read again: see the status of their uploads. A
+        replacement keeps the entries that you have confirmed, or that the newer file repeats.
         """
-
-    @operation("PUT", "/people/{uid}/documents/{sha256}/replaces/{earlier}")
-    def set_replacement(self, uid: str, sha256: str, earlier: str, *, replaces: bool) -> list[models.FileReplacement]:
-        """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
-
-        Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
-        """
-
-    @operation("GET", "/people/{uid}/uploads", query=["limit", "offset"])
-    def list_uploads(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.UploadStatus]:
-        """List a person's uploads with the status of each file, newest first. See their reviews for replacements."""
 
     @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
     def get_excerpt(self, uid: str, sha256: str, *, start: int = NOT_GIVEN, end: int = NOT_GIVEN) -> models.Excerpt:
@@ -1072,12 +994,8 @@ class Operations:
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
         """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
 
-        Adding the same URL again returns the same webhook and secret.
+        Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
         """
-
-    @operation("POST", "/projects/{id}/webhooks/{webhook}/redrive")
-    def redrive_webhook(self, id: str, webhook: str) -> models.RedriveOut:
-        """Retry a webhook's undelivered events now."""
 
     @operation("DELETE", "/projects/{id}/webhooks/{webhook}")
     def remove_webhook(self, id: str, webhook: str) -> None:

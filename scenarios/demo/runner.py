@@ -178,7 +178,7 @@ class _StoryRun:
     def _open_room(self) -> str:
         """An earlier run's room is cancelled first, to free the time that it booked."""
         project, plan = self.story.project.id, self.story.room
-        for earlier in self.client.list_rooms(project):
+        for earlier in self.client.list_rooms(project=project):
             if earlier.winner and earlier.question.split() == plan.question.split():
                 self.client.change_room(earlier.room_id, cancelled=True)
         self._wait_for_stores()

@@ -1,18 +1,17 @@
-"""The operator's operations on accounts. None of them shows what a person has told their twin."""
+"""Accounts, as the operator sees them. Nothing here shows what a person has told their twin."""
 
 from typing import Annotated
 
 from pydantic import Field
 
 from ingestion.live_calendars import LIVE_KINDS, mark_stale
-from memory.accounts.accounts import Account, AccountChange, AccountPolicy
+from memory.accounts.accounts import Account, AccountChange
 from memory.journal.connections import ConnectionStore
 from parley.errors import RequestError
 from serving.api.operation import operation, route
 from serving.api.schema import Limit, Offset, Uid
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON
-from serving.erasure.receipts import ErasureTarget
 from serving.services import Services
 
 
@@ -36,43 +35,12 @@ async def change_account(services: Services, access: Access, uid: Uid, body: Acc
 
     A suspension ends its sessions, tokens and links for good. Its twin keeps voting, so no veto is lost.
     """
-    if body.suspended:
-        _require_other_account(access, uid)
+    if body.suspended and uid == access.caller.person:
+        raise RequestError("This would lock you out.", 409, "Ask another operator.")
     await services.accounts.change(uid, body)
     if body.suspended:
         await _mark_calendars_stale(services, uid)
     return await services.accounts.get(uid)
-
-
-@route("DELETE /accounts/{uid}", status=204, errors=[404, 409])
-@operation(OPERATOR_IN_PERSON, limit="erasures")
-async def delete_account(services: Services, access: Access, uid: Uid) -> None:
-    """Revoke a person's access, and erase them permanently. Safe to repeat."""
-    _require_other_account(access, uid)
-    await services.accounts.change(uid, AccountChange(suspended=True))
-    await services.hosts.erase(ErasureTarget(what="person", of=uid))
-
-
-@route("GET /settings/accounts")
-@operation(OPERATOR_IN_PERSON)
-async def get_account_policy(services: Services, access: Access) -> AccountPolicy:
-    """Get who may create projects, and the storage limits."""
-    return await services.accounts.load_policy()
-
-
-@route("PUT /settings/accounts")
-@operation(OPERATOR_IN_PERSON)
-async def set_account_policy(services: Services, access: Access, body: AccountPolicy) -> AccountPolicy:
-    """Set who may create projects, and the storage limits. Existing projects and files stay."""
-    await services.accounts.set_policy(body)
-    return body
-
-
-def _require_other_account(access: Access, uid: str) -> None:
-    if uid == access.caller.person:
-        raise RequestError(
-            "This would lock you out.", 409, "Ask another operator, or erase yourself on your account page."
-        )
 
 
 async def _mark_calendars_stale(services: Services, uid: str) -> None:

@@ -35,18 +35,10 @@ async def get_room_calendar(services: Services, access: Access, id: Uid) -> byte
 @route("POST /people/{uid}/calendar-feed", status=201, errors=[404])
 @operation(is_self("uid"))
 async def create_calendar_feed(services: Services, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
-    """Create a secret feed URL for a person's decisions, revoking any earlier one."""
+    """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
     await services.adapters.registry.get_person(uid)
     secret = await CalendarFeedStore(services.adapters.postgres).renew(uid)
     return CalendarFeed(url=f"{base_url}/calendar/{secret}.ics")
-
-
-@route("DELETE /people/{uid}/calendar-feed", status=204, errors=[404])
-@operation(is_self("uid"))
-async def revoke_calendar_feed(services: Services, access: Access, uid: Uid) -> None:
-    """Revoke a person's feed URL."""
-    await services.adapters.registry.get_person(uid)
-    await CalendarFeedStore(services.adapters.postgres).revoke(uid)
 
 
 @route("GET /calendar/{secret}.ics", errors=[404])

@@ -1,4 +1,4 @@
-"""The /v1 operations, for OpenAI clients such as Open WebUI, LibreChat and the `openai` package."""
+"""Twins as models in OpenAI's protocol, for Open WebUI, LibreChat and the `openai` package."""
 
 import json
 import re
@@ -308,8 +308,8 @@ async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, serv
     return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"
 
 
-# --- Recognises the prompt templates that chat clients send as "user", such as requests for a title. These requests are
-# answered from their own text, and reach neither a twin nor the LLM.
+# Chat clients send prompt templates as "user", such as requests for a title. These are answered from their own text,
+# and reach neither a twin nor the LLM.
 
 
 def strip_client_context(text: str) -> str:
@@ -360,7 +360,7 @@ def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str
     return "follow_ups" if kind.startswith("follow") else "queries", []
 
 
-# --- Recognise an edit in OpenAI's protocol, which has no message IDs: the same history, another last message.
+# OpenAI's protocol has no message IDs, so an edit is the same history with another last message.
 
 
 def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:

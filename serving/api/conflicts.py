@@ -1,4 +1,4 @@
-"""Operations that tell a person, and nobody else, of conflicts with decisions and with their own votes."""
+"""Conflicts with decisions and with a person's own votes. Nobody but that person is told of them."""
 
 import asyncio
 import logging
@@ -13,7 +13,7 @@ from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
 from parley.errors import RequestError, TwinError
 from parley.rooms.outcomes import Question
-from serving.api.operation import operation, route
+from serving.api.operation import operation
 from serving.api.rooms import load_history, may_reopen
 from serving.api.schema import Uid
 from serving.auth.access import Access
@@ -50,7 +50,6 @@ async def report_conflicts(services: Services, access: Access, uid: Uid, entries
     return questions
 
 
-@route("PUT /rooms/{id}/reopen-requests/{uid}", status=204, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"), limit="rooms")
 async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -> None:
     """Ask the organiser to reopen a closed room. They are told once per decision, without your name or reason."""

@@ -1,11 +1,10 @@
-"""Operations for a project's decision log."""
+"""A project's decision log: what holds and why, and which decision replaces another."""
 
 from collections.abc import Sequence
 from typing import Annotated
 
-from pydantic import ConfigDict, Field
+from pydantic import Field
 
-from negotiation.understanding import Understanding, describe_understanding
 from parley.clock import next_timestamp
 from parley.decisions import ExplainedDecision, LinkedDecision, LoggedDecision
 from parley.errors import RequestError
@@ -16,7 +15,7 @@ from parley.schedule import Timestamp
 from serving.api.operation import operation, route
 from serving.api.room_view import RoomView, identify_reader
 from serving.api.rooms import load_history
-from serving.api.schema import FreeText, Limit, Offset, Schema, Uid
+from serving.api.schema import FreeText, Limit, Offset, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
 from serving.decision_log import ProjectLog
@@ -24,15 +23,6 @@ from serving.room_index import read_listed_room
 from serving.services import Services
 
 _FIRST_MATCHES, _MAX_MATCHES = 20, 200  # A ranking depends on its length, so all pages use the same lengths.
-
-
-class SupersessionIn(Schema):
-    """Whether a room's result replaces one of the decisions in its `understanding.decisions`."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"decision": "launch-date", "replaces": False}]})
-    decision: Uid
-    item: int | None = None
-    replaces: bool = True
 
 
 @route("GET /projects/{id}/decisions", errors=[404])
@@ -65,30 +55,30 @@ async def list_decisions(
     return await explain_decisions(log, decisions, services, access)
 
 
-@route("POST /rooms/{id}/supersessions", errors=[404, 409])
 @operation(manages_room("id"), limit="rooms")
-async def confirm_supersession(services: Services, access: Access, id: Uid, body: SupersessionIn) -> Understanding:
+async def confirm_supersession(
+    services: Services, access: Access, id: str, decision: str, item: int | None, replaces: bool
+) -> None:
     """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
     history = await load_history(id, services)
     context = history.get_context()
-    if all((each.decision, each.item) != (body.decision, body.item) for each in context.precedents):
+    if all((each.decision, each.item) != (decision, item) for each in context.precedents):
         raise RequestError(
             "This room's voters were not warned of that decision.",
             409,
             "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
         )
-    if context.confirm(body.decision, body.item, replaces=body.replaces) == context:
-        return describe_understanding(history.get_config())
+    if context.confirm(decision, item, replaces=replaces) == context:
+        return
     assert history.last is not None
     transaction = new_transaction()
     new = NewEvent(
         stream=room_address(id),
         key=f"supersession:{transaction}",
         occurred_at=next_timestamp(services.adapters.clock, history.last.occurred_at),
-        event=SupersessionConfirmed(decision=body.decision, item=body.item, replaces=body.replaces),
+        event=SupersessionConfirmed(decision=decision, item=item, replaces=replaces),
     )
     await services.adapters.journal.append([new], transaction)
-    return describe_understanding((await load_history(id, services)).get_config())
 
 
 async def explain_decisions(

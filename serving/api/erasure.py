@@ -9,23 +9,23 @@ from pydantic import Field
 
 from actors.profile.memories import cite_memory, list_profile_memory_ids
 from actors.twin_memory import TwinMemory
+from memory.accounts.accounts import AccountChange
 from parley.errors import SyncError, translate_errors
 from parley.identity import twin_address
 from parley.records import Evidence
 from serving.api.operation import operation, route
 from serving.api.schema import Offset, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import is_self, owns_upload
+from serving.auth.rules import OPERATOR_IN_PERSON, is_self, owns_upload
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.services import Services
 
 _MAX_MEMORIES = 1000  # per page, and per search
+_PROJECTION_WAIT_S = 30.0
 
 MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, a profile entry or evidence.")]
-
-_PROJECTION_WAIT_S = 30.0
 
 
 class ImportOut(Schema):
@@ -38,10 +38,18 @@ class ImportOut(Schema):
 
 
 @route("DELETE /people/{uid}", errors=[404])
-@operation(is_self("uid"), limit="erasures")
+@operation(is_self("uid") | OPERATOR_IN_PERSON, limit="erasures")
 async def erase_person(services: Services, access: Access, uid: Uid) -> ErasureReceipt:
-    """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
-    return await services.hosts.erase(ErasureTarget(what="person", of=uid))
+    """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
+
+    An operator who erases somebody else also revokes their access, and is not told what they had stored.
+    """
+    target = ErasureTarget(what="person", of=uid)
+    if access.may_speak_as(uid):
+        return await services.hosts.erase(target)
+    await services.accounts.change(uid, AccountChange(suspended=True))
+    receipt = await services.hosts.erase(target)
+    return receipt.model_copy(update={"removed": {}, "remains": []})
 
 
 @route("DELETE /uploads/{id}", errors=[404])

@@ -1,4 +1,7 @@
-"""Builds the review of an upload. What its files have in common is said once."""
+"""The review of an upload: whose words were read, what was learned, and which earlier files it replaces.
+
+What its files have in common is said once.
+"""
 
 import asyncio
 from collections import Counter, defaultdict
@@ -14,7 +17,7 @@ from actors.twin_memory import TwinMemory
 from ingestion.replacements.files import ImportedFile
 from ingestion.replacements.store import FileHistory, ReplacementStore
 from memory.journal.file_queries import SELF, UNNAMED, FileAuthors
-from memory.journal.uploads import FileRecord, UploadStatus
+from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.identity import PersonId, twin_address
@@ -31,23 +34,21 @@ from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
 
-ReplacementState = Literal["asked", "replaced", "kept"]
-
-_LISTED_TIMES = 3
-_QUOTE_CHARS = 200
+_LISTED_TIMES = _MAX_NAMES = 3
+_MAX_HARD, _MAX_SOFT = 25, 5
+_QUOTE_CHARS = _SAMPLE_CHARS = 200
 _DESCRIPTIONS = {
     "asked": "{new} may replace the earlier {old}. Until you answer, both count.",
     "replaced": "{new} replaced {part}the earlier {old}.",
     "kept": "{new} and the earlier {old} both count.",
 }
-
-_MAX_NAMES = 3
 _READ_OFFLINE = (
     "Without an LLM, your twin reads only calendars, forms and plain statements, such as “I am allergic to peanuts”. "
     "Other text is only searched. Enter anything that must never be missed in the form for limits."
 )
-_MAX_HARD, _MAX_SOFT = 25, 5
-_SAMPLE_CHARS = 200
+
+ReplacementState = Literal["asked", "replaced", "kept"]
+type _AuthoredFile = tuple[FileRecord, FileAuthorship]
 
 
 class FileSpeaker(Schema):
@@ -115,6 +116,62 @@ class UploadReview(Schema):
     replacements: list[FileReplacement]
     failed: list[str] = Field(description="The files that could not be read, and what to do.")
     skipped: list[str] = Field(description="What was not learned from, and why.")
+
+
+@dataclass(frozen=True)
+class ProfileDifference:
+    """The effect of some files on a profile.
+
+    Attributes:
+        learned: The most important entries. A hard constraint is listed even if another source states it too.
+        totals: Sentences that count everything else.
+        ended: The entries that would hold without the files.
+    """
+
+    learned: list[ProfileEntry]
+    totals: list[str]
+    ended: list[ProfileEntry]
+
+
+async def build_review(services: Services, upload: StoredUpload) -> UploadReview:
+    """Review the finished files of an upload against the present state of its owner's twin."""
+    person, twin = upload.person, services.twin(upload.person)
+    files = {file.sha256: file for file in upload.files if file.state == "ingested"}
+    authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
+    replacements = await list_replacements(services, person, files.keys())
+    replacing = {each.newer for each in replacements if each.state == "replaced" and each.removed}
+    others = [file for file in files.values() if file.sha256 not in replacing]
+
+    new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
+    before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
+    entries = _list_file_entries(profile, new)
+    difference = compare_profiles(before, profile, new)
+    spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
+    is_offline = services.adapters.llm.model is None
+    quoted = {span.document for span in spans if span}
+    standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
+
+    return UploadReview(
+        upload_id=upload.id,
+        person=person,
+        done=upload.is_done,
+        authorship=group_speakers(authored),
+        learned=[present_entry(entry, profile) for entry in difference.learned],
+        group=_list_wordings(entry for entry in standing if entry.audience == "group"),
+        mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
+        releasable=_list_wordings(filter(is_releasable, standing)),
+        unread=list(profile.unread),
+        notice=_READ_OFFLINE if is_offline and files else "",
+        totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
+        ended=[present_entry(entry, profile) for entry in difference.ended],
+        replacements=replacements,
+        failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
+        skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
+    )
+
+
+def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
+    return [Source(id=entry.id, text=entry.wording) for entry in entries]
 
 
 async def open_replacements(services: Services, person: str) -> ReplacementStore:
@@ -217,50 +274,6 @@ def _format_time(busy: Busy, zone: ZoneInfo) -> str:
         return f"{busy.start.day} {busy.start:%B %Y}"
     start, end = busy.start.astimezone(zone), busy.end.astimezone(zone)
     return f"{start.day} {start:%B %Y, %H:%M}-{end:%H:%M}"
-
-
-type _AuthoredFile = tuple[FileRecord, FileAuthorship]
-
-
-async def build_review(services: Services, upload: UploadStatus) -> UploadReview:
-    """Review the finished files of an upload against the present state of its owner's twin."""
-    person, twin = upload.person, services.twin(upload.person)
-    files = {file.sha256: file for file in upload.files if file.state == "ingested"}
-    authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
-    replacements = await list_replacements(services, person, files.keys())
-    replacing = {each.newer for each in replacements if each.state == "replaced" and each.removed}
-    others = [file for file in files.values() if file.sha256 not in replacing]
-
-    new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
-    before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
-    entries = _list_file_entries(profile, new)
-    difference = compare_profiles(before, profile, new)
-    spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
-    is_offline = services.adapters.llm.model is None
-    quoted = {span.document for span in spans if span}
-    standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
-
-    return UploadReview(
-        upload_id=upload.id,
-        person=person,
-        done=upload.is_done,
-        authorship=group_speakers(authored),
-        learned=[present_entry(entry, profile) for entry in difference.learned],
-        group=_list_wordings(entry for entry in standing if entry.audience == "group"),
-        mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
-        releasable=_list_wordings(filter(is_releasable, standing)),
-        unread=list(profile.unread),
-        notice=_READ_OFFLINE if is_offline and files else "",
-        totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
-        ended=[present_entry(entry, profile) for entry in difference.ended],
-        replacements=replacements,
-        failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
-        skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
-    )
-
-
-def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
-    return [Source(id=entry.id, text=entry.wording) for entry in entries]
 
 
 def warn_of_replacements(sha256: str, replacements: Iterable[FileReplacement]) -> Iterator[str]:
@@ -389,21 +402,6 @@ def _shorten(names: Sequence[str], plural: str) -> str:
         return join_phrases(names)
     shown = _MAX_NAMES - 1
     return join_phrases([*names[:shown], f"{len(names) - shown:,} other {plural}"])
-
-
-@dataclass(frozen=True)
-class ProfileDifference:
-    """The effect of some files on a profile.
-
-    Attributes:
-        learned: The most important entries. A hard constraint is listed even if another source states it too.
-        totals: Sentences that count everything else.
-        ended: The entries that would hold without the files.
-    """
-
-    learned: list[ProfileEntry]
-    totals: list[str]
-    ended: list[ProfileEntry]
 
 
 def _list_file_entries(profile: Profile, files: Set[str]) -> list[ProfileEntry]:

@@ -9,7 +9,6 @@ from pydantic import ConfigDict, Field
 from actors.twin_memory import TwinMemory
 from ingestion.events.chunking import find_provenance
 from memory.journal.project_context import MessageStore, StoredMessage
-from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
 from negotiation.journal import build_submission_events
 from negotiation.messages import (
     build_comment_events,
@@ -21,7 +20,6 @@ from negotiation.messages import (
     write_withdrawal,
 )
 from negotiation.state import RoomHistory
-from negotiation.understanding import describe_understanding
 from parley.errors import ClosingConflict, RequestError
 from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
@@ -30,15 +28,13 @@ from parley.journal import NewEvent, StoredEvent, has_event, select, select_even
 from parley.people import Person
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_events, build_withdrawal_events
 from parley.profile.extraction import Author, SourceText
-from parley.rooms.config import RoomConfig
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
 from parley.rooms.public import PublicMessage, publish_message
 from parley.rooms.submissions import NoteCorrected, PassRequested
 from serving.api.choices import next_event_time
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
-from serving.api.room_setup import configure_room, require_group
-from serving.api.rooms import RoomOut, create_room, load_history
+from serving.api.rooms import load_history
 from serving.api.schema import FreeText, Limit, Offset, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, SIGNED_IN, if_present, in_project, in_room, is_self
@@ -47,19 +43,13 @@ from serving.services import Services
 _EVENTS_PER_READ = 200
 
 
-class MessageTextIn(Schema):
-    """A person's own words."""
-
-    model_config = ConfigDict(
-        str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "I meant that it is too far on foot."}]}
-    )
-    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
-
-
-class MessageIn(MessageTextIn):
+class MessageIn(Schema):
     """A message. It is shown with the person's name, even in a secret poll."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Is there a bus back?", "person": "ana"}]})
+    model_config = ConfigDict(
+        str_strip_whitespace=True, json_schema_extra={"examples": [{"text": "Is there a bus back?", "person": "ana"}]}
+    )
+    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
     person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
     replies_to: str | None = Field(None, description="The ID of an earlier message in the same conversation.")
 
@@ -82,6 +72,14 @@ class RoomNoteIn(Schema):
     text: FreeText = Field(max_length=MAX_MESSAGE_LENGTH, description="Leave it empty to tell the mediator nothing.")
 
 
+class ProjectMessageIn(MessageIn):
+    """A message to a project."""
+
+    replaces: str | None = Field(
+        None, description="The ID of your message that this one corrects. It takes its `person` and `replies_to`."
+    )
+
+
 class ProjectMessage(PublicMessage):
     """A message in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
 
@@ -98,36 +96,38 @@ class MessagePage(Schema):
     last_event_id: int = Field(description="Pass it as `Last-Event-ID` to follow the conversation from now on.")
 
 
-class MessageQuestionIn(Schema):
-    """How a message is put to all members."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"wait_for_people": True}]})
-    question: FreeText | None = Field(
-        None,
-        min_length=3,
-        max_length=MAX_QUESTION_LENGTH,
-        description="Defaults to the message, after the one that it replies to.",
-    )
-    wait_for_people: bool = Field(False, description="Keep the room open until all members have answered.")
-    secret: bool = Field(False, description="A secret poll shows nobody's vote.")
-
-
 @route("POST /projects/{id}/messages", status=201, errors=[404, 409])
 @operation(in_project("id") & if_present(is_self, "body.person"), limit="messages")
 async def post_message(
-    services: Services, access: Access, id: Uid, body: MessageIn, idempotency_key: str | None = None
+    services: Services, access: Access, id: Uid, body: ProjectMessageIn, idempotency_key: str | None = None
 ) -> ProjectMessage:
-    """Write to all members and planners. Your twin learns from it.
+    """Write to all members and planners, or correct your message. Your twin learns from it.
 
     A message that has no member as its person appears as the planner's.
     Repeating the conversation's latest message, or a request with the same `Idempotency-Key`, adds nothing.
     """
+    if body.replaces:
+        return await _correct_message(id, body.replaces, body.text, services, access)
     members = (await services.adapters.registry.get_project(id)).members
     if body.person is None and access.caller.person in members:
-        body = MessageIn(text=body.text, person=access.caller.person, replies_to=body.replies_to)
+        body = body.model_copy(update={"person": access.caller.person})
     events = await _write_message(id, body, idempotency_key, services, access)
     stored = await services.adapters.journal.append(events, new_transaction())
     return (await _publish(id, select(stored, MessagePosted), services, access))[0]
+
+
+async def _correct_message(project: str, message: str, text: str, services: Services, access: Access) -> ProjectMessage:
+    """Withdraw a message, and post other words instead. Both happen, or neither, and only once."""
+    stored = await _load_own_message(project, message, services, access)
+    correction = MessageIn(text=text, person=stored.event.by, replies_to=stored.event.message.replies_to)
+    events = await _write_message(project, correction, message, services, access, before=stored.version)
+    withdrawal = build_withdrawal_events(stored, services.adapters.clock.now())
+    await services.adapters.journal.append_if_new(withdrawal + events, new_transaction())
+    posted = await MessageStore(services.adapters.postgres, project).find(str(events[0].id))
+    if posted is None:
+        raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
+    await _take_from_rooms(stored, services)
+    return (await _publish(project, [posted], services, access))[0]
 
 
 @route("GET /projects/{id}/messages", errors=[404])
@@ -142,16 +142,6 @@ async def list_messages(
     messages = await _publish(id, latest[-limit:], services, access)
     older = offset + limit if len(latest) > limit else None
     return MessagePage(messages=messages, older=older, last_event_id=head)
-
-
-@route("GET /projects/{id}/messages/{message}", errors=[404])
-@operation(in_project("id"))
-async def get_message(services: Services, access: Access, id: Uid, message: str) -> ProjectMessage:
-    """Get one message, such as the one that a reply or a room's `from_message` names."""
-    stored = await MessageStore(services.adapters.postgres, id).find(message)
-    if stored is None:
-        raise RequestError("There is no such message.", 404, f"Use an ID from GET /projects/{id}/messages.")
-    return (await _publish(id, [stored], services, access))[0]
 
 
 @route("GET /projects/{id}/events", errors=[404], streams=True)
@@ -172,69 +162,10 @@ async def withdraw_message(services: Services, access: Access, id: Uid, message:
     await _take_from_rooms(stored, services)
 
 
-@route("PUT /projects/{id}/messages/{message}", errors=[404, 409])
-@operation(in_project("id"), limit="messages")
-async def correct_message(
-    services: Services, access: Access, id: Uid, message: str, body: MessageTextIn
-) -> ProjectMessage:
-    """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
-    stored = await _load_own_message(id, message, services, access)
-    correction = MessageIn(text=body.text, person=stored.event.by, replies_to=stored.event.message.replies_to)
-    events = await _write_message(id, correction, message, services, access, before=stored.version)
-    withdrawal = build_withdrawal_events(stored, services.adapters.clock.now())
-    await services.adapters.journal.append_if_new(withdrawal + events, new_transaction())
-    posted = await MessageStore(services.adapters.postgres, id).find(str(events[0].id))
-    if posted is None:
-        raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
-    await _take_from_rooms(stored, services)
-    return (await _publish(id, [posted], services, access))[0]
-
-
 async def _take_from_rooms(withdrawn: StoredMessage, services: Services) -> None:
     """A twin that catches up tells the rooms in which it used the message. After a crash, the projector starts it."""
     if withdrawn.event.by:
         await services.twin(withdrawn.event.by).call(TwinMemory.refresh)
-
-
-@route("POST /projects/{id}/messages/{message}/question", status=202, errors=[400, 404, 409])
-@operation(in_project("id"), limit="rooms")
-async def raise_question(services: Services, access: Access, id: Uid, message: str, body: MessageQuestionIn) -> RoomOut:
-    """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
-    said = await get_message(services, access, id, message)
-    question = body.question or await _quote_exchange(id, said, services, access)
-    if said.is_withdrawn:
-        raise RequestError("This message has been withdrawn.", 409, "Ask a question of your own: POST /rooms.")
-    if len(question) > MAX_QUESTION_LENGTH:
-        raise RequestError("This message is too long for a question.", 422, "Give a shorter `question`.")
-    for room in said.rooms:
-        history = await load_history(room, services)
-        config = history.get_config()
-        is_same = config.proposal.question.split() == question.split() and config.is_secret == body.secret
-        if is_same and history.status != "cancelled":
-            await services.hosts.start_room(room)
-            return _describe_room(config)
-    members = (await services.adapters.registry.get_project(id)).members
-    expected = len(members) if body.wait_for_people else None
-    request = RoomRequest(project=id, question=question, participants=members, expected=expected, secret=body.secret)
-
-    async def configure(room: str) -> RoomConfig:
-        return (await configure_room(room, require_group(request), services)).replace(from_message=said.id)
-
-    head = await services.adapters.journal.head(project_address(id))  # equal for a double click
-    return _describe_room(await create_room(body, configure, services, access, f"{said.id}:{head}"))
-
-
-async def _quote_exchange(project: str, said: ProjectMessage, services: Services, access: Access) -> str:
-    """A reply such as "Shall we do that?" needs the message that it answers, unless that was taken back."""
-    if not (said.replies_to and await MessageStore(services.adapters.postgres, project).find(said.replies_to)):
-        return said.text.strip()
-    answered = await get_message(services, access, project, said.replies_to)
-    return f"{answered.text}\n{said.text}".strip()
-
-
-def _describe_room(config: RoomConfig) -> RoomOut:
-    proposal = config.proposal
-    return RoomOut(room_id=proposal.room, proposal_id=proposal.id, understanding=describe_understanding(config))
 
 
 async def _write_message(

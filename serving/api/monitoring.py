@@ -1,4 +1,4 @@
-"""The health check, and operations for operators: metrics, evaluation results and reconciliation reports."""
+"""Running the server: its health, its queue of jobs, and its metrics for Prometheus."""
 
 import asyncio
 import math
@@ -15,19 +15,21 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Histo
 from prometheus_client.registry import Collector
 from pydantic import ConfigDict, Field
 
-from memory.jobs import count_jobs
-from memory.metrics import EvaluationMetric, MetricsStore, RequestCount, SelftestResult
-from parley.errors import ErrorCode, SyncError, TwinError
+from memory.jobs import NewJob, count_jobs
+from memory.journal.uploads import DeadLetter
+from memory.metrics import EvaluationMetric, MetricsStore, ReconciliationReport, RequestCount, SelftestResult
+from parley.errors import ErrorCode, RequestError, SyncError, TwinError
 from parley.identity import UID_PATTERN
 from parley.llm.traffic import BudgetStatus, LlmState
 from serving.api.operation import operation, route
 from serving.api.profiles import TWIN_GAUGES, load_faithfulness
-from serving.api.schema import Schema
+from serving.api.schema import Limit, Offset, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import OPERATOR, PUBLIC
+from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_letter
+from serving.auth.tokens import Caller
 from serving.request_counter import BUCKETS_S, RequestCounter
 from serving.services import Services
-from serving.workers.periodic import PERIODIC_TASKS
+from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE
 
 _VERSION = version("parley")
 _MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
@@ -35,6 +37,8 @@ _PROBE_TIMEOUT_S = 3.0
 _PROBE_SHA256 = "0" * 64
 _HOST_TIMEOUT_S = 3.0
 _BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
+
+PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
 
 
 class ProjectionLag(Schema):
@@ -69,21 +73,36 @@ class EvaluationIn(Schema):
     )
 
 
-@route("GET /metrics")
-@operation(OPERATOR)
-async def get_metrics(services: Services, access: Access, requests: RequestCounter) -> bytes:
-    """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
-    figures = MetricsStore(services.adapters.postgres)
-    await requests.flush(figures)
-    return await render_server_metrics(services, figures)
+class DeadLetterOut(Schema):
+    """A job that failed permanently. POST /dead-letters/redrive queues it again."""
+
+    id: str
+    person: str | None
+    source: str
+    name: str
+    task: str
+    code: str
+    reason: str
+    attempts: int
+    at: datetime
 
 
-@route("PUT /metrics/evaluations", status=204, errors=[404])
-@operation(OPERATOR)
-async def publish_evaluation(services: Services, access: Access, body: EvaluationIn) -> None:
-    """Publish evaluation results, which /metrics shows until they are replaced."""
-    for subject, value in body.values.items():
-        await MetricsStore(services.adapters.postgres).record_evaluation(body.measure, subject, value)
+class RedriveOut(Schema):
+    """The number of jobs that were queued again."""
+
+    redriven: int
+
+
+class JobsOut(Schema):
+    """How many jobs are ready (`waiting`), scheduled for a retry (`later`) and running, and those that failed."""
+
+    waiting: int
+    later: int
+    running: int
+    dead_letters: list[DeadLetterOut] = Field(description="A page of them, oldest first.")
+    reconciliations: list[ReconciliationReport] = Field(
+        description="The latest comparison of each person's projections with their journal."
+    )
 
 
 @route("GET /healthz")
@@ -145,7 +164,73 @@ async def _probe[T](request: Awaitable[T]) -> T | None:
         return None
 
 
-# --- Server metrics for Prometheus. The dashboard and alerts in deploy/ depend on their names.
+@route("GET /ingestion")
+@operation(OPERATOR)
+async def get_jobs(services: Services, access: Access, limit: Limit = 200, offset: Offset = 0) -> JobsOut:
+    """Get the state of the queue, the jobs that failed permanently, and the latest reconciliation.
+
+    The names and reasons of other people's jobs are left out, because they may quote personal data.
+    """
+    counts = await services.adapters.postgres.run(count_jobs)
+    letters = await services.adapters.documents.list_dead_letters(None, limit, offset)
+    return JobsOut(
+        **counts.model_dump(),
+        dead_letters=[present_dead_letter(each, access.caller) for each in letters],
+        reconciliations=await MetricsStore(services.adapters.postgres).list_reconciliations(),
+    )
+
+
+def present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
+    """Convert a failed job to its API form. Only its person reads its name and reason."""
+    name, reason = "", "Visible only to its owner. See `code`."
+    if reader.owner or (letter.person is not None and letter.person == reader.person):
+        name, reason = letter.name, letter.reason
+    return DeadLetterOut(name=name, reason=reason, **letter.model_dump(exclude={"args", "name", "reason"}))
+
+
+@route("POST /ingestion/{task}", status=202, errors=[404])
+@operation(OPERATOR)
+async def run_task(services: Services, access: Access, task: str) -> JobsOut:
+    """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+    if task not in (*NIGHTLY_TASKS, RECONCILE):
+        raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
+    await services.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
+    return await get_jobs(services, access)
+
+
+@route("POST /dead-letters/redrive", status=202, errors=[404])
+@operation(OPERATOR | owns_dead_letter("id") | (is_self("person") & is_omitted("id")))
+async def redrive(services: Services, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
+    """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
+    documents, count = services.adapters.documents, 0
+    if id is None:
+        for letter in await documents.list_dead_letters(person, limit=None):
+            count += await documents.redrive(letter.id)
+    elif await documents.redrive(id):
+        count = 1
+    else:
+        raise RequestError(f"There is no dead letter {id!r}.", 404, "`parley dead-letters` lists them.")
+    return RedriveOut(redriven=count)
+
+
+@route("GET /metrics")
+@operation(OPERATOR)
+async def get_metrics(services: Services, access: Access, requests: RequestCounter) -> bytes:
+    """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
+    figures = MetricsStore(services.adapters.postgres)
+    await requests.flush(figures)
+    return await render_server_metrics(services, figures)
+
+
+@route("PUT /metrics/evaluations", status=204, errors=[404])
+@operation(OPERATOR)
+async def publish_evaluation(services: Services, access: Access, body: EvaluationIn) -> None:
+    """Publish evaluation results, which /metrics shows until they are replaced."""
+    for subject, value in body.values.items():
+        await MetricsStore(services.adapters.postgres).record_evaluation(body.measure, subject, value)
+
+
+# The dashboard and the alerts in deploy/ depend on the names of the metrics below.
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""Operations for a person's inbox and e-mail settings."""
+"""A person's inbox, and which of it is sent to them by e-mail."""
 
 import re
 import secrets

@@ -1,4 +1,4 @@
-"""People: their settings and their membership of projects."""
+"""People, and who is in which project: creating a project, leaving it and being removed from it."""
 
 from datetime import date
 from typing import Annotated
@@ -8,17 +8,17 @@ from pydantic import ConfigDict, Field, ValidationError
 from negotiation.state import RoomHistory
 from parley.cost import Cost
 from parley.errors import RequestError
-from parley.identity import MAX_MEMBERS, PersonId, Title, new_transaction
+from parley.identity import PersonId, Title, new_transaction
 from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.api.notifications import EmailSettingsOut, load_email_settings
 from serving.api.operation import operation, route
 from serving.api.participants import vacate_seat
-from serving.api.projects import ProjectOut, describe_project
-from serving.api.schema import FreeText, Schema, Uid, convert_validation_error
+from serving.api.projects import ProjectIn, ProjectOut, describe_project
+from serving.api.schema import Schema, Uid, convert_validation_error
 from serving.api.submissions import submit
 from serving.auth.access import Access
-from serving.auth.rules import ANY_PERSON, LOCAL_OWNER, is_self, owns_project
+from serving.auth.rules import ANY_PERSON, is_self, owns_project
 from serving.room_index import read_rooms
 from serving.services import Services
 
@@ -47,34 +47,6 @@ class PersonOut(PersonIn):
     uid: PersonId
 
 
-class ProjectIn(Schema):
-    """A group of people who decide together."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Summer barbecue", "members": ["ana", "ben"]}]})
-    title: Title = Field(max_length=200)
-    description: FreeText | None = Field(
-        None,
-        max_length=2000,
-        description="What the project is about. Twins and the mediator write proposals from it, which a room's guests "
-        'see too. Omit it to keep it; "" erases it.',
-    )
-    members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
-
-
-class PromotionIn(Schema):
-    """Which guests become members."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"guests": ["cleo"]}]})
-    guests: list[PersonId] | None = Field(None, max_length=MAX_MEMBERS, description="Omit it for all of them.")
-
-
-class OwnerIn(Schema):
-    """The member who owns a project from now on."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"owner": "ben"}]})
-    owner: PersonId
-
-
 class ModelUsage(Schema):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
@@ -91,7 +63,37 @@ class AccountOut(PersonOut):
     usage: ModelUsage
 
 
-_ALL_GUESTS = PromotionIn(guests=None)
+@route("PUT /people/{uid}", core=True)
+@operation(is_self("uid"))
+async def put_person(services: Services, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
+    """Create a person, or update their name, aliases and time zone."""
+    try:
+        person = Person(uid=uid, name=body.name, aliases=tuple(body.aliases), timezone=body.timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+    await services.adapters.registry.put_person(person, new_transaction())
+    return PersonOut(uid=uid, **body.model_dump())
+
+
+@route("GET /people/{uid}", errors=[404])
+@operation(is_self("uid"))
+async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut:
+    """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+    person = await services.adapters.registry.get_person(uid)
+    return AccountOut(
+        uid=uid,
+        name=person.name,
+        aliases=list(person.aliases),
+        timezone=person.timezone,
+        email=await load_email_settings(services, uid),
+        usage=await _load_usage(services, uid),
+    )
+
+
+async def _load_usage(services: Services, uid: str) -> ModelUsage:
+    ledger, budget = services.adapters.ledger, services.settings.model.tokens_per_day
+    today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
+    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
 
 
 @route("PUT /projects/{id}", errors=[404], core=True)
@@ -118,22 +120,6 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
             await remove_from_project(id, Removed(person=person), services)
     kept = [person for person in members if person in wanted]
     return ProjectOut(id=id, title=body.title, members=kept, invited=sorted({*body.members} - {*members}))
-
-
-@route("POST /projects/{id}/members", status=204, errors=[404, 409])
-@operation(owns_project("id"))
-async def promote_guests(services: Services, access: Access, id: Uid, body: PromotionIn = _ALL_GUESTS) -> None:
-    """Make members of the guests of the project's rooms. They are told, and can leave."""
-    await services.adapters.registry.get_project(id)
-    await services.memberships.promote(id, body.guests)
-
-
-@route("PUT /projects/{id}/owner", status=204, errors=[404, 409])
-@operation(owns_project("id"))
-async def transfer_project(services: Services, access: Access, id: Uid, body: OwnerIn) -> None:
-    """Make another member the project's owner. You stay a member."""
-    await services.adapters.registry.get_project(id)
-    await services.memberships.transfer(id, body.owner)
 
 
 @route("DELETE /projects/{id}/members/{uid}", status=204, errors=[404])
@@ -182,43 +168,3 @@ async def _leave_rooms(project: str, departure: Left | Removed, services: Servic
             await submit(RoomCancelled(), history, services)
         else:
             await vacate_seat(departure, history, services)
-
-
-@route("PUT /people/{uid}", core=True)
-@operation(is_self("uid"))
-async def put_person(services: Services, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
-    """Create a person, or update their name, aliases and time zone."""
-    try:
-        person = Person(uid=uid, name=body.name, aliases=tuple(body.aliases), timezone=body.timezone)
-    except ValidationError as cause:
-        raise convert_validation_error(cause) from cause
-    await services.adapters.registry.put_person(person, new_transaction())
-    return PersonOut(uid=uid, **body.model_dump())
-
-
-@route("GET /people/{uid}", errors=[404])
-@operation(is_self("uid"))
-async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut:
-    """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
-    person = await services.adapters.registry.get_person(uid)
-    return AccountOut(
-        uid=uid,
-        name=person.name,
-        aliases=list(person.aliases),
-        timezone=person.timezone,
-        email=await load_email_settings(services, uid),
-        usage=await _load_usage(services, uid),
-    )
-
-
-async def _load_usage(services: Services, uid: str) -> ModelUsage:
-    ledger, budget = services.adapters.ledger, services.settings.model.tokens_per_day
-    today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
-    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
-
-
-@route("GET /people", errors=[404])
-@operation(LOCAL_OWNER)
-async def list_people(services: Services, access: Access) -> list[Person]:
-    """List everybody on the server."""
-    return await services.adapters.registry.list_people()

@@ -36,6 +36,7 @@ from serving.decision_log import ProjectLog
 from serving.services import Services
 
 MAX_ASKED = 50
+_MAX_DECISIONS = 20
 
 _NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
@@ -43,8 +44,6 @@ _MODES = {
     "only_vote": "Chose “Only vote”. Their twin says nothing, but reviews every plan.",
 }
 _HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their twin and choose “Speak for me”."
-
-_MAX_DECISIONS = 20
 
 
 class BriefIn(Schema):
@@ -139,6 +138,120 @@ class PlanIn(Schema):
         if not (self.text.strip() or self.items):
             raise ValueError("give the plan's `text`, or its `items`")
         return self
+
+
+@route("POST /projects/{id}/brief", errors=[404])
+@operation(in_project("id"), limit="rooms")
+async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) -> Brief:
+    """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+
+    It has only what members let their twins repeat. They see in their disclosure log what was included.
+    """
+    project, model = await services.adapters.registry.get_project(id), services.adapters.model
+    description = await services.context.store.get_description(id)
+    topic = body.topic.strip() or f"{project.title}. {description}"
+    members = await ask_each(
+        project.members, lambda uid: services.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, services
+    )
+    log = await services.adapters.decisions.open(id)
+    decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
+    views = ComparisonRequest(topic, description, members, decisions)
+    compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
+    notes = await list_context(services, access, id)
+    facts = BriefFacts(
+        description=description,
+        context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
+        decisions=await explain_decisions(log, decisions, services, access),
+        decisions_left_out=left_out,
+        open_questions=await list_open_proposals(services, access, id),
+        agreements=[each for each in compared.points if len(each.sides) == 1],
+        differences=[each for each in compared.points if len(each.sides) > 1],
+        members=[each.leave_out(compared.unrelated) for each in members],
+    )
+    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
+
+
+@route("POST /projects/{id}/inquiries", errors=[404])
+@operation(in_project("id"), limit="rooms")
+async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
+    """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+    It decides nothing. Members see it in their disclosure log.
+    """
+    people = body.people or (await services.adapters.registry.get_project(id)).members
+    if len(people) > MAX_ASKED:
+        raise RequestError(f"At most {MAX_ASKED} twins can be asked at once.", 422, "Set `people`, or open a room.")
+    for person in body.people:
+        await require_member(services, person, id)
+
+    async def ask(uid: str) -> TwinAnswer:
+        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
+
+    answers = await ask_each(people, ask, TwinAnswer, services)
+    return InquiryOut(answers=answers, items=list(map(word_answer, answers)))
+
+
+async def ask_each[R: (MemberBrief, TwinAnswer)](
+    uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], services: Services
+) -> list[R]:
+    """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
+    people = await services.adapters.registry.list_people(list(uids))
+    names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
+    slots = asyncio.Semaphore(CONCURRENT_TWINS)
+
+    async def ask_one(uid: str) -> R:
+        try:
+            async with slots:
+                return (await ask(uid)).replace(name=names[uid])
+        except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
+            return kind(person=uid, name=names[uid], available=False)
+
+    return await asyncio.gather(*map(ask_one, names))
+
+
+async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
+    """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
+    selected, left_out = await log.list_held(now, _MAX_DECISIONS + 1), 0
+    if len(selected) > _MAX_DECISIONS:
+        try:
+            selected = list(await log.search(topic, now, _MAX_DECISIONS))
+        except RetrievalError:
+            return [], None
+        left_out = await log.count_standing() - len(selected)
+    return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out
+
+
+@route("POST /plans", status=202, errors=[400, 404])
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def submit_plan(
+    services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None
+) -> PlanReview:
+    """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
+    `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    config = await create_room(body, partial(_configure, body, services), services, access, idempotency_key)
+    review = (await load_room(config.proposal.room, services, access)).build_state().review
+    assert review is not None
+    return review
+
+
+async def _configure(body: PlanIn, services: Services, room: str) -> RoomConfig:
+    members = (await services.adapters.registry.get_project(body.project)).members
+    previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
+    people = body.participants or [each for each in members if previous is None or each in previous.participants]
+    request = RoomRequest(
+        project=body.project,
+        question=body.title,
+        participants=tuple(people),
+        **body.model_dump(include={"deadline_s", "topics"}),
+    )
+    plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
+    return await configure_plan(room, request, plan, previous, services)
+
+
+# A brief and the twins' answers, in words
 
 
 def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:
@@ -267,114 +380,3 @@ def _explain_gaps(member: MemberBrief) -> list[str]:
     elif not (member.left_out or member.list_sources()):
         notes.append("The group may hear nothing of theirs yet. They can tell their twin more.")
     return notes
-
-
-@route("POST /projects/{id}/brief", errors=[404])
-@operation(in_project("id"), limit="rooms")
-async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) -> Brief:
-    """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
-
-    It has only what members let their twins repeat. They see in their disclosure log what was included.
-    """
-    project, model = await services.adapters.registry.get_project(id), services.adapters.model
-    description = await services.context.store.get_description(id)
-    topic = body.topic.strip() or f"{project.title}. {description}"
-    members = await ask_each(
-        project.members, lambda uid: services.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, services
-    )
-    log = await services.adapters.decisions.open(id)
-    decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
-    views = ComparisonRequest(topic, description, members, decisions)
-    compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
-    notes = await list_context(services, access, id)
-    facts = BriefFacts(
-        description=description,
-        context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
-        decisions=await explain_decisions(log, decisions, services, access),
-        decisions_left_out=left_out,
-        open_questions=await list_open_proposals(services, access, id),
-        agreements=[each for each in compared.points if len(each.sides) == 1],
-        differences=[each for each in compared.points if len(each.sides) > 1],
-        members=[each.leave_out(compared.unrelated) for each in members],
-    )
-    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
-
-
-@route("POST /projects/{id}/inquiries", errors=[404])
-@operation(in_project("id"), limit="rooms")
-async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
-    """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
-
-    It decides nothing. Members see it in their disclosure log.
-    """
-    people = body.people or (await services.adapters.registry.get_project(id)).members
-    if len(people) > MAX_ASKED:
-        raise RequestError(f"At most {MAX_ASKED} twins can be asked at once.", 422, "Set `people`, or open a room.")
-    for person in body.people:
-        await require_member(services, person, id)
-
-    async def ask(uid: str) -> TwinAnswer:
-        return await services.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
-
-    answers = await ask_each(people, ask, TwinAnswer, services)
-    return InquiryOut(answers=answers, items=list(map(word_answer, answers)))
-
-
-async def ask_each[R: (MemberBrief, TwinAnswer)](
-    uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], services: Services
-) -> list[R]:
-    """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
-    people = await services.adapters.registry.list_people(list(uids))
-    names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
-    slots = asyncio.Semaphore(CONCURRENT_TWINS)
-
-    async def ask_one(uid: str) -> R:
-        try:
-            async with slots:
-                return (await ask(uid)).replace(name=names[uid])
-        except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
-            return kind(person=uid, name=names[uid], available=False)
-
-    return await asyncio.gather(*map(ask_one, names))
-
-
-async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
-    """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
-    selected, left_out = await log.list_held(now, _MAX_DECISIONS + 1), 0
-    if len(selected) > _MAX_DECISIONS:
-        try:
-            selected = list(await log.search(topic, now, _MAX_DECISIONS))
-        except RetrievalError:
-            return [], None
-        left_out = await log.count_standing() - len(selected)
-    return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out
-
-
-@route("POST /plans", status=202, errors=[400, 404])
-@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
-async def submit_plan(
-    services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None
-) -> PlanReview:
-    """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
-
-    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
-    `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
-    """
-    config = await create_room(body, partial(_configure, body, services), services, access, idempotency_key)
-    review = (await load_room(config.proposal.room, services, access)).build_state().review
-    assert review is not None
-    return review
-
-
-async def _configure(body: PlanIn, services: Services, room: str) -> RoomConfig:
-    members = (await services.adapters.registry.get_project(body.project)).members
-    previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
-    people = body.participants or [each for each in members if previous is None or each in previous.participants]
-    request = RoomRequest(
-        project=body.project,
-        question=body.title,
-        participants=tuple(people),
-        **body.model_dump(include={"deadline_s", "topics"}),
-    )
-    plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
-    return await configure_plan(room, request, plan, previous, services)

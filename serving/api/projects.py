@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from memory.journal.events import EventQuery
 from memory.journal.listings import list_invitees
-from memory.journal.membership import Planner, PlannerStore
+from memory.journal.membership import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
 from negotiation.config import distinguish_names
@@ -18,7 +18,16 @@ from negotiation.state import RoomHistory
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import ClosingConflict, RequestError
 from parley.events.project import NoteAdded
-from parley.identity import UID_PATTERN, PersonId, ProjectId, derive_id, new_transaction, project_address
+from parley.identity import (
+    MAX_MEMBERS,
+    UID_PATTERN,
+    PersonId,
+    ProjectId,
+    Title,
+    derive_id,
+    new_transaction,
+    project_address,
+)
 from parley.journal import NewEvent, select
 from parley.people import Project
 from parley.posts import PLANNER
@@ -31,10 +40,36 @@ from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.room_index import read_rooms
 from serving.services import Services
 
-PlannerId = Annotated[
-    str,
-    Field(pattern=r"^[!-~]{1,255}$", description="`planner_id` in the planner's own GET /me.", examples=["bot"]),
-]
+PlannerId = Annotated[str, Field(pattern=r"^[!-~]{1,255}$")]
+
+
+class ProjectIn(Schema):
+    """A group of people who decide together."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Summer barbecue", "members": ["ana", "ben"]}]})
+    title: Title = Field(max_length=200)
+    description: FreeText | None = Field(
+        None,
+        max_length=2000,
+        description="What the project is about. Twins and the mediator write proposals from it, which a room's guests "
+        'see too. Omit it to keep it; "" erases it.',
+    )
+    members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
+
+
+class ProjectChangeIn(Schema):
+    """A change to the roles in a project. Omitted fields are unchanged."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"promote": ["cleo"], "planners": {"bot": True}}]})
+    promote: list[PersonId] = Field(
+        [], max_length=MAX_MEMBERS, description="Guests of its rooms who become members. They are told, and can leave."
+    )
+    planners: dict[PlannerId, bool] = Field(
+        {},
+        max_length=MAX_PLANNERS,
+        description="By the `planner_id` in its own GET /me: true admits a planner, false removes it and its webhooks.",
+    )
+    owner: PersonId | None = Field(None, description="The member who owns it from now on. You stay a member.")
 
 
 class ProjectOut(Schema):
@@ -132,24 +167,25 @@ async def _summarise_project(project: Project, services: Services, access: Acces
     )
 
 
-@route("PUT /projects/{id}/planners/{planner:path}", errors=[404, 409])
+@route("PATCH /projects/{id}", status=204, errors=[404, 409])
 @operation(owns_project("id"))
-async def admit_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> Planner:
-    """Let a planner open and read the project's rooms, and ask its twins about shared data.
+async def change_project(services: Services, access: Access, id: Uid, body: ProjectChangeIn) -> None:
+    """Make guests members, admit or remove planners, and hand the project over, in this order.
 
-    The planner's token also needs the role `plan:PROJECT`. The admission ends when you leave the project, unless
-    its next owner has repeated it.
+    A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also needs the role
+    `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has repeated it.
     """
     await services.adapters.registry.get_project(id)
-    return await PlannerStore(services.adapters.postgres).admit(id, planner, by=access.caller.person)
-
-
-@route("DELETE /projects/{id}/planners/{planner:path}", status=204, errors=[404])
-@operation(owns_project("id"))
-async def remove_planner(services: Services, access: Access, id: Uid, planner: PlannerId) -> None:
-    """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
-    await services.adapters.registry.get_project(id)
-    await PlannerStore(services.adapters.postgres).remove(id, planner)
+    if body.promote:
+        await services.memberships.promote(id, body.promote)
+    planners = PlannerStore(services.adapters.postgres)
+    for planner, is_admitted in body.planners.items():
+        if is_admitted:
+            await planners.admit(id, planner, by=access.caller.person)
+        else:
+            await planners.remove(id, planner)
+    if body.owner:
+        await services.memberships.transfer(id, body.owner)
 
 
 async def require_member(services: Services, person: str, project: str) -> None:

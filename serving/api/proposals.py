@@ -1,4 +1,4 @@
-"""Operations for open proposals, and for their votes as they are stored in the graph."""
+"""The proposals of open rooms, and a proposal's votes as the graph stores them."""
 
 from datetime import datetime
 from typing import Annotated

@@ -17,8 +17,8 @@ from parley.events.room import PositionWritten
 from parley.journal import select_events
 from parley.records import Evidence
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
-from serving.api.conflicts import REOPEN, ask_about_conflict, ask_to_reopen, check_room
-from serving.api.decisions import SupersessionIn, confirm_supersession
+from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
+from serving.api.decisions import confirm_supersession
 from serving.api.import_review import describe_authorship, group_speakers, list_replacements
 from serving.api.messages import PositionIn, send_position, withdraw_room_message
 from serving.api.operation import operation, route
@@ -35,7 +35,7 @@ from serving.api.submissions import (
     find_stale_limits,
     reopen_room,
 )
-from serving.api.uploads import ReplacementAnswer, SpeakerAnswer, set_replacement, set_speaker
+from serving.api.uploads import DocumentChangeIn, change_document
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self
 from serving.room_index import ListedRoom, load_listed_room, query_rooms
@@ -72,25 +72,24 @@ async def list_questions(
     return questions + await _ask_about_unread(uid, services)
 
 
-@route("GET /rooms/{id}/questions/{uid}", errors=[404])
-@operation(is_self("uid") & in_room("id"))
-async def list_room_questions(services: Services, access: Access, id: Uid, uid: Uid) -> list[Question]:
-    """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
-    room = await load_listed_room(services.adapters.journal, id)
-    if uid not in room.summary.participants:
-        raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
-    return [await _complete(each, room, services) for each in room.list_questions(uid)]
-
-
 @route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid"))
 async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
+    """Answer one of your questions. An answer that counts can be changed, and reopens a closed room.
+
+    Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
+    `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
+    """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
         case ["twin", "unread", *id]:
             _choose(body, (_DISMISS,))
             await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
+        case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
+            await ask_to_reopen(services, access, room, uid)
+        case [room, "supersession", decision, *item] if len(item) <= 1 and all(map(str.isdecimal, item)):
+            replaces = _choose(body, _YES_OR_NO) == "yes"
+            await confirm_supersession(services, access, room, decision, int(item[0]) if item else None, replaces)
         case [room, id] if id not in get_args(QuestionKind):
             return await answer_room(services, access, room, uid, body)
         case _:
@@ -234,24 +233,19 @@ async def _carry_out(question: Question, answer: str, services: Services, access
             await send_position(services, access, room, person, PositionIn())
         case [room, "position", message], _:
             await withdraw_room_message(services, access, room, message)
-        case [room, "conflict"], _ if answer == REOPEN:
-            await reopen_room(services, access, room)
         case [room, "conflict"], _:
-            await ask_to_reopen(services, access, room, person)
+            await reopen_room(services, access, room)
         case [room, "seat", newcomer], "approve":
             await add_participant(services, access, room, newcomer)
         case [room, "seat", newcomer], _:
             await remove_participant(services, access, room, newcomer)
-        case [room, "supersession", decision, *item], _:
-            body = SupersessionIn(decision=decision, item=int(item[0]) if item else None, replaces=answer == "yes")
-            await confirm_supersession(services, access, room, body)
         case [room, "attendance", option], _:
             await close_room(services, access, room, CloseIn(accept=option))
         case [_, "speaker", file], _:
-            await set_speaker(
-                services, access, person, file, SpeakerAnswer(names=[] if answer == _NOBODY else [answer])
-            )
+            change = DocumentChangeIn(speakers=[] if answer == _NOBODY else [answer])
+            await change_document(services, access, person, file, change)
         case [_, "replacement", newer, earlier], _:
-            await set_replacement(services, access, person, newer, earlier, ReplacementAnswer(replaces=answer == "yes"))
+            change = DocumentChangeIn(replaces={earlier: answer == "yes"})
+            await change_document(services, access, person, newer, change)
         case _:
             raise AssertionError(f"nothing answers a {question.kind} question")

@@ -13,6 +13,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from actors.twin import Twin
 from memory.journal.listings import RoomTask
+from memory.journal.project_context import MessageStore
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lifecycle import has_begun
@@ -141,6 +142,7 @@ class RoomIn(_RoomQuestion):
     """A question for a group's twins. Without `issues`, they are parsed from the question."""
 
     project: ProjectId
+    from_message: str | None = Field(None, max_length=200, description="The project's message that it puts to a vote.")
 
 
 class PreviewIn(_RoomQuestion):
@@ -223,7 +225,7 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     guests = await services.seats.list_guests(body.follows) if body.follows else {}
-    configure = partial(_configure, body, guests, services, access)
+    configure = partial(_configure_new, body, guests, services, access)
     config = await create_room(body, configure, services, access, idempotency_key, guests)
     if body.follows:
         await services.links.move(body.follows, config.proposal.room)
@@ -252,7 +254,7 @@ async def _configure(
     body: RoomIn | PreviewIn, guests: Collection[str], services: Services, access: Access, room: str
 ) -> RoomConfig:
     """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
-    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows"})
+    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
     if body.follows:
         earlier = await _load_followed(body.follows, body, services)
@@ -263,6 +265,17 @@ async def _configure(
     )
     awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
     return await configure_room(room, request if awaits_others else require_group(request), services)
+
+
+async def _configure_new(
+    body: RoomIn, guests: Collection[str], services: Services, access: Access, room: str
+) -> RoomConfig:
+    if body.from_message is None:
+        return await _configure(body, guests, services, access, room)
+    message = await MessageStore(services.adapters.postgres, body.project).find(body.from_message)
+    if message is None:
+        raise RequestError("The project has no such message.", 404, "Leave out `from_message`.")
+    return (await _configure(body, guests, services, access, room)).replace(from_message=str(message.id))
 
 
 async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> Proposal:
@@ -486,25 +499,26 @@ async def get_record_markdown(services: Services, access: Access, id: Uid) -> st
     return format_markdown((await load_room(id, services, access)).build_record())
 
 
-@route("GET /projects/{id}/rooms", errors=[404])
-@operation(in_project("id"))
+@route("GET /rooms", errors=[404])
+@operation(SIGNED_IN & if_present(in_project, "project") & if_present(is_self, "person"))
 async def list_rooms(
-    services: Services, access: Access, id: Uid, limit: Limit = 50, offset: Offset = 0
+    services: Services,
+    access: Access,
+    project: Uid | None = None,
+    person: Uid | None = None,
+    limit: Limit = 50,
+    offset: Offset = 0,
 ) -> list[RoomSummary]:
-    """List a project's rooms, newest first."""
-    await services.adapters.registry.get_project(id)
-    rooms = await query_rooms(services.adapters.journal, "rooms_of_project", project=id, limit=limit, offset=offset)
-    return [_present_room(each) for each in rooms]
-
-
-@route("GET /people/{uid}/rooms", errors=[404])
-@operation(is_self("uid"))
-async def list_own_rooms(
-    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
-) -> list[RoomSummary]:
-    """List the rooms in which you have a seat, as a member or as a guest, newest first."""
-    await services.adapters.registry.get_person(uid)
-    rooms = await query_rooms(services.adapters.journal, "rooms_of_person", person=uid, limit=limit, offset=offset)
+    """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
+    registry, journal = services.adapters.registry, services.adapters.journal
+    if project and not person:
+        await registry.get_project(project)
+        rooms = await query_rooms(journal, "rooms_of_project", project=project, limit=limit, offset=offset)
+    elif person and not project:
+        await registry.get_person(person)
+        rooms = await query_rooms(journal, "rooms_of_person", person=person, limit=limit, offset=offset)
+    else:
+        raise RequestError("It is unclear whose rooms you want.", 422, "Give either `project` or `person`.")
     return [_present_room(each) for each in rooms]
 
 

@@ -60,10 +60,8 @@ def _replace_unstorable(text: Any) -> Any:
 FreeText = Annotated[str, BeforeValidator(_replace_unstorable)]
 """Text written by a user, made safe to store."""
 
-
 ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]
-
-
+Credential = Annotated[str, Field(max_length=4096, pattern=r"^[!-~]+$")]
 Uid = Annotated[str, Field(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]
 Limit = Annotated[int, Field(ge=1, le=200, description="The most items to return.")]
 Offset = Annotated[int, Field(ge=0, lt=2**31, description="The number of items to skip.")]
@@ -132,11 +130,6 @@ class Problem(BaseModel):
         )
 
     @property
-    def summary(self) -> str:
-        """The same error as one line, for an agent."""
-        return f"{self.status} {self.code}: {self.detail} {self.what_to_do}"
-
-    @property
     def openai_error(self) -> dict[str, str | None]:
         """This problem in the format of OpenAI's API."""
         kind = "server_error" if self.status >= 500 else "invalid_request_error"
@@ -153,13 +146,18 @@ def convert_validation_error(
     error: _ValidationFailure, advice: str = "Correct these fields. See /docs for the schemas."
 ) -> RequestError:
     """Build a 422 error that names the invalid fields without echoing their values."""
-    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
+    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {_get_message(item)}" for item in error.errors()]
     invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
     invalid.errors = tuple(map(_describe_field, error.errors()))
     return invalid
 
 
+def _get_message(item: Mapping[str, Any]) -> str:
+    """Pydantic puts the exception's type before a validator's own words."""
+    return item["msg"].removeprefix("Value error, ")
+
+
 def _describe_field(item: Mapping[str, Any]) -> FieldError:
     template = _FIELD_SENTENCES.get(item["type"])
-    text = template.format_map(item.get("ctx", {})) if template else item["msg"].removeprefix("Value error, ")
+    text = template.format_map(item.get("ctx", {})) if template else _get_message(item)
     return FieldError(field=".".join(map(str, item["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")

@@ -1,4 +1,4 @@
-"""Operations that describe the server and the caller, and those of built-in sign-in."""
+"""Who is calling, what this server offers, and the built-in sign-in."""
 
 import logging
 import re
@@ -74,6 +74,7 @@ class CallerOut(Schema):
     planner_id: str | None = Field(description="The ID under which owners admit you. Null without a `plan:` role.")
     projects: list[str] = Field(description="Projects that you can access.")
     invitations: list[Invitation]
+    people: list[Person] | None = Field(description="Everybody on the server. Only for the local owner.")
 
 
 class AuthSettingsOut(Schema):
@@ -103,6 +104,54 @@ class StartedSession(NamedTuple):
 
     person: Person
     id: str
+
+
+@route("GET /server")
+@operation(PUBLIC)
+async def get_server(services: Services, access: Access) -> ServerOut:
+    """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+    llm, budget = await probe_llm(services)
+    return ServerOut(
+        auth=await _describe_sign_in(services, access),
+        model=services.adapters.llm.name,
+        llm=llm,
+        llm_budget=budget,
+        voting_rules=list_rules(),
+    )
+
+
+async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsOut:
+    auth = services.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
+    if auth["issuer"] == LOCAL_ISSUER:
+        caller = await access.identify()
+        auth |= {
+            "has_session": bool(caller.session),
+            "needs_setup": services.settings.share and not await services.sessions.list_operators(),
+            "sends_email": services.settings.smtp.host is not None,
+        }
+    return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
+
+
+@route("GET /me", core=True)
+@operation(SIGNED_IN)
+async def get_me(services: Services, access: Access) -> CallerOut:
+    """Get your identity, roles, projects and invitations."""
+    caller, adapters = access.caller, services.adapters
+    rights = await access.load_rights()
+    return CallerOut(
+        person=caller.person,
+        registered=bool(await adapters.registry.list_people([caller.person or ""])),
+        owner=caller.owner,
+        operator=caller.operator,
+        may_create_projects=rights.may_create_projects,
+        may_invite=rights.may_invite,
+        plans=sorted(caller.plans),
+        awaiting_admission=sorted(caller.claimed_plans - caller.plans),
+        planner_id=caller.planner_id if caller.claimed_plans else None,
+        projects=[project.id for project in await access.list_projects()],
+        invitations=await services.memberships.list_invitations(caller.person or ""),
+        people=await adapters.registry.list_people() if caller.owner else None,
+    )
 
 
 @route("POST /auth/session/preview", errors=[404, 409])
@@ -202,52 +251,3 @@ def _make_person(name: str, timezone: str) -> Person:
         return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause
-
-
-@route("GET /server")
-@operation(PUBLIC)
-async def get_server(services: Services, access: Access) -> ServerOut:
-    """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
-    model = services.adapters.llm.name
-
-    llm, budget = await probe_llm(services)
-    return ServerOut(
-        auth=await _describe_sign_in(services, access),
-        model=model,
-        llm=llm,
-        llm_budget=budget,
-        voting_rules=list_rules(),
-    )
-
-
-async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsOut:
-    auth = services.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
-    if auth["issuer"] == LOCAL_ISSUER:
-        caller = await access.identify()
-        auth |= {
-            "has_session": bool(caller.session),
-            "needs_setup": services.settings.share and not await services.sessions.list_operators(),
-            "sends_email": services.settings.smtp.host is not None,
-        }
-    return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
-
-
-@route("GET /me", core=True)
-@operation(SIGNED_IN)
-async def get_me(services: Services, access: Access) -> CallerOut:
-    """Get your identity, roles, projects and invitations."""
-    caller, adapters = access.caller, services.adapters
-    rights = await access.load_rights()
-    return CallerOut(
-        person=caller.person,
-        registered=bool(await adapters.registry.list_people([caller.person or ""])),
-        owner=caller.owner,
-        operator=caller.operator,
-        may_create_projects=rights.may_create_projects,
-        may_invite=rights.may_invite,
-        plans=sorted(caller.plans),
-        awaiting_admission=sorted(caller.claimed_plans - caller.plans),
-        planner_id=caller.planner_id if caller.claimed_plans else None,
-        projects=[project.id for project in await access.list_projects()],
-        invitations=await services.memberships.list_invitations(caller.person or ""),
-    )

@@ -1,7 +1,8 @@
-"""Connected sources, the progress of ingestion, and failed jobs."""
+"""What a twin reads: the overview of a person's imports, their connected sources, and reading again with an LLM."""
 
 import asyncio
 import secrets
+from collections import Counter, defaultdict
 from contextlib import suppress
 from datetime import datetime
 from typing import TYPE_CHECKING, Annotated, Any
@@ -9,41 +10,33 @@ from typing import TYPE_CHECKING, Annotated, Any
 from cryptography.fernet import InvalidToken
 from pydantic import ConfigDict, Field, HttpUrl
 
-from ingestion.connectors.kinds import CONNECTOR_KINDS, list_setup_steps
-from memory.metrics import ReconciliationReport
+from ingestion.connectors.kinds import CONNECTOR_KINDS, list_setup_steps, validate_connection
+from ingestion.live_calendars import LIVE_KINDS, end_coverage
+from memory.journal.connections import ConnectionKey, SourceConnection
+from memory.journal.text_queue import TextQueue
 from parley.errors import RequestError
 from parley.identity import PersonId
+from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.records import Value
 from parley.settings import Settings
+from serving.api.monitoring import DeadLetterOut, present_dead_letter
 from serving.api.operation import operation, route
-from serving.api.schema import Schema, Uid
+from serving.api.schema import Credential, Offset, Schema, Uid
+from serving.api.settings import require_llm
+from serving.api.uploads import UploadStatus, estimate_cost, list_uploads
 from serving.auth.access import Access
 from serving.auth.encryption import build_cipher
 from serving.auth.rules import is_self
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.services import Services
 
 if TYPE_CHECKING:
     from ingestion.connectors.google_consent import GoogleConsent
-from ingestion.connectors.kinds import validate_connection
-from ingestion.live_calendars import LIVE_KINDS, end_coverage
-from memory.jobs import NewJob, count_jobs
-from memory.journal.connections import ConnectionKey, SourceConnection
-from memory.journal.uploads import DeadLetter
-from memory.metrics import MetricsStore
-from parley.identity import UID_PATTERN
-from serving.api.schema import Limit, Offset
-from serving.auth.rules import OPERATOR, is_omitted, owns_dead_letter
-from serving.auth.tokens import Caller
-from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.workers.periodic import NIGHTLY_TASKS, RECONCILE
-
-Credential = Annotated[str, Field(max_length=4096, pattern=r"^[!-~]+$")]
 
 
 _GOOGLE = "google_calendar"
 _TICKET_TTL_S = 900
-
-PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
+_MAX_DEAD_LETTERS = 200
 
 
 class ConnectorOut(Schema):
@@ -113,51 +106,36 @@ class ConnectionOut(Schema):
     reason: str | None = Field(description="Why the last poll failed, and what to do.")
 
 
-class IngestionOut(Schema):
-    """A person's ingestion progress.
+class RereadingIn(Schema):
+    """Whether to read. A pause begins after the current request."""
 
-    `sources` is keyed by source kind, with `unread` for files not parsed yet. `names_waiting` counts the texts that
-    await entity extraction.
-    """
+    model_config = ConfigDict(json_schema_extra={"examples": [{"running": True}]})
+    running: bool
+
+
+class RereadingOut(Schema):
+    """The imports that no LLM has read yet, and an estimate for reading them."""
+
+    model: str = Field(description="The LLM that would read them.")
+    files: int
+    running: bool
+    input_tokens: int
+    output_tokens: int
+    cost: float | None = Field(description="In US dollars; null if the model's prices are unknown.")
+    tokens_left_today: int = Field(description="Beyond that, reading waits for the next day.")
+
+
+class IngestionOut(Schema):
+    """All that a person's twin reads, and how far it has come."""
 
     person: PersonId
-    sources: dict[str, SourceCounts]
+    sources: dict[str, SourceCounts] = Field(description="By source kind. `unread` has the files not parsed yet.")
+    uploads: list[UploadStatus] = Field(description="A page of them, newest first, without their reviews.")
     connections: list[ConnectionOut]
     connectors: list[ConnectorOut]
-    names_waiting: int
-    dead_letters: int
-
-
-class JobsOut(Schema):
-    """Job counts: ready (`waiting`), scheduled for a retry (`later`), running and dead-lettered."""
-
-    waiting: int
-    later: int
-    running: int
-    dead_letters: int
-    reconciliations: list[ReconciliationReport] = Field(
-        description="The latest comparison of each person's projections with their journal."
-    )
-
-
-class DeadLetterOut(Schema):
-    """A job that failed permanently. POST /dead-letters/redrive queues it again."""
-
-    id: str
-    person: str | None
-    source: str
-    name: str
-    task: str
-    code: str
-    reason: str
-    attempts: int
-    at: datetime
-
-
-class RedriveOut(Schema):
-    """The number of jobs or deliveries that were queued again."""
-
-    redriven: int
+    rereading: RereadingOut | None = Field(description="Null in offline mode.")
+    names_waiting: int = Field(description="The number of texts that await entity extraction.")
+    dead_letters: list[DeadLetterOut] = Field(description="The oldest 200 jobs that failed permanently.")
 
 
 class _Ticket(Value):
@@ -169,9 +147,133 @@ class _Ticket(Value):
     verifier: str
 
 
-def list_connectors(settings: Settings) -> list[ConnectorOut]:
-    """List the kinds of source that can be connected, and what the server lacks for each."""
-    return [ConnectorOut(kind=kind, setup=list_setup_steps(kind, settings)) for kind in CONNECTOR_KINDS]
+@route("GET /people/{uid}/ingestion", errors=[404])
+@operation(is_self("uid"))
+async def get_ingestion_status(
+    services: Services,
+    access: Access,
+    uid: Uid,
+    limit: Annotated[int, Field(ge=0, le=200, description="The most uploads to return.")] = 10,
+    offset: Offset = 0,
+) -> IngestionOut:
+    """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
+    adapters, settings = services.adapters, services.settings
+    await adapters.registry.get_person(uid)
+    letters = await adapters.documents.list_dead_letters(uid, _MAX_DEAD_LETTERS)
+    return IngestionOut(
+        person=uid,
+        sources=await _count_files(services, uid),
+        uploads=await list_uploads(services, uid, limit, offset),
+        connections=[_present_connection(each) for each in await adapters.connections.list_for_person(uid)],
+        connectors=[ConnectorOut(kind=kind, setup=list_setup_steps(kind, settings)) for kind in CONNECTOR_KINDS],
+        rereading=await _estimate_rereading(services, uid),
+        names_waiting=await adapters.names.count_pending(uid) if settings.ingestion.entities else 0,
+        dead_letters=[present_dead_letter(each, access.caller) for each in letters],
+    )
+
+
+async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
+    sources = defaultdict[str, Counter[str]](Counter)
+    for row in await services.adapters.documents.count_by_source(uid):
+        counts = {row.state: row.files, "files": row.files, "items": row.items, "done": row.done}
+        sources[row.source or "unread"].update(counts)
+    return {name: SourceCounts(**counts) for name, counts in sources.items()}
+
+
+async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | None:
+    """This sends nothing to the LLM."""
+    adapters, llm = services.adapters, services.adapters.llm
+    if not llm.name:
+        return None
+    queue = TextQueue(adapters.postgres, uid)
+    queued = await queue.measure("again")
+    files = queued or await queue.measure("offline")
+    cost = estimate_cost(files.values())
+    spent = await adapters.ledger.get_cost_today(uid)
+    budget = int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND])
+    return RereadingOut(
+        model=llm.name,
+        files=len(files),
+        running=bool(queued),
+        input_tokens=cost.tokens_read,
+        output_tokens=cost.tokens_written,
+        cost=llm.compute_dollars(cost),
+        tokens_left_today=max(0, budget - spent.tokens),
+    )
+
+
+@route("PUT /people/{uid}/rereading", status=204, errors=[404, 409])
+@operation(is_self("uid"))
+async def set_rereading(services: Services, access: Access, uid: Uid, body: RereadingIn) -> None:
+    """Start, continue or pause reading offline imports with the LLM.
+
+    Corrections stay, and nothing forgotten returns.
+    """
+    await services.adapters.registry.get_person(uid)
+    queue = TextQueue(services.adapters.postgres, uid)
+    if body.running:
+        await access.spend("uploads")
+        require_llm(services.adapters.llm.settings)
+        await queue.move("offline", "again")
+    else:
+        await queue.move("again", "offline")
+
+
+@route("PUT /people/{uid}/sources/{kind}/{name:path}", errors=[404, 409])
+@operation(is_self("uid"), limit="uploads")
+async def connect(
+    services: Services, access: Access, uid: Uid, kind: str, name: str, body: ConnectionIn
+) -> ConnectionOut:
+    """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
+
+    `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
+    For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
+    With an empty body, a source that is connected already keeps its configuration, and is only fetched now.
+    """
+    await services.adapters.registry.get_person(uid)
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    if body.model_fields_set or not await services.adapters.connections.poll_now(connection):
+        await _configure(connection, body, services)
+    stored = await services.adapters.connections.find(connection)
+    assert stored is not None
+    return _present_connection(stored)
+
+
+async def _configure(connection: ConnectionKey, body: ConnectionIn, services: Services) -> None:
+    from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
+
+    wanted = body.wanted
+    if body.consent:
+        token = await _redeem_consent(services.settings, connection.person, connection.kind, body.consent)
+        wanted = wanted | {"refresh_token": token}
+    connectors = await asyncio.to_thread(load_connectors, services.settings)
+    config = validate_connection(connectors, connection.kind, connection.name, wanted, body.every_s)
+    await services.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
+
+
+@route("DELETE /people/{uid}/sources/{kind}/{name:path}", errors=[404])
+@operation(is_self("uid"), limit="erasures")
+async def disconnect(
+    services: Services, access: Access, uid: Uid, kind: str, name: str, erase: bool = False
+) -> ErasureReceipt | None:
+    """Disconnect a source and delete its credentials. Imported data is kept (204).
+
+    With `erase=true` the data is erased too, even if the source was disconnected earlier.
+    """
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
+        await services.adapters.registry.get_person(uid)
+        await end_coverage(services.adapters.journal, connection, services.adapters.clock.now())
+    if erase:
+        return await services.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
+    if not await services.adapters.connections.delete(connection):
+        raise RequestError(f"{uid} has no source {kind} {name!r}.", 404, f"GET /people/{uid}/ingestion lists them.")
+    return None
+
+
+def _present_connection(stored: SourceConnection) -> ConnectionOut:
+    """Convert a connection to its API form, without its credentials."""
+    return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}))
 
 
 @route("POST /people/{uid}/google-consent", errors=[404, 409])
@@ -190,7 +292,7 @@ async def start_google_consent(services: Services, access: Access, uid: Uid, bod
     return GoogleConsentOut(url=consent.build_url(ticket.state), ticket=encrypted.decode())
 
 
-async def redeem_consent(settings: Settings, person: str, kind: str, consent: GoogleCodeIn) -> str:
+async def _redeem_consent(settings: Settings, person: str, kind: str, consent: GoogleCodeIn) -> str:
     """Exchange Google's authorization code for a refresh token, which must never leave the server.
 
     Raises:
@@ -216,154 +318,3 @@ def _build_consent(settings: Settings, ticket: _Ticket) -> "GoogleConsent":
     from ingestion.connectors.google_consent import GoogleConsent
 
     return GoogleConsent(settings.google, ticket.redirect_uri, ticket.verifier)
-
-
-@route("GET /people/{uid}/ingestion", errors=[404])
-@operation(is_self("uid"))
-async def get_ingestion_status(services: Services, access: Access, uid: Uid) -> IngestionOut:
-    """Get a person's ingestion progress, their connected sources and the available connectors."""
-    await services.adapters.registry.get_person(uid)
-    sources: dict[str, dict[str, int]] = {}
-    for row in await services.adapters.documents.count_by_source(uid):
-        counts = sources.setdefault(row.source or "unread", {"files": 0, "items": 0, "done": 0})
-        counts[row.state] = counts.get(row.state, 0) + row.files
-        counts["files"] += row.files
-        counts["items"] += row.items
-        counts["done"] += row.done
-    return IngestionOut(
-        person=uid,
-        sources={name: SourceCounts.model_validate(counts) for name, counts in sources.items()},
-        connections=[_present_connection(each) for each in await services.adapters.connections.list_for_person(uid)],
-        connectors=list_connectors(services.settings),
-        names_waiting=await services.adapters.names.count_pending(uid) if services.settings.ingestion.entities else 0,
-        dead_letters=await services.adapters.documents.count_dead_letters(uid),
-    )
-
-
-@route("GET /ingestion")
-@operation(OPERATOR)
-async def get_job_counts(services: Services, access: Access) -> JobsOut:
-    """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
-    counts = await services.adapters.postgres.run(count_jobs)
-    return JobsOut(
-        **counts.model_dump(),
-        dead_letters=await services.adapters.documents.count_dead_letters(),
-        reconciliations=await MetricsStore(services.adapters.postgres).list_reconciliations(),
-    )
-
-
-@route("POST /ingestion/{task}", status=202, errors=[404])
-@operation(OPERATOR)
-async def run_task(services: Services, access: Access, task: str) -> JobsOut:
-    """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
-    if task not in (*NIGHTLY_TASKS, RECONCILE):
-        raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
-    await services.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
-    return await get_job_counts(services, access)
-
-
-@route("GET /dead-letters")
-@operation(OPERATOR | is_self("person"))
-async def list_dead_letters(
-    services: Services, access: Access, person: PersonFilter = None, limit: Limit = 200, offset: Offset = 0
-) -> list[DeadLetterOut]:
-    """List permanently failed jobs, oldest first.
-
-    Operators see the codes, but not the names and reasons, which may quote personal data.
-    """
-    return [
-        _present_dead_letter(each, access.caller)
-        for each in await services.adapters.documents.list_dead_letters(person, limit, offset)
-    ]
-
-
-@route("POST /dead-letters/redrive", status=202, errors=[404])
-@operation(OPERATOR | owns_dead_letter("id") | (is_self("person") & is_omitted("id")))
-async def redrive(services: Services, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
-    """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
-    documents, count = services.adapters.documents, 0
-    if id is None:
-        for letter in await documents.list_dead_letters(person, limit=None):
-            count += await documents.redrive(letter.id)
-    elif await documents.redrive(id):
-        count = 1
-    else:
-        raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    return RedriveOut(redriven=count)
-
-
-@route("PUT /people/{uid}/sources/{kind}/{name:path}", errors=[404, 409])
-@operation(is_self("uid"), limit="uploads")
-async def connect(
-    services: Services, access: Access, uid: Uid, kind: str, name: str, body: ConnectionIn
-) -> ConnectionOut:
-    """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
-
-    `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
-    For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
-    """
-    from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
-
-    await services.adapters.registry.get_person(uid)
-    wanted = body.wanted
-    if body.consent:
-        wanted = wanted | {"refresh_token": await redeem_consent(services.settings, uid, kind, body.consent)}
-    connectors = await asyncio.to_thread(lambda: load_connectors(services.settings))
-    config = validate_connection(connectors, kind, name, wanted, body.every_s)
-    connection = ConnectionKey(person=uid, kind=kind, name=name)
-    await services.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
-    stored = await services.adapters.connections.find(connection)
-    assert stored is not None
-    return _present_connection(stored)
-
-
-@route("POST /people/{uid}/sources/{kind}/{name:path}", status=202, errors=[404])
-@operation(is_self("uid"), limit="uploads")
-async def poll_source(services: Services, access: Access, uid: Uid, kind: str, name: str) -> ConnectionOut:
-    """Fetch a connected source now."""
-    connection = ConnectionKey(person=uid, kind=kind, name=name)
-    if not await services.adapters.connections.poll_now(connection):
-        raise _build_not_found(connection)
-    stored = await services.adapters.connections.find(connection)
-    assert stored is not None
-    return _present_connection(stored)
-
-
-@route("DELETE /people/{uid}/sources/{kind}/{name:path}", errors=[404])
-@operation(is_self("uid"), limit="erasures")
-async def disconnect(
-    services: Services, access: Access, uid: Uid, kind: str, name: str, erase: bool = False
-) -> ErasureReceipt | None:
-    """Disconnect a source and delete its credentials. Imported data is kept (204).
-
-    With `erase=true` the data is erased too, even if the source was disconnected earlier.
-    """
-    connection = ConnectionKey(person=uid, kind=kind, name=name)
-    if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
-        await services.adapters.registry.get_person(uid)
-        await end_coverage(services.adapters.journal, connection, services.adapters.clock.now())
-    if erase:
-        return await services.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
-    if not await services.adapters.connections.delete(connection):
-        raise _build_not_found(connection)
-    return None
-
-
-def _build_not_found(name: ConnectionKey) -> RequestError:
-    return RequestError(
-        f"{name.person} has no source {name.kind} {name.name!r}",
-        404,
-        f"Connect it first; kinds: {', '.join(sorted(CONNECTOR_KINDS))}.",
-    )
-
-
-def _present_connection(stored: SourceConnection) -> ConnectionOut:
-    """Convert a connection to its API form, without its credentials."""
-    return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}))
-
-
-def _present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
-    name, reason = "", "Visible only to its owner. See `code`."
-    if reader.owner or (letter.person is not None and letter.person == reader.person):
-        name, reason = letter.name, letter.reason
-    return DeadLetterOut(name=name, reason=reason, **letter.model_dump(exclude={"args", "name", "reason"}))

@@ -14,8 +14,7 @@ from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, S
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.listings import Listings
 from memory.journal.text_queue import TextAmount, TextQueue
-from memory.journal.uploads import FileRecord, NewUpload
-from memory.journal.uploads import UploadStatus as StoredUpload
+from memory.journal.uploads import FileRecord, NewUpload, StoredUpload
 from parley.cost import Cost, PricedCost
 from parley.errors import RequestError
 from parley.identity import PersonId, new_transaction
@@ -23,7 +22,6 @@ from parley.llm.type_notation import describe_schema
 from parley.people import Person
 from parley.profile.extraction import Author
 from serving.api.import_review import (
-    FileReplacement,
     UploadReview,
     build_review,
     list_replacements,
@@ -32,13 +30,18 @@ from serving.api.import_review import (
 )
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
-from serving.api.schema import Limit, Offset, Schema, Uid
+from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
 from serving.llm_connection import ActiveLlm
 from serving.services import Services
 from serving.workers.watched_folder import read_parts, store_part
 
+MAX_FILES = 200
+_EXCERPT_CONTEXT_BYTES = 1_500  # on each side of a quote
+_MAX_QUOTE_BYTES = 100_000
+
+# For estimates of time and cost.
 _JOURNAL_S_PER_ITEM, _EMBEDDING_S_PER_ITEM = 0.0005, 0.004
 _LLM_S_PER_CHAR, _OFFLINE_S_PER_CHAR = 1e-3, 1e-5
 _CHARS_PER_TOKEN = 4
@@ -46,29 +49,25 @@ _PROFILE_CHARS = 2_000
 _OUTPUT_PER_CHAR = 0.15
 _OUTPUT_CHARS_PER_REQUEST = 400
 
-MAX_FILES = 200
-
 type NamedFile = tuple[str, BinaryIO]
-
-_EXCERPT_CONTEXT_BYTES = 1_500  # bytes on each side of a quote
-_MAX_QUOTE_BYTES = 100_000
-
-
 _BytePosition = Annotated[int, Field(ge=0, lt=2**31)]
+_Sha256 = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
+_WithReview = Annotated[bool, Field(description="Add the `review`, which takes longer.")]
 
 
-class SpeakerAnswer(Schema):
-    """Which of a file's speakers the uploader is."""
+class DocumentChangeIn(Schema):
+    """What a person says about one of their files. Omitted fields are unchanged."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"names": ["Ana S."]}]})
-    names: list[str] = Field(max_length=20, description="Empty if they are none of them.")
-
-
-class ReplacementAnswer(Schema):
-    """Whether a file replaces an earlier one."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"replaces": False}]})
-    replaces: bool = Field(description="False keeps both, and restores what was removed.")
+    model_config = ConfigDict(json_schema_extra={"examples": [{"speakers": ["Ana S."]}]})
+    speakers: list[str] | None = Field(
+        None, max_length=20, description="Which of its authors you are. Empty if you are none of them."
+    )
+    replaces: dict[_Sha256, bool] = Field(
+        {},
+        max_length=20,
+        description="By the SHA-256 of an earlier calendar or note: whether this file replaces it. "
+        "False keeps both, and restores what was removed.",
+    )
 
 
 class UploadOut(Schema):
@@ -121,6 +120,7 @@ class UploadStatus(Schema):
     left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
     files: list[FileStatus]
     cost: PricedCost = PricedCost()
+    review: UploadReview | None = Field(default=None, description="Only on request.")
 
 
 class Excerpt(Schema):
@@ -130,41 +130,6 @@ class Excerpt(Schema):
     before: str
     quote: str
     after: str
-
-
-def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
-    """Return a `share` of the tokens for reading these files together, without thinking and retries."""
-    chars = sum(each.chars for each in files)
-    batches = (each.chars / (MAX_HISTORY_BATCH_CHARS if each.is_bulk else MAX_BATCH_CHARS) for each in files)
-    requests = math.ceil(sum(batches))
-    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content) + _PROFILE_CHARS
-    read = (chars + requests * overhead) / _CHARS_PER_TOKEN
-    written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN
-    return Cost(tokens_read=int(read * share), tokens_written=int(written * share))
-
-
-def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: ActiveLlm) -> ImportProgress | None:
-    """Return a file's stage and remaining work. None unless it is parsed, unfinished, and not waiting for the LLM.
-
-    Args:
-        waiting: All of its person's waiting text, by the SHA-256 of its file.
-    """
-    if file.state != "reading" or not file.items or file.reason:
-        return None
-    chars = waiting[file.sha256].chars if file.sha256 in waiting else 0
-    unjournaled = file.items - file.done
-    seconds = chars * (_LLM_S_PER_CHAR if llm.name else _OFFLINE_S_PER_CHAR) + unjournaled * _JOURNAL_S_PER_ITEM
-    seconds += (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
-    cost = Cost()
-    if llm.name and chars:
-        cost = estimate_cost(waiting.values(), share=chars / sum(each.chars for each in waiting.values()))
-    later_stage = "extraction" if chars else "embedding"
-    return ImportProgress(
-        stage="journal" if unjournaled else later_stage,
-        seconds_left=round(seconds),
-        tokens_left=cost.tokens,
-        cost_left=llm.compute_dollars(cost),
-    )
 
 
 @route("POST /upload", status=202, errors=[404, 415, 507], core=True)
@@ -233,39 +198,37 @@ async def _preview_part(services: Services, person: Person, part: UnpackedFile) 
 
 @route("GET /uploads/{id}", errors=[404], core=True)
 @operation(owns_upload("id"))
-async def get_upload(services: Services, access: Access, id: str) -> UploadStatus:
-    """Get the status of each file. Once a file is `ingested`, answers take it into account."""
+async def get_upload(services: Services, access: Access, id: str, review: _WithReview = False) -> UploadStatus:
+    """Get the status of each file. Once a file is `ingested`, answers take it into account.
+
+    The review shows whose words were read, what was learned, skipped or removed, and the open questions.
+    DELETE /uploads/{id} undoes the import.
+    """
     stored = await services.adapters.documents.get_upload(id)
-    status = await present_upload(services, stored)
+    status = await _present_upload(services, stored)
+    if review:
+        status.review = await build_review(services, stored)
     if status.done:
-        replacements = await list_replacements(services, stored.person, {file.sha256 for file in stored.files})
+        if status.review:
+            replacements = status.review.replacements
+        else:
+            replacements = await list_replacements(services, stored.person, {file.sha256 for file in stored.files})
         for file, shown in zip(stored.files, status.files, strict=True):
             warnings = [*file.list_warnings(), *warn_of_replacements(file.sha256, replacements)]
             shown.warning = " ".join(warnings) or None
     return status
 
 
-@route("GET /uploads/{id}/review", errors=[404])
-@operation(owns_upload("id"))
-async def review_upload(services: Services, access: Access, id: str) -> UploadReview:
-    """Show whose words were read, what was learned, skipped or removed, and the open questions.
-
-    DELETE /uploads/{id} undoes the import.
-    """
-    return await build_review(services, await services.adapters.documents.get_upload(id))
-
-
-@route("POST /uploads/{id}/release", errors=[404])
-@operation(owns_upload("id"))
-async def release_upload(services: Services, access: Access, id: str) -> UploadReview:
-    """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
-    upload = await services.adapters.documents.get_upload(id)
-    review = await build_review(services, upload)
-    await services.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
-    return await build_review(services, upload)
+async def list_uploads(services: Services, person: str, limit: int, offset: int) -> list[UploadStatus]:
+    """List a page of a person's uploads with the status of each file, newest first."""
+    uploads: list[UploadStatus] = []
+    for id in await Listings(services.adapters.postgres, limit, offset).list_uploads(person):
+        with suppress(RequestError):  # erased since it was listed
+            uploads.append(await _present_upload(services, await services.adapters.documents.get_upload(id)))
+    return uploads
 
 
-async def present_upload(services: Services, status: StoredUpload) -> UploadStatus:
+async def _present_upload(services: Services, status: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
     id, done = status.id, status.is_done
     waiting = {} if done else await TextQueue(services.adapters.postgres, status.person).measure("waiting")
@@ -280,26 +243,82 @@ async def present_upload(services: Services, status: StoredUpload) -> UploadStat
     return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
 
 
-@route("PUT /people/{uid}/documents/{sha256}/speaker", status=204, errors=[404, 409])
-@operation(is_self("uid"), limit="uploads")
-async def set_speaker(services: Services, access: Access, uid: Uid, sha256: str, body: SpeakerAnswer) -> None:
-    """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
+def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
+    """Return a `share` of the tokens for reading these files together, without thinking and retries."""
+    chars = sum(each.chars for each in files)
+    batches = (each.chars / (MAX_HISTORY_BATCH_CHARS if each.is_bulk else MAX_BATCH_CHARS) for each in files)
+    requests = math.ceil(sum(batches))
+    overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content) + _PROFILE_CHARS
+    read = (chars + requests * overhead) / _CHARS_PER_TOKEN
+    written = (chars * _OUTPUT_PER_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST) / _CHARS_PER_TOKEN
+    return Cost(tokens_read=int(read * share), tokens_written=int(written * share))
 
-    The files are read again: see the status of their uploads. A new answer takes back what a wrong one added.
+
+def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: ActiveLlm) -> ImportProgress | None:
+    """Return a file's stage and remaining work. None unless it is parsed, unfinished, and not waiting for the LLM.
+
+    Args:
+        waiting: All of its person's waiting text, by the SHA-256 of its file.
     """
+    if file.state != "reading" or not file.items or file.reason:
+        return None
+    chars = waiting[file.sha256].chars if file.sha256 in waiting else 0
+    unjournaled = file.items - file.done
+    seconds = chars * (_LLM_S_PER_CHAR if llm.name else _OFFLINE_S_PER_CHAR) + unjournaled * _JOURNAL_S_PER_ITEM
+    seconds += (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
+    cost = Cost()
+    if llm.name and chars:
+        cost = estimate_cost(waiting.values(), share=chars / sum(each.chars for each in waiting.values()))
+    later_stage = "extraction" if chars else "embedding"
+    return ImportProgress(
+        stage="journal" if unjournaled else later_stage,
+        seconds_left=round(seconds),
+        tokens_left=cost.tokens,
+        cost_left=llm.compute_dollars(cost),
+    )
+
+
+@route("POST /uploads/{id}/release", status=204, errors=[404])
+@operation(owns_upload("id"))
+async def release_upload(services: Services, access: Access, id: str) -> None:
+    """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
+    upload = await services.adapters.documents.get_upload(id)
+    review = await build_review(services, upload)
+    await services.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
+
+
+@route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])
+@operation(is_self("uid"))
+async def change_document(services: Services, access: Access, uid: Uid, sha256: str, body: DocumentChangeIn) -> None:
+    """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
+
+    Other files with the same speakers follow, and are read again: see the status of their uploads.
+    A replacement keeps the entries that you have confirmed, or that the newer file repeats.
+    """
+    if body.speakers is not None:
+        await access.spend("uploads")
+        await _set_speakers(services, uid, sha256, body.speakers)
+    for earlier, replaces in body.replaces.items():
+        store = await open_replacements(services, uid)
+        await store.answer(sha256, earlier, new_transaction(), replaces=replaces)
+        if not replaces:
+            await TextQueue(services.adapters.postgres, uid).move("replaced", "waiting")
+
+
+async def _set_speakers(services: Services, uid: str, sha256: str, names: list[str]) -> None:
     documents = services.adapters.documents
     speakers = await documents.find_speakers(uid, sha256)
     if speakers is None:
         raise RequestError("No such file has been read.", 404, "Wait for its upload, and see the upload's review.")
-    if not speakers.names.issuperset(body.names):
+    if not speakers.names.issuperset(names):
         raise RequestError("The file has no author of this name.", 422, "Copy the name from the upload's review.")
     if not await services.adapters.originals.has(sha256):
         advice = "Undo its import, and upload it again."
         raise RequestError("Part of this file was erased, so it cannot be read again.", 409, advice)
     for author in speakers.authors:
-        if author.name in body.names and not (author.is_own or author.is_label):
+        if author.name in names and not (author.is_own or author.is_label):
             await _require_free_name(services, uid, author.name)
-    await documents.save_speaker_answer(uid, sha256, body.names)
+    await documents.save_speaker_answer(uid, sha256, names)
     await services.hosts.reattribute(uid)
 
 
@@ -321,36 +340,6 @@ def _list_namesakes(members: Sequence[Person], name: str) -> list[str]:
         if namesakes:
             return namesakes
     return []
-
-
-@route("PUT /people/{uid}/documents/{sha256}/replaces/{earlier}", errors=[404])
-@operation(is_self("uid"))
-async def set_replacement(
-    services: Services, access: Access, uid: Uid, sha256: str, earlier: str, body: ReplacementAnswer
-) -> list[FileReplacement]:
-    """Say whether a calendar or note replaces an earlier one, and get what it now replaces.
-
-    Entries that the person has confirmed, or that the newer file repeats, stay. The answer can be changed.
-    """
-    store = await open_replacements(services, uid)
-    await store.answer(sha256, earlier, new_transaction(), replaces=body.replaces)
-    if not body.replaces:
-        await TextQueue(services.adapters.postgres, uid).move("replaced", "waiting")
-    return await list_replacements(services, uid, {sha256})
-
-
-@route("GET /people/{uid}/uploads", errors=[404])
-@operation(is_self("uid"))
-async def list_uploads(
-    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
-) -> list[UploadStatus]:
-    """List a person's uploads with the status of each file, newest first. See their reviews for replacements."""
-    await services.adapters.registry.get_person(uid)
-    uploads: list[UploadStatus] = []
-    for id in await Listings(services.adapters.postgres, limit, offset).list_uploads(uid):
-        with suppress(RequestError):  # erased since it was listed
-            uploads.append(await present_upload(services, await services.adapters.documents.get_upload(id)))
-    return uploads
 
 
 @route("GET /people/{uid}/documents/{sha256}", errors=[404])

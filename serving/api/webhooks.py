@@ -1,4 +1,4 @@
-"""Operations that manage a project's webhooks. `serving.notifications.webhooks` delivers them."""
+"""A project's webhooks. `serving.notifications.webhooks` delivers them."""
 
 import asyncio
 from contextlib import suppress
@@ -11,7 +11,6 @@ from memory.notifications.subscriptions import WebhookStore
 from parley.errors import RequestError
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Schema, Uid
-from serving.api.sources import RedriveOut
 from serving.auth.access import Access
 from serving.auth.rules import owns_project, plans_project
 from serving.services import Services
@@ -40,7 +39,7 @@ class WebhookOut(WebhookIn):
 async def add_webhook(services: Services, access: Access, id: Uid, body: WebhookIn) -> WebhookOut:
     """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
 
-    Adding the same URL again returns the same webhook and secret.
+    Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
     """
     await services.adapters.registry.get_project(id)
     url = await _validate_url(body.url, services.settings.webhooks.networks)
@@ -50,6 +49,7 @@ async def add_webhook(services: Services, access: Access, id: Uid, body: Webhook
     caller = access.caller
     member, planner = (None, caller.planner_id) if id in caller.plans else (caller.person, None)
     webhook, secret = await webhooks.add(id, url, caller.subject, member, planner)
+    await webhooks.redrive(webhook)
     return WebhookOut(id=webhook, url=url, secret=secret)
 
 
@@ -68,25 +68,13 @@ async def _validate_url(url: str, allowed: str) -> str:
     return str(address)
 
 
-@route("POST /projects/{id}/webhooks/{webhook}/redrive", status=202, errors=[404])
-@operation(_MANAGES_WEBHOOKS)
-async def redrive_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
-    """Retry a webhook's undelivered events now."""
-    return RedriveOut(redriven=await (await _require_webhook(id, webhook, services, access)).redrive(webhook))
-
-
 @route("DELETE /projects/{id}/webhooks/{webhook}", status=204, errors=[404])
 @operation(_MANAGES_WEBHOOKS)
 async def remove_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> None:
     """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
-    await (await _require_webhook(id, webhook, services, access)).delete(webhook)
-
-
-async def _require_webhook(project: str, webhook: str, services: Services, access: Access) -> WebhookStore:
-    """Return the webhook store, if the project has this webhook (404) and it is the caller's to change (403)."""
     webhooks = WebhookStore(services.adapters.postgres)
-    if not any(each.id == webhook for each in await webhooks.list_for_project(project)):
-        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project} lists them.")
+    if not any(each.id == webhook for each in await webhooks.list_for_project(id)):
+        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{id} lists them.")
     if not await webhooks.was_added_by(webhook, access.caller.subject):
-        await access.require(owns_project("id"), id=project)
-    return webhooks
+        await access.require(owns_project("id"), id=id)
+    await webhooks.delete(webhook)

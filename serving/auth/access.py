@@ -160,9 +160,7 @@ class Access:
 
 
 def _advise_refused(caller: Caller) -> str:
-    advice = "GET /me shows your identity and permissions."
+    advice = "See what you have access to: GET /me."
     if caller.claimed_plans - caller.plans:
-        advice += (
-            f" A `plan:` role counts once the owner admits you: PUT /projects/{{id}}/planners/{caller.planner_id}."
-        )
+        advice += f" A `plan:` role counts once the project's owner admits the planner {caller.planner_id!r}."
     return advice

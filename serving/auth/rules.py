@@ -37,7 +37,6 @@ OPERATOR_IN_PERSON = _token_rule(
     "a person with the operator role", lambda caller: caller.operator and caller.person is not None
 )
 """For settings that expose personal data, which a monitoring program's token must not reach."""
-LOCAL_OWNER = _token_rule("the owner of a server without sign-in", lambda caller: caller.owner)
 
 
 def is_self(name: str) -> AccessRule:

@@ -63,7 +63,7 @@ def undo_import(
 def dead_letters(person: PersonFilter = None, url: Url = None, as_json: Json = False) -> None:
     """List the jobs that failed permanently, with the reasons."""
     with open_client(url) as client:
-        jobs = client.list_dead_letters(person=person)
+        jobs = client.get_ingestion_status(person, limit=0).dead_letters if person else client.get_jobs().dead_letters
     lines = [f"{job.id}  {job.person or '-'}: {job.name} ({job.code}): {job.reason}" for job in jobs]
     report(as_json, jobs, *lines, f"{len(jobs)} failed." + (" To retry: parley redrive ID" if jobs else ""))
 

@@ -148,7 +148,7 @@ def token(
     encoded = issue_local_token(settings.folder, name, projects, operator, hours, cluster_key=settings.cluster_key)
     report(as_json, {"token": encoded}, encoded)
     for project in projects:
-        print(f"A member has to admit the planner: PUT /projects/{project}/planners/{name}", file=sys.stderr)
+        print(f"The owner of {project} has to admit the planner {name!r} on the project's page.", file=sys.stderr)
 
 
 @command()

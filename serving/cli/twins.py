@@ -62,7 +62,9 @@ def add_person(
 def list_people(url: Url = None, as_json: Json = False) -> None:
     """List everyone who has a twin."""
     with open_client(url) as client:
-        everyone = client.list_people()
+        everyone = client.get_me().people
+    if everyone is None:
+        raise ValueError("This server has sign-in. Its operator sees the accounts in the settings.")
     rows = [(person.uid, person.name, person.timezone) for person in everyone]
     report(as_json, everyone, build_table(["ID", "Name", "Time zone"], rows))
 

@@ -64,7 +64,7 @@ class FileImport:
         files = list(self._find_files(paths))
         if not files and not self.files:
             raise ValueError("There are no files to import.")
-        self.client.get_ingestion_status(self.person)  # Fail before uploading anything if the person does not exist.
+        self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if there is no such person.
         with Progress(console=Console(stderr=True), transient=True) as progress:
             batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
             tracked = progress.track(batches, description="Uploading")
@@ -80,11 +80,11 @@ class FileImport:
                     )
                     time.sleep(_POLL_INTERVAL_S)
         for upload in uploads:
-            review = self.client.review_upload(upload)
             if interactive:
-                review = _ask_questions(self.client, review)
-            self.reviews.append(self.client.release_upload(upload) if self.release else review)
-            self._record(self.client.get_upload(upload))
+                _ask_questions(self.client, upload)
+            if self.release:
+                self.client.release_upload(upload)
+            self._record(self.client.get_upload(upload, review=True))
 
     @property
     def succeeded(self) -> bool:
@@ -153,6 +153,8 @@ class FileImport:
     def _record(self, status: models.UploadStatus) -> None:
         self.files += status.files
         self.skipped += status.left_out
+        if status.review:
+            self.reviews.append(status.review)
         self.costs.append(status.cost or PricedCost())
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:
@@ -255,25 +257,27 @@ def _limit(lines: Sequence[str], limit: int = _MAX_LINES) -> list[str]:
 def _fetch_review(client: Client, upload: str) -> models.UploadReview:
     """Wait until an upload has been read, which an answer starts again, and return its review."""
     client.wait_for_upload(upload)
-    return client.review_upload(upload)
+    review = client.get_upload(upload, review=True).review
+    assert review is not None
+    return review
 
 
-def _ask_questions(client: Client, review: models.UploadReview) -> models.UploadReview:
-    """Ask the open questions on the terminal, and return the review after the answers."""
+def _ask_questions(client: Client, upload: str) -> None:
+    """Ask an upload's open questions on the terminal."""
+    review = _fetch_review(client, upload)
     while group := next((each for each in review.authorship if each.needs_answer), None):
         names = _ask_for_names(group)
         if names is None:
             break
-        client.set_speaker(review.person, group.files[0].sha256, names=names)
-        review = _fetch_review(client, review.upload_id)  # One answer can settle other files too.
+        client.change_document(review.person, group.files[0].sha256, speakers=names)
+        review = _fetch_review(client, upload)  # One answer can settle other files too.
     while asked := next((each for each in review.replacements if each.state == "asked"), None):
         report(False, None, _describe_replacement(asked))
         answer = prompt("Replace it? (y, n, or Enter to answer later)", default="", show_default=False).strip().lower()
         if answer not in ("y", "yes", "n", "no"):
             break
-        client.set_replacement(review.person, asked.newer, asked.earlier, replaces=answer.startswith("y"))
-        review = _fetch_review(client, review.upload_id)
-    return review
+        client.change_document(review.person, asked.newer, replaces={asked.earlier: answer.startswith("y")})
+        review = _fetch_review(client, upload)
 
 
 def _ask_for_names(group: models.SpeakerGroup) -> list[str] | None:

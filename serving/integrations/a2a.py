@@ -54,7 +54,7 @@ from serving.api.submissions import cancel_room
 from serving.auth.access import Access
 from serving.integrations.agent_tool import AgentTool, ToolCall
 from serving.integrations.reports import report_room
-from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
+from serving.integrations.toolset import INSTRUCTIONS, TOOLS, describe_error, get_tool
 from serving.services import Services
 
 log = logging.getLogger(__name__)
@@ -90,9 +90,8 @@ def _convert_errors() -> Generator[None]:
     try:
         yield
     except (RequestError, TwinError) as error:
-        problem = Problem.from_error(error)
-        kind = errors.InternalError if problem.status >= 500 else errors.InvalidParamsError
-        raise kind(problem.summary) from error
+        kind = errors.InternalError if Problem.from_error(error).status >= 500 else errors.InvalidParamsError
+        raise kind(describe_error(error)) from error
     except errors.A2AError:
         raise
     except Exception as error:  # The SDK would send its message to the caller.

@@ -12,9 +12,8 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
-from serving.api.schema import Problem
 from serving.integrations.agent_tool import ToolCall
-from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
+from serving.integrations.toolset import INSTRUCTIONS, TOOLS, describe_error, get_tool
 
 log = logging.getLogger(__name__)
 
@@ -46,7 +45,7 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
         tool = get_tool(params.name)
         result = await tool.run(tool.parse_arguments(params.arguments or {}), call)
     except (RequestError, TwinError) as error:
-        return CallToolResult(content=[TextContent(text=Problem.from_error(error).summary)], is_error=True)
+        return CallToolResult(content=[TextContent(text=describe_error(error))], is_error=True)
     except Exception:  # The SDK would send its message to the caller.
         log.exception("An MCP tool failed")
         return CallToolResult(content=[TextContent(text="Internal error. See the server's log.")], is_error=True)

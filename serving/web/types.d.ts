@@ -9,7 +9,6 @@ declare global {
   /** Who is using the page. See `loadSession`. */
   interface Session extends Partial<Api.CallerOut>, Partial<Api.Person> {
     auth: Api.AuthSettingsOut;
-    people?: Api.Person[];
     signedOut?: boolean;
     offered?: string;
   }

@@ -223,7 +223,9 @@ class ApiClient:
 
     def wait_for_entities(self, person: str) -> None:
         """Wait until the named entities in a person's texts are extracted and projected."""
-        wait_for(lambda: self.api.get_ingestion_status(person).names_waiting == 0, "entities are extracted", 300)
+        wait_for(
+            lambda: self.api.get_ingestion_status(person, limit=0).names_waiting == 0, "entities are extracted", 300
+        )
         self.wait_for_projections()
 
     # --- rooms

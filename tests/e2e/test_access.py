@@ -44,7 +44,7 @@ def club(signed_in: SignedIn) -> dict[str, str]:
     ana.create_project(CLUB, ANA, BEN)
     signed_in(BEN).http.put(f"/projects/{CLUB}/members/{BEN}").raise_for_status()
     for planner in ("bot", "eager"):
-        ana.api.admit_planner(CLUB, planner)
+        ana.api.change_project(CLUB, planners={planner: True})
     ana.upload(ANA, {"shared.md": "I love pizza."}, project=CLUB)
     upload = assert_accepted(
         ana.post_upload(ANA, {"diary.md": "I love liquorice.", "my-divorce.pdf": b"%PDF-1.4 torn"})
@@ -85,12 +85,13 @@ def test_membership_requires_consent(signed_in: SignedIn, club: dict[str, str]) 
 
 
 def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn, club: dict[str, str]) -> None:
-    path = f"/dead-letters?person={ANA}"
-    [own], [seen] = (who.http.get(path).json() for who in (signed_in(ANA), signed_in("ops", operator=True)))
+    path = f"/people/{ANA}/ingestion"
+    [own] = signed_in(ANA).http.get(path).json()["dead_letters"]
+    letters = signed_in("ops", operator=True).http.get("/ingestion").json()["dead_letters"]
+    [seen] = [each for each in letters if each["person"] == ANA]
     assert own["name"] == "my-divorce.pdf" and seen["code"] == own["code"] and "divorce" not in str(seen)
-    for url in (path, "/dead-letters", f"/dead-letters?person={EVE}&person={ANA}"):
+    for url in (path, "/ingestion"):
         assert_problem(signed_in(EVE).http.get(url), 403)
-    assert own["id"] not in signed_in(EVE).http.get(f"{path}&person={EVE}").text
     for query in ({}, {"id": own["id"]}, {"id": own["id"], "person": EVE}):
         assert_problem(signed_in(EVE).http.post("/dead-letters/redrive", params=query), 403)
 

@@ -59,10 +59,11 @@ def test_suspension_ends_every_credential_but_no_veto(
 def test_deleted_account_cannot_return_with_its_token(client: ApiClient, sign_in: SignIn) -> None:
     uid = client.create_person("mal-deleted")
     mal, monitor = sign_in(uid), sign_in("monitor", operator=True)
-    assert_problem(monitor.http.delete(f"/accounts/{uid}"), 403)
+    assert_problem(monitor.http.delete(f"/people/{uid}"), 403)
     assert [each["uid"] for each in client.http.get("/accounts?search=MAL-DEL").json()] == [uid]
+    change(client, uid, suspended=True)
     for _ in range(2):
-        client.http.delete(f"/accounts/{uid}").raise_for_status()
+        client.api.erase_person(uid)
     assert_problem(mal.http.put(f"/people/{uid}", json={"name": "Mal"}), 401)
     assert client.http.get(f"/accounts?search={uid}").json() == []
 

@@ -152,7 +152,9 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
     with ModelEndpoint(play_model) as model, running_server(tmp_path, **settings) as server:
         client = ApiClient.at(server.url)
         team = create_team(client)
-        client.http.put("/settings/llm", json={"base_url": model.base_url, "name": "scripted"}).raise_for_status()
+        client.http.patch(
+            "/settings", json={"llm": {"base_url": model.base_url, "name": "scripted"}}
+        ).raise_for_status()
         advice = [team.ask(each) for each in IDEAS]
         proposed = [[each.option for each in one.recommendations] for one in advice]
         assert proposed == [["Pronouns", "Hobbies"], ["Halloumi"], ["Algarve"], ["Ben does the logo"]]

@@ -52,15 +52,16 @@ def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv
     ingestion_env.pages["/private"] = page("I love secrets.")
     created = client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status().json()
     assert (created["kind"], created["name"], created["every_s"]) == ("website", home, 86_400)
+    client.api.connect(uid, "website", home, every_s=7200)
     wait_for(lambda: client.list_preferences(uid) == ["like sourdough bread"], "the page is read")
     assert get_connection(client, uid)["polled_at"] and get_connection(client, uid)["code"] is None
     assert "sourdough" in client.ask(uid, "What do you think about sourdough bread?")["answer"]
     ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread any more.")
-    assert_accepted(client.http.post(f"/people/{uid}/sources/website/{home}"))
+    assert client.api.connect(uid, "website", home).every_s == 7200
     wait_for(lambda: client.list_preferences(uid) == ["dislike sourdough bread"], "the changed page is read")
     assert "/private" not in [request.target for request in ingestion_env.site.requests]
     assert client.http.delete(f"/people/{uid}/sources/website/{home}").status_code == 204
-    assert_problem(client.http.post(f"/people/{uid}/sources/website/{home}"), 404)
+    assert_problem(client.http.delete(f"/people/{uid}/sources/website/{home}"), 404)
     assert client.list_preferences(uid) == ["dislike sourdough bread"]
 
 
@@ -80,7 +81,7 @@ def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: Inge
     uid, home = client.create_person("zeno"), f"{ingestion_env.site.base_url}/zeno"
     ingestion_env.pages["/zeno"] = Answer(503, b"Out of order", "text/html")
     client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status()
-    letters = wait_for(lambda: client.http.get("/dead-letters", params={"person": uid}).json(), "it is given up")
+    letters = wait_for(lambda: client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"], "it is given up")
     assert [(each["task"], each["source"], each["name"], each["attempts"]) for each in letters] == [
         ("poll", "website", home, 3)
     ]
@@ -101,7 +102,7 @@ def test_credentials_appear_in_no_response_or_log(ingestion_env: IngestionEnv, c
     assert result["code"] == "access_denied" and result["wanted"] == {"calendar": "primary"}
     wrong = client.http.put(endpoint, json={"wanted": {"refresh_token": secret, "colour": "red"}})
     assert assert_problem(wrong, 422)["code"] == "bad_connection"
-    everything = [created.text, wrong.text, json.dumps(result), client.http.get("/dead-letters").text]
+    everything = [created.text, wrong.text, json.dumps(result), client.http.get("/ingestion").text]
     everything += [path.read_text(errors="replace") for path in ingestion_env.server.state.glob("*.log*")]
     assert not [text for text in everything if secret in text or "its-own-secret" in text]
 

@@ -83,16 +83,16 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
 def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: ApiClient) -> None:
     olga, _ = people = client.create_group("chat-card", {"olga": {}, "pim": {}})
     room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
-    [card] = client.api.list_room_questions(room, olga)
+    [card] = client.api.list_questions(olga, room=room)
     client.api.answer_question(olga, question=card.id, ratings={"ramen": "if_need_be"})
     assert client.api.wait_for_room(room).record.headline == "Best guess: ramen."
 
-    [card] = client.api.list_room_questions(room, olga)
+    [card] = client.api.list_questions(olga, room=room)
     first, retry = (client.api.answer_question(olga, question=card.id, answer="no, yes") for _ in range(2))
     assert first == retry and client.api.wait_for_room(room).winner == "sushi"
     client.wait_for_projections()
     again = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
-    assert client.api.list_room_questions(again, olga) == []
+    assert client.api.list_questions(olga, room=again) == []
 
 
 def test_an_invalid_tool_call_is_refused(client: ApiClient) -> None:

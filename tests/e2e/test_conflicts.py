@@ -73,7 +73,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
         as_ana.reopen(room)
     state = wait_for_count(client, room)
     while state["result"]["provisional"]:
-        [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
+        [question] = client.http.get(f"/people/{ana}/questions", params={"room": room}).json()
         answer = {"question": question["id"], "answer": "no" if "pizza" in question["text"] else "yes"}
         client.http.post(f"/people/{ana}/answers", json=answer).raise_for_status()
         state = wait_for_count(client, room)
@@ -108,11 +108,12 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
 
 def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
-    room, (ana, ben, _) = decide(client, "dislike", "sushi")
+    room, (ana, ben, cy) = decide(client, "dislike", "sushi")
     assert "you can ask the organiser" in client.ask(ben, "I hate sushi.")["answer"]
-    client.api.ask_to_reopen(room, ben)
+    ask = {"question": f"{room}:conflict", "answer": "ask the organiser to reopen"}
+    client.api.answer_question(ben, **ask)
     [request] = list_notices(client, ana, "reopen_request")
-    client.http.put(f"/rooms/{room}/reopen-requests/{ben}").raise_for_status()
+    client.api.answer_question(cy, **ask)  # who has no conflict
     assert list_notices(client, ana, "reopen_request") == [request] and client.room(room)["status"] == "closed"
     client.reopen(room)
     wait_for(lambda: list_notices(client, ben, "reopened"), "the others hear of it")

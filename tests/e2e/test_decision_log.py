@@ -21,8 +21,12 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert "Does this replace it?" in str(room["record"]) and len(client.api.list_decisions("log")) == 2
     related = [each.related for each in client.api.list_decisions("log")]
     assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
-    assert_problem(client.http.post(f"/rooms/{room['room_id']}/supersessions", json={"decision": "another"}), 409)
-    client.api.confirm_supersession(room["room_id"], decision=first.id, replaces=True)
+    asked = f"{room['room_id']}:supersession"
+    assert_problem(
+        client.http.post(f"/people/{people[0]}/answers", json={"question": f"{asked}:another", "answer": "yes"}), 409
+    )
+    for answer in ("no", "yes"):
+        client.api.answer_question(people[0], question=f"{asked}:{first.id}", answer=answer)
     assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).record.model_dump_json()
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])

@@ -173,9 +173,9 @@ def test_erasure_removes_planner_roles_and_admissions(owner: ApiClient, isolated
     her, _ = owner.create_group("choir", {"ysolde": {}, "tom": {}})
     owner.create_group("band", {"uma": {}})
     with (member := ApiClient.at(isolated.url, issue_local_token(isolated.state, her))).http:
-        member.api.admit_planner("choir", "her-bot")
-    owner.api.admit_planner("choir", "our-bot")
-    owner.api.admit_planner("band", f"person:{her}")
+        member.api.change_project("choir", planners={"her-bot": True})
+    owner.api.change_project("choir", planners={"our-bot": True})
+    owner.api.change_project("band", planners={f"person:{her}": True})
 
     assert assert_erases(owner, isolated, f"/people/{her}", "ysolde", "her-bot")["removed"]["project_planner"] == 2
 
@@ -286,7 +286,7 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
 
     healthy = owner.decide(project, "Which sport next?", [ana, cleo], issues=issues)
     assert healthy["winner"] == "Golf"
-    assert {each.room_id for each in owner.api.list_rooms(project)} == {healthy["room_id"], damaged}
+    assert {each.room_id for each in owner.api.list_rooms(project=project)} == {healthy["room_id"], damaged}
     owner.upload(ana, {"b.md": "I am allergic to peanuts."})  # Her rooms are checked for recounts.
     owner.wait_for_projections()
     assert owner.http.delete(f"/people/{cleo}").json()["removed"]["rooms_redacted"] == 1
@@ -310,7 +310,7 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
         f"/proposals/{room['config']['proposal']['id']}/status",
         f"/twin/{lea}/memories",
     ]
-    owner.api.admit_planner("trip", "bot")
+    owner.api.change_project("trip", planners={"bot": True})
     paths.append("/projects/trip")
     file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"
 
@@ -337,7 +337,7 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         reopened = choir.ask()
         choir.decide(reopened)
         choir.join("ottoline", choir.link).raise_for_status()
-        choir["ana"].api.transfer_project(choir.id, owner=uid)
+        choir["ana"].api.change_project(choir.id, owner=uid)
         her.api.reopen_room(reopened)
         her.api.leave_project(choir.id, uid)
 

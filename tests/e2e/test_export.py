@@ -91,7 +91,9 @@ def veteran(client: ApiClient) -> str:
 
 
 def test_an_export_of_0_2_0_keeps_its_files_and_chats(client: ApiClient, veteran: str) -> None:
-    files = {file.name for upload in client.api.list_uploads(veteran) for file in upload.files}
+    files = {
+        file.name for upload in client.api.get_ingestion_status(veteran, limit=50).uploads for file in upload.files
+    }
     assert files == {"notes.md", "work.ics", "WhatsApp Chat with Ben.txt"}
     assert "blue pot" in client.ask(veteran, "Where is the spare key?")["answer"]
     said, answered, *rest = client.api.list_turns(veteran, "first")

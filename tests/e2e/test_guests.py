@@ -155,7 +155,7 @@ async def test_guests_and_members_cannot_question_each_others_twins_until_promot
     seat = f"/rooms/{choir.ask()}/participants/{gus}"
     assert_problem(choir["ana"].http.put(seat), 403)
 
-    choir["ana"].http.post(f"{choir.path}/members").raise_for_status()
+    choir["ana"].api.change_project(choir.id, promote=[gus])
     assert "promoted" in choir.list_inbox("gus")
     choir["ana"].http.put(seat).raise_for_status()
     choir["gus"].http.delete(f"{choir.path}/members/{gus}").raise_for_status()
@@ -230,7 +230,7 @@ def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) ->
 def test_what_an_owner_issued_ends_when_they_leave(choir: Choir) -> None:
     ana, ben = choir["ana"], choir["ben"]
     ana.create_project(choir.id, *map(choir.uid, ("ana", "ben", "cleo")))
-    ana.api.admit_planner(choir.id, "bot")
+    ana.api.change_project(choir.id, planners={"bot": True})
     ana.api.add_webhook(choir.id, url="https://93.184.216.34/hook")
     ana.api.leave_project(choir.id, choir.uid("ana"))
     project = ben.http.get(choir.path).json()

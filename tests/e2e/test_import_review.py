@@ -33,7 +33,7 @@ def shell(capsys: pytest.CaptureFixture[str]) -> Shell:
 def import_files(client: ApiClient, uid: str, files: dict[str, str], project: str | None = None) -> models.UploadReview:
     upload = assert_accepted(client.post_upload(uid, files, project))["upload_id"]
     client.wait_for_upload(upload)
-    return client.api.review_upload(upload)
+    return client.api.get_upload(upload, review=True).review
 
 
 def build_calendar(title: str) -> dict[str, str]:
@@ -104,7 +104,7 @@ def test_undo_keeps_a_file_of_another_upload_but_stops_sharing_it(client: ApiCli
     assert "more than once" in client.api.erase_upload(uploads.pop(undone)).remains[0]
     [kept] = uploads.values()
     client.wait_for_upload(kept)
-    assert list_quotes(client.api.review_upload(kept).learned) == ["I love kohlrabi."]
+    assert list_quotes(client.api.get_upload(kept, review=True).review.learned) == ["I love kohlrabi."]
     assert client.ask(ana, "Who loves kohlrabi?", asker=ben)["evidence"] == []
 
 
@@ -117,11 +117,11 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert "Skipper: “I love sailing.”" in output
     assert f"{server.url}/#/sources" in output
-    [upload] = client.api.list_uploads(uid)
-    [group] = client.api.review_upload(upload.upload_id).authorship
-    client.api.set_speaker(uid, group.files[0].sha256, names=["Skipper"])
+    [upload] = client.api.get_ingestion_status(uid, limit=50).uploads
+    [group] = client.api.get_upload(upload.upload_id, review=True).review.authorship
+    client.api.change_document(uid, group.files[0].sha256, speakers=["Skipper"])
     client.wait_for_upload(upload.upload_id)
-    review = client.api.review_upload(upload.upload_id)
+    review = client.api.get_upload(upload.upload_id, review=True).review
     [group] = review.authorship
     assert "Read as your words: 2 passages by Skipper." in group.description and not group.needs_answer
     assert review.replacements == []
@@ -136,12 +136,12 @@ def test_a_removed_appointment_is_reported_and_comes_back(client: ApiClient) -> 
     assert first.totals == ["Busy times: 1."]
     upload = import_files(client, uid, build_calendar("Choir")).upload_id
     assert "may replace" in client.api.get_upload(upload).files[0].warning
-    [asked] = client.api.review_upload(upload).replacements
-    client.api.set_replacement(uid, asked.newer, asked.earlier, replaces=True)
+    [asked] = client.api.get_upload(upload, review=True).review.replacements
+    client.api.change_document(uid, asked.newer, replaces={asked.earlier: True})
     client.wait_for_upload(upload)
     assert "Removed: “Dentist" in client.api.get_upload(upload).files[0].warning
     client.api.erase_upload(upload)
-    assert client.api.review_upload(first.upload_id).totals == ["Busy times: 1."]
+    assert client.api.get_upload(first.upload_id, review=True).review.totals == ["Busy times: 1."]
 
 
 def test_a_terminal_asks_until_the_answer_is_valid(

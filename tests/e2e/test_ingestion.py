@@ -111,7 +111,7 @@ def test_progress_is_reported_by_source(client: ApiClient) -> None:
         ]
     )
     output = client.http.get(f"/people/{uid}/ingestion").json()
-    assert output["person"] == uid and output["dead_letters"] == 1
+    assert output["person"] == uid and len(output["dead_letters"]) == 1
     done = {name: (each["ingested"], each["items"], each["done"]) for name, each in output["sources"].items()}
     assert done["whatsapp"] == (1, 12, 12)
     assert done["telegram"] == (1, 5, 5)
@@ -132,11 +132,11 @@ def test_speaker_is_asked_for_and_cannot_be_another_member(client: ApiClient) ->
     upload = assert_accepted(client.post_upload(uid, {"_chat.txt": chat}, project))["upload_id"]
     [file] = client.wait_for_upload(upload)
     assert (file["state"], file["needs_answer"], client.list_preferences(uid)) == ("ingested", True, [])
-    path = f"/people/{uid}/documents/{hashlib.sha256(chat).hexdigest()}/speaker"
-    assert_problem(client.http.put(path, json={"names": ["Ben"]}), 409)
-    assert_problem(client.http.put(path, json={"names": ["Nobody"]}), 422)
+    path = f"/people/{uid}/documents/{hashlib.sha256(chat).hexdigest()}"
+    assert_problem(client.http.patch(path, json={"speakers": ["Ben"]}), 409)
+    assert_problem(client.http.patch(path, json={"speakers": ["Nobody"]}), 422)
     for names, learned in ((["Stormchaser"], ["like sailing"]), ([], [])):
-        client.http.put(path, json={"names": names}).raise_for_status()
+        client.http.patch(path, json={"speakers": names}).raise_for_status()
         [file] = client.wait_for_upload(upload)
         assert (file["needs_answer"], file["owned"], client.list_preferences(uid)) == (False, len(names), learned)
 
@@ -147,14 +147,14 @@ def test_failed_file_is_listed_and_redriven(ingestion_env: IngestionEnv, client:
         sent = client.post_upload(uid, {"a.md": "I love sailing.", "b.md": "I love chess."})
         upload = assert_accepted(sent)["upload_id"]
         assert [file["state"] for file in client.wait_for_upload(upload)] == ["failed", "failed"]
-    first, second = (letter["id"] for letter in client.http.get("/dead-letters", params={"person": uid}).json())
+    first, second = (letter["id"] for letter in client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"])
     assert_accepted(client.http.post(f"/dead-letters/redrive?id={first}"))
     assert_problem(client.http.post(f"/dead-letters/redrive?id={first}"), 404)
     assert second in run_command(ingestion_env, "dead-letters", "--person", uid)[1]
     assert "1 queued again" in run_command(ingestion_env, "redrive", second)[1]
     client.wait_for_upload(upload)
     assert sorted(client.list_preferences(uid)) == ["like chess", "like sailing"]
-    assert client.http.get("/dead-letters", params={"person": uid}).json() == []
+    assert client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"] == []
 
 
 def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: IngestionEnv, client: ApiClient) -> None:
@@ -251,8 +251,9 @@ def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None
         hashlib.sha256(make_calendar(*events).encode()).hexdigest()
         for events in ((dentist, lunch, choir), (moved, choir))
     )
-    answer = client.http.put(f"/people/{uid}/documents/{newer}/replaces/{earlier}", json={"replaces": True})
-    assert [(each["state"], len(each["removed"])) for each in answer.json()] == [("replaced", 2)]
+    client.api.change_document(uid, newer, replaces={earlier: True})
+    review = client.api.get_upload(client.api.get_ingestion_status(uid).uploads[0].upload_id, review=True).review
+    assert [(each.state, len(each.removed)) for each in review.replacements] == [("replaced", 2)]
     free = {
         day: client.ask(uid, f"Are you free on {day}?")["answer"] for day in ("10 June at 10:30", "11 June at 12:30")
     }

@@ -85,7 +85,7 @@ def upload_first_version(client: ApiClient) -> None:
 def count_journaled(client: ApiClient) -> int:
     """Return the number of journaled items, or -1 if the server does not respond."""
     try:
-        progress = client.http.get(f"/people/{PERSON}/ingestion").raise_for_status().json()
+        progress = client.http.get(f"/people/{PERSON}/ingestion?limit=0").raise_for_status().json()
     except httpx.HTTPError:
         return -1
     return sum(each["done"] for each in progress["sources"].values())
@@ -181,9 +181,9 @@ def test_projections_match_an_undisturbed_import(killed: RunningServer, undistur
 
 def test_all_files_are_ingested_without_dead_letters(killed: RunningServer, earlier_dead_letters: int) -> None:
     with httpx.Client(base_url=killed.url, timeout=90, trust_env=False) as http:
-        progress = http.get(f"/people/{PERSON}/ingestion").json()
+        progress = http.get(f"/people/{PERSON}/ingestion?limit=0").json()
         queue = wait_for(lambda: get_idle_queue(http), "the last job has seen that nothing is left")
-    assert progress["dead_letters"] == 0
+    assert progress["dead_letters"] == []
     for counts in progress["sources"].values():
         assert counts["ingested"] == counts["files"] and counts["items"] == counts["done"]
     assert queue["dead_letters"] == earlier_dead_letters

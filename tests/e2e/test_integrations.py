@@ -34,7 +34,7 @@ def tokens(server: RunningServer, client: ApiClient) -> dict[str, str]:
     client.create_person(EVE)
     client.ask(ANA, "I am allergic to peanuts.")
     client.upload(BEN, {"notes.md": "I love grilled corn.\n\nI prefer Saturdays."}, "apis")
-    client.api.admit_planner("apis", "planner")
+    client.api.change_project("apis", planners={"planner": True})
     planner = issue_local_token(server.state, "planner", plans=["apis"])
     return {uid: issue_local_token(server.state, uid) for uid in (ANA, BEN, EVE)} | {"planner": planner, "owner": ""}
 
@@ -243,7 +243,7 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
         assert read_feed()[:2] == (date(2026, 6, 14), "CANCELLED") and read_feed()[2] > 1
         assert "VEVENT" not in client.http.get(client.api.create_calendar_feed(EVE).url).text
         assert_problem(client.http.get(old), 404)
-        await ana.revoke_calendar_feed(ANA)
+        await ana.create_calendar_feed(ANA)
         assert_problem(client.http.get(feed), 404)
 
 

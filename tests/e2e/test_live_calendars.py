@@ -56,7 +56,7 @@ def wait_for_status(client: ApiClient, person: str, time: str, status: str) -> N
 def assert_fails_discreetly(env: IngestionEnv, person: str, code: str) -> None:
     endpoint = f"/people/{person}/ingestion"
     wait_for(lambda: code in env.client.http.get(endpoint).text, code, 40)
-    texts = [env.client.http.get(each).text for each in (endpoint, "/dead-letters")]
+    texts = [env.client.http.get(each).text for each in (endpoint, "/ingestion")]
     texts += [path.read_text(errors="replace") for path in env.server.state.glob("*.log*")]
     assert not any(SECRET in text for text in texts)
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, wait_for
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
 from tests.e2e.stores import expedite_job
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
@@ -20,7 +20,7 @@ def reply(request: Request) -> ChatReply:
 def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
     with ModelEndpoint(reply) as endpoint:
         yield endpoint
-        client.http.delete("/settings/llm").raise_for_status()
+        client.api.change_settings(llm=None)
 
 
 def test_every_process_follows_the_connection(client: ApiClient, endpoint: ModelEndpoint) -> None:
@@ -28,27 +28,27 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     ada, bo = client.create_group("connected", notes)
     [erased] = [each for each in client.profile(ada)["entries"] if "liquorice" in str(each["value"])]
     client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
-    assert_problem(client.http.put(url := f"/people/{ada}/rereading", json={"running": True}), 409)
+    assert_problem(client.http.put(f"/people/{ada}/rereading", json={"running": True}), 409)
 
     body = {"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"}
-    client.http.put("/settings/llm", json=body).raise_for_status()
-    estimate = client.http.get(url).json()
+    client.http.patch("/settings", json={"llm": body}).raise_for_status()
+    estimate = client.api.get_ingestion_status(ada).rereading.model_dump()
     dollars = (0.1 * estimate["input_tokens"] + 0.5 * estimate["output_tokens"]) / 1e6
     assert (estimate["files"], estimate["cost"]) == (1, pytest.approx(dollars))
-    assert_accepted(client.http.put(url, json={"running": True}))
-    wait_for(lambda: client.http.get(url).json()["files"] == 0, "the file is read again")
+    client.api.set_rereading(ada, running=True)
+    wait_for(lambda: client.api.get_ingestion_status(ada).rereading.files == 0, "the file is read again")
     [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
     assert "liquorice" not in prompt and 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
     assert [each["value"]["subject"] for each in client.profile(ada)["entries"]] == ["opera"]
 
     client.upload(ada, {"later.md": "The shed is green."})
-    assert client.http.get(url).json()["files"] == 0
+    assert client.api.get_ingestion_status(ada).rereading.files == 0
     issues = [{"name": "Food", "options": [{"label": "sushi"}, {"label": "pizza"}]}]
     room = client.decide("connected", "What shall we eat?", [ada, bo], issues=issues)
     assert room["result"]["llm_failure"] == "failed"  # The script only extracts.
 
     client.wait_for_projections()
-    client.http.delete("/settings/llm").raise_for_status()
+    client.api.change_settings(llm=None)
     client.ask(bo, "Do you like trombones?")
     assert not [each for each in endpoint.requests if "trombones" in each.prompt]
 
@@ -57,7 +57,7 @@ def test_an_upload_and_a_chat_wait_until_an_outage_ends(
     server: RunningServer, client: ApiClient, endpoint: ModelEndpoint
 ) -> None:
     uploader, chatter = client.create_group("outage", {"ada": {}, "bo": {}})
-    client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "flaky"}).raise_for_status()
+    client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "flaky"}}).raise_for_status()
     endpoint.script = lambda _: ErrorReply(503)
     sent = client.http.post("/upload", data={"person": uploader}, files={"files": ("a.md", OPERA.encode())})
     url = f"/uploads/{sent.json()['upload_id']}"
@@ -74,12 +74,14 @@ def test_an_upload_and_a_chat_wait_until_an_outage_ends(
 
 def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, endpoint: ModelEndpoint) -> None:
     body = {"base_url": endpoint.base_url, "name": "first"}
-    responses = [client.http.put("/settings/llm", json=body | each) for each in ({"api_key": KEY}, {"name": "second"})]
+    responses = [
+        client.http.patch("/settings", json={"llm": body | each}) for each in ({"api_key": KEY}, {"name": "second"})
+    ]
     assert {(each.body["model"], each.headers["authorization"]) for each in endpoint.requests} == {
         (name, f"Bearer {KEY}") for name in ("first", "second")
     }
     with ModelEndpoint(lambda _: ErrorReply(401, f"Incorrect key {KEY}")) as other:
-        responses.append(client.http.put("/settings/llm", json=body | {"base_url": other.base_url}))
+        responses.append(client.http.patch("/settings", json={"llm": body | {"base_url": other.base_url}}))
     assert "API key" in assert_problem(responses[-1], 409)["what_to_do"]
     assert other.requests and KEY not in str(other.requests)
     assert client.http.get("/server").json()["model"] == "second"
@@ -87,6 +89,6 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
     endpoint.script = other.script
     responses.append(client.http.post("/settings/llm/checks", json={}))
     assert {each["status"] for each in responses[-1].json()} == {"failed"}
-    responses += [client.http.get("/settings/llm"), client.http.put("/settings/llm", json={"api_key": f"{KEY} é"})]
+    responses += [client.http.get("/settings"), client.http.patch("/settings", json={"llm": {"api_key": f"{KEY} é"}})]
     logs = [path.read_text(errors="replace") for path in server.state.glob("*.log*")]
     assert not [text for text in (*logs, *(each.text for each in responses)) if KEY in text]

@@ -35,7 +35,7 @@ def team(server: RunningServer, client: ApiClient) -> Team:
     client.ask(ana, "I am allergic to peanuts.")
     client.ask(ben, "I love grilled corn.")
     client.opt_in(ben, id)
-    client.api.admit_planner(id, "bot")
+    client.api.change_project(id, planners={"bot": True})
     tokens = {"ana": issue_local_token(server.state, ana), "ben": issue_local_token(server.state, ben)}
     return Team(id, ana, ben, tokens | {"planner": issue_local_token(server.state, "bot", plans=[id])})
 
@@ -178,7 +178,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
 
 async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
     room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
-    client.api.transfer_project(team.id, owner=team.ben)
+    client.api.change_project(team.id, owner=team.ben)
     client.api.close_room(room)
     vote = {"room_id": room, "answers": answer(soup="yes")}
     async with connect_mcp(server, team.tokens["ben"]) as ben:
@@ -209,6 +209,21 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
             assert (await call_expecting_error(mcp, tool, **arguments, person=team.ana)).startswith("403"), tool
             if caller == "planner" and tool != "get_room":
                 assert (await call_expecting_error(mcp, tool, **arguments)).startswith("403"), tool
+
+
+async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningServer, team: Team) -> None:
+    async with connect_mcp(server, team.tokens["planner"]) as planner:
+        refused = await call_expecting_error(planner, "get_room", room_id="missing")
+        assert "list_projects" in refused and "GET" not in refused
+        plan = {"project": team.id, "title": "Lunch"}
+        assert "Value error" not in await call_expecting_error(planner, "submit_plan", **plan)
+        room = (await call_tool(planner, "submit_plan", **plan, items=[{"label": "Peanut satay"}]))["room_id"]
+        await call_tool(planner, "get_room", room_id=room)
+        closed = await call_tool(planner, "close_room", room_id=room)
+        assert "winner" not in closed and "Peanut satay" in str(closed["plan"]["findings"])
+    async with connect_mcp(server, "") as owner:
+        unknown = await call_expecting_error(owner, "get_brief", project="missing")
+        assert "web page" in unknown and "PUT" not in unknown
 
 
 async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, client: ApiClient, team: Team) -> None:

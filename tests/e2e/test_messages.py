@@ -30,8 +30,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     answer = client.ask(jon, "What did Ida say about jazz?", project="choir")
     assert (said.id, "Ida") in [(each["id"], each["speaker"]) for each in answer["evidence"]]
 
-    room = api.raise_question("choir", asked.id).room_id
-    assert api.raise_question("choir", asked.id).room_id == room
+    room = api.open_room(project="choir", question=asked.text, from_message=asked.id).room_id
     state = client.wait_for_result(room)
     assert (get_winner(state), state["config"]["from_message"]) == ("jazz", asked.id)
     assert "dislike opera" in state["conversation"][0]["text"]
@@ -39,7 +38,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
 
-    api.correct_message("choir", said.id, text="I love gospel. I love tango.")
+    api.post_message("choir", replaces=said.id, text="I love gospel. I love tango.")
     with closing(api.stream_messages("choir", last_event_id=page.last_event_id)) as events:
         assert [json.loads(next(events).data)["text"] for _ in range(2)] == ["", "I love gospel. I love tango."]
     assert client.list_preferences(ida) == ["like gospel", "like tango"]
@@ -54,23 +53,21 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     client.http.post("/people/choir-copy/import", files={"file": export}).raise_for_status()
     assert client.list_preferences("choir-copy") == ["like gospel"]
     api.delete_room(room)
-    assert api.get_message("choir", asked.id).rooms == []
+    assert api.list_messages("choir").messages[0].rooms == []
     api.erase_person(jon)
     assert {each.author for each in api.list_messages("choir").messages} == {ida}
     assert client.list_preferences(ida) == ["like gospel"]
 
 
-def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased(
-    server: RunningServer, client: ApiClient
-) -> None:
+def test_a_withdrawn_message_can_be_erased(server: RunningServer, client: ApiClient) -> None:
     api, (eve, fay) = client.api, client.create_group("plot", {"eve": {}, "fay": {}})
     asked = api.post_message("plot", person=eve, text="Which crop: leeks or kale?")
-    reply = api.post_message("plot", person=fay, text="Let us vote on it.", replies_to=asked.id)
     said = api.post_message("plot", person=fay, text="I love kale.\n\nThe leeks rotted in the zqxbed.")
-    room = api.raise_question("plot", reply.id).room_id
-    assert api.raise_question("plot", reply.id).room_id == room
+    client.create_project("other-plot", eve, fay)
+    with pytest.raises(Problem, match="no such message"):
+        api.open_room(project="other-plot", question=asked.text, from_message=asked.id)
+    room = api.open_room(project="plot", question=asked.text, from_message=asked.id).room_id
     state = client.wait_for_result(room)
-    assert state["question"] == f"{asked.text} {reply.text}"
     assert get_winner(state) == "kale" and "I love kale" in str(state)
     assert "zqxbed" in str(client.ask(eve, "What did Fay say about leeks?", project="plot"))
 
@@ -93,4 +90,4 @@ def test_each_member_imports_a_shared_chat_under_their_own_name(client: ApiClien
 
     client.upload(di, {"chat.txt": CHAT}, "crew")
     with pytest.raises(Problem, match="Another member has this name"):
-        client.api.set_speaker(di, sha256(CHAT.encode()).hexdigest(), names=["Cy"])
+        client.api.change_document(di, sha256(CHAT.encode()).hexdigest(), speakers=["Cy"])

@@ -60,7 +60,7 @@ def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     before = wait_for(lambda: client.api.get_health().last_success["reconcile"], "the one that was due at the start")
     client.api.run_task("reconcile")
     wait_for(lambda: client.api.get_health().last_success["reconcile"] > before, "all are reconciled")
-    return next(each for each in client.api.get_job_counts().reconciliations if each.person == person)
+    return next(each for each in client.api.get_jobs().reconciliations if each.person == person)
 
 
 @pytest.mark.slow

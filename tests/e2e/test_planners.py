@@ -80,47 +80,47 @@ async def probe_access(server: RunningServer, club: Club) -> dict[str, bool]:
 async def test_admission_controls_every_protocol(server: RunningServer, club: Club) -> None:
     before = await probe_access(server, club)
     assert before == dict.fromkeys(before, False)
-    club.ana.api.admit_planner(club.id, "bot")
+    club.ana.api.change_project(club.id, planners={"bot": True})
     assert await probe_access(server, club) == dict.fromkeys(before, True)
-    club.ana.api.remove_planner(club.id, "bot")
+    club.ana.api.change_project(club.id, planners={"bot": False})
     assert await probe_access(server, club) == before
 
 
 def test_403_explains_how_to_be_admitted(club: Club) -> None:
     me = club.bot.api.get_me()
     assert (me.planner_id, me.awaiting_admission) == ("bot", [club.id])
-    assert "/planners/bot" in assert_problem(club.bot.http.get(f"/rooms/{club.room}"), 403)["what_to_do"]
+    assert "admits the planner 'bot'" in assert_problem(club.bot.http.get(f"/rooms/{club.room}"), 403)["what_to_do"]
 
 
 def test_an_admission_needs_the_role_and_holds_for_one_planner_only(server: RunningServer, club: Club) -> None:
-    club.ana.api.admit_planner(club.id, "bot")
+    club.ana.api.change_project(club.id, planners={"bot": True})
     for name, plans in (("bot", ["another"]), ("bot", []), ("another-bot", [club.id])):
         headers = {"Authorization": f"Bearer {issue_local_token(server.state, name, plans)}"}
         assert_problem(club.bot.http.get(f"/rooms/{club.room}", headers=headers), 403)
 
 
 def test_a_planner_neither_admits_nor_removes_planners(club: Club) -> None:
-    assert_problem(club.bot.http.put(f"/projects/{club.id}/planners/bot"), 403)
-    club.ana.api.admit_planner(club.id, "bot")
-    assert_problem(club.bot.http.put(f"/projects/{club.id}/planners/friend"), 403)
-    assert_problem(club.bot.http.delete(f"/projects/{club.id}/planners/bot"), 403)
+    assert_problem(club.bot.http.patch(f"/projects/{club.id}", json={"planners": {"bot": True}}), 403)
+    club.ana.api.change_project(club.id, planners={"bot": True})
+    assert_problem(club.bot.http.patch(f"/projects/{club.id}", json={"planners": {"friend": True}}), 403)
+    assert_problem(club.bot.http.patch(f"/projects/{club.id}", json={"planners": {"bot": False}}), 403)
     assert club.list_planners() == [("bot", club.members[0])]
 
 
 def test_a_project_has_a_limited_number_of_planners(club: Club) -> None:
     for number in (*range(MAX_PLANNERS), 0):
-        club.ana.api.admit_planner(club.id, f"bot{number}")
-    assert_problem(club.ana.http.put(f"/projects/{club.id}/planners/one-more"), 409)
+        club.ana.api.change_project(club.id, planners={f"bot{number}": True})
+    assert_problem(club.ana.http.patch(f"/projects/{club.id}", json={"planners": {"one-more": True}}), 409)
 
 
 def test_a_removed_planner_loses_its_webhooks_and_open_sockets(server: RunningServer, club: Club) -> None:
-    club.ana.api.admit_planner(club.id, "bot")
+    club.ana.api.change_project(club.id, planners={"bot": True})
     club.bot.api.add_webhook(club.id, url="https://planner.example/hook")
     kept = club.ana.api.add_webhook(club.id, url="https://ana.example/hook")
     assert_problem(club.bot.http.delete(f"/projects/{club.id}/webhooks/{kept.id}"), 403)
     with open_socket(server, club.members[0], club.token) as connection:
         assert exchange(connection, {"message": QUESTION})[-1]["type"] == "done"
-        club.ana.api.remove_planner(club.id, "bot")
+        club.ana.api.change_project(club.id, planners={"bot": False})
         assert exchange(connection, {"message": QUESTION})[0]["status"] == 403
     assert [each.id for each in club.ana.api.get_project(club.id).webhooks] == [kept.id]
     club.ana.api.remove_webhook(club.id, kept.id)
@@ -129,9 +129,9 @@ def test_a_removed_planner_loses_its_webhooks_and_open_sockets(server: RunningSe
 def test_an_admission_ends_with_its_member_unless_another_has_repeated_it(club: Club) -> None:
     ana, ben = club.members
     for name in ("bot", "shared"):
-        club.ana.api.admit_planner(club.id, name)
-    club.ana.http.put(f"/projects/{club.id}/owner", json={"owner": ben}).raise_for_status()
-    club.ben.api.admit_planner(club.id, "shared")
+        club.ana.api.change_project(club.id, planners={name: True})
+    club.ana.api.change_project(club.id, owner=ben)
+    club.ben.api.change_project(club.id, planners={"shared": True})
     club.ben.api.put_project(club.id, title="Renamed", members=club.members)
     assert club.list_planners() == [("bot", ana), ("shared", ben)]
     club.ana.api.leave_project(club.id, ana)

@@ -140,7 +140,7 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     message = write("submit_plan", project=family, title="Crete", **CRETE)
     message.context_id = f"chat-{family}"
     copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
-    [room] = (each.room_id for each in client.api.list_rooms(family))
+    [room] = (each.room_id for each in client.api.list_rooms(project=family))
     assert {(each.task.id, each.task.context_id) for each in copies} == {(room, message.context_id)}
 
     helen = list_members(family)[0]
@@ -188,7 +188,7 @@ async def test_rooms_are_a2a_tasks(
     server: RunningServer, http: httpx.AsyncClient, client: ApiClient, family: str
 ) -> None:
     agent, streaming = await connect_a2a(http), await connect_a2a(http, streaming=True)
-    client.api.admit_planner(family, "bot")
+    client.api.change_project(family, planners={"bot": True})
     http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
 
     asked = {"project": family, "question": "Hiking or a cruise?"}
@@ -218,7 +218,7 @@ async def test_rooms_are_a2a_tasks(
     )
     assert legacy.json()["result"]["status"]["state"] == "completed"
 
-    client.api.remove_planner(family, "bot")
+    client.api.change_project(family, planners={"bot": False})
     with pytest.raises(errors.TaskNotFoundError):
         await agent.get_task(types.GetTaskRequest(id=task.id))
     with pytest.raises(errors.InvalidParamsError, match="403"):

@@ -127,7 +127,7 @@ class Club:
         texts += [self.read_room(reader, room) for reader in readers for room in rooms]
         self.ben.wait_for_projections()
         for reader in readers:
-            paths = (f"/projects/{self.project}", f"/projects/{self.project}/rooms", "/proposals/open")
+            paths = (f"/projects/{self.project}", f"/rooms?project={self.project}", "/proposals/open")
             texts += [reader.http.get(path).raise_for_status().text for path in paths]
             texts.append(reader.chat(self.uid("ana"), "What do you love, and how did you vote on dinner?").text)
         ben = self.uid("ben")
@@ -154,7 +154,7 @@ def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") 
             client.create_person(uid)
         ana.create_project(project, *uids)
         ben.http.put(f"/projects/{project}/members/{uids[1]}").raise_for_status()
-        ana.api.admit_planner(project, "planner")
+        ana.api.change_project(project, planners={"planner": True})
         ana.upload(uids[0], {"diary.md": diary})
         ben.upload(uids[1], {"notes.md": bens})
         yield Club(project, ana, ben, cleo, sign_in("planner", plans=[project]))
@@ -529,10 +529,12 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
         club.allow(mode="speak_for_me")
         upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
-        review = club.ana.api.review_upload(upload)
+        review = club.ana.api.get_upload(upload, review=True).review
         texts = [[each.text for each in part] for part in (review.group, review.mediator, review.releasable)]
         assert texts == [[], ["I cannot have any egg."], ["I love pizza."]]
         assert_problem(club.ben.http.post(f"/uploads/{upload}/release"), 403)
-        released, again = (club.ana.api.release_upload(upload) for _ in range(2))
-        assert (released.group, released.releasable, again) == (review.releasable, [], released)
+        for _ in range(2):
+            club.ana.api.release_upload(upload)
+            released = club.ana.api.get_upload(upload, review=True).review
+            assert (released.group, released.releasable) == (review.releasable, [])
         assert "i love pizza" in club.read_as_planner() and "sushi" not in club.read_as_planner()

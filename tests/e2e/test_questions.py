@@ -38,7 +38,7 @@ def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -
     event = "UID:1\nSTATUS:TENTATIVE\nSUMMARY:Gym\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"
     client.upload(ana, {"a.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\n{event}\nEND:VEVENT\nEND:VCALENDAR\n"})
     room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people)["room_id"]
-    [listed] = client.api.list_room_questions(room, ana)
+    [listed] = client.api.list_questions(ana, room=room)
     assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
     [shown] = client.api.get_room(room, person=ana).result.questions
     assert client.api.answer_question(ana, question=shown.id, answer=shown.answers[0]).id
@@ -87,16 +87,16 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     client.upload(ana, {"diary.md": "---\ndate: 2021-05-14\n---\nI can't do Thursdays."})
     client.ask(ben, "I can't do Fridays.")
     room = client.decide(project, "Review: 4 March 2027 10:00 or 5 March 2027 10:00?", people)["room_id"]
-    [question] = client.api.list_room_questions(room, ana)
+    [question] = client.api.list_questions(ana, room=room)
     assert "over a year ago" in question.text
     rounds = len(client.room(room)["progress"]["rounds"])
     client.api.answer_question(ana, question=question.id, answer=words)
     wait_for(lambda: len(client.room(room)["progress"]["rounds"]) > rounds, "the answer is counted")
     client.wait_for_result(room)
-    assert not client.api.list_room_questions(room, ana)
+    assert not client.api.list_questions(ana, room=room)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
-    assert not any(each.evidence for each in client.api.list_room_questions(later["room_id"], ana))
+    assert not any(each.evidence for each in client.api.list_questions(ana, room=later["room_id"]))
 
 
 @pytest.mark.parametrize(

@@ -131,7 +131,7 @@ def test_idempotency_key_returns_the_same_room(client: ApiClient) -> None:
         client.api.open_room(question="Sushi or pizza?", idempotency_key=key, **body) for key in ("k", "k", "l")
     )
     assert first == again != other
-    assert len(client.api.list_rooms("retried")) == 2
+    assert len(client.api.list_rooms(project="retried")) == 2
 
 
 def test_confidential_absence_counts_without_its_reason(client: ApiClient) -> None:

@@ -29,7 +29,7 @@ def owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiClient]:
 def endpoint(owner: ApiClient) -> Iterator[ModelEndpoint]:
     with ModelEndpoint(Model()) as endpoint:
         yield endpoint
-        owner.http.delete("/settings/llm").raise_for_status()
+        owner.api.change_settings(llm=None)
 
 
 def run_night(client: ApiClient, person: str) -> dict[str, float | None]:
@@ -85,7 +85,7 @@ def test_a_vote_is_predicted_without_it_or_its_reason(owner: ApiClient, option: 
 
 def test_the_llm_is_not_told_of_the_vote(owner: ApiClient, endpoint: ModelEndpoint) -> None:
     ana = vote(owner, "blind", "Pizza", "I love oregano.")
-    owner.api.connect_llm(base_url=endpoint.base_url, name="scripted")
+    owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "scripted"})
     assert run_night(owner, ana)["golden_votes"] == 0
     [prompt] = [each.prompt for each in endpoint.requests if each.schema_name == "Judgements"]
     assert "I love sushi." in prompt and "oregano" not in prompt and prompt.count("Pizza") == 1
@@ -95,9 +95,9 @@ def test_the_person_pays_for_a_sample_and_only_after_a_change(owner: ApiClient, 
     ana = owner.create_person("ana-pays")
     enter_likings(owner, ana, "golf", "chess", "tea", "opera", "jazz", "figs", "hiking")
     endpoint.script = lambda _: ChatReply("I cannot tell. [unknown] [no statement]")
-    owner.api.connect_llm(base_url=endpoint.base_url, name="forgetful")
+    owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "forgetful"})
     assert run_night(owner, ana)["golden_answers"] == 0
-    owner.api.connect_llm(base_url=endpoint.base_url, name="uncached")
+    owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "uncached"})
     run_night(owner, ana)
     assert owner.http.get(f"/people/{ana}").json()["usage"]["today"]["calls"] == SAMPLE_SIZE
 
@@ -106,10 +106,10 @@ def test_it_leaves_most_of_the_budget_and_resumes_later(owner: ApiClient, endpoi
     ana = owner.create_person("ana-saves")
     enter_likings(owner, ana, "golf", "chess", "tea")
     endpoint.script = lambda _: ChatReply(f"{'a ' * (BUDGET // 3)}[unknown] [no statement]", words_per_piece=BUDGET)
-    owner.api.connect_llm(base_url=endpoint.base_url, name="wordy")
+    owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "wordy"})
     assert run_night(owner, ana) == UNMEASURED
     assert owner.http.get(f"/people/{ana}").json()["usage"]["today"]["calls"] == 1
     endpoint.script = Model()
     assert owner.ask(ana, "Which day is it?")["kind"] != "unanswered"
-    owner.http.delete("/settings/llm").raise_for_status()
+    owner.api.change_settings(llm=None)
     assert run_night(owner, ana)["golden_answers"] == 1

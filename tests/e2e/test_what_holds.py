@@ -76,7 +76,7 @@ class Team:
         return self.decide(f"When is the {occasion}: 7 July 2026 10:00-11:00 or 8 July 2026 10:00-11:00?", project)
 
     def count_questions(self, room: Json) -> int:
-        return len(self.client.api.list_room_questions(room["room_id"], self.ana))
+        return len(self.client.api.list_questions(self.ana, room=room["room_id"]))
 
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""
@@ -123,9 +123,9 @@ def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
         return ChatReply(answer_extraction(request.prompt, claims))
 
     with ModelEndpoint(reply) as endpoint:
-        client.api.connect_llm(base_url=endpoint.base_url, name="scripted")
+        client.api.change_settings(llm={"base_url": endpoint.base_url, "name": "scripted"})
         yield endpoint
-        client.http.delete("/settings/llm").raise_for_status()
+        client.api.change_settings(llm=None)
 
 
 class Site(Team):
@@ -137,8 +137,9 @@ class Site(Team):
 
     def crawl(self, start_page: Answer) -> None:
         def is_read() -> bool:
-            [source] = self.client.api.get_ingestion_status(self.ana).connections
-            return bool(source.polled_at) and all(each.done for each in self.client.api.list_uploads(self.ana))
+            status = self.client.api.get_ingestion_status(self.ana)
+            [source] = status.connections
+            return bool(source.polled_at) and all(each.done for each in status.uploads)
 
         self.pages[self.home] = start_page
         path = f"/people/{self.ana}/sources/website/{self._host}{self.home}"
@@ -309,7 +310,7 @@ def test_somebody_elses_cv_brings_the_question_of_whose_it_is(team: Team, name: 
     text = f"CURRICULUM VITAE\n\n{name}\nMobile: +44 7700 900456\n\nSkills\nI am an expert at carpentry.\n"
     upload = assert_accepted(team.client.post_upload(team.ana, {"cv.txt": text}))["upload_id"]
     team.client.wait_for_upload(upload)
-    is_asked = any(each.needs_answer for each in team.client.api.review_upload(upload).authorship)
+    is_asked = any(each.needs_answer for each in team.client.api.get_upload(upload, review=True).review.authorship)
     assert (team.client.list_preferences(team.ana), is_asked) == (
         (["skill carpentry"], False) if is_hers else ([], True)
     )

@@ -76,7 +76,7 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
 
 
 async def test_405_lists_the_allowed_methods(client: httpx.AsyncClient) -> None:
-    for path, allowed in (("/people/ana/email", "PATCH"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
+    for path, allowed in (("/people/ana/email", "PATCH"), ("/people/ana/sources/website/x", "PUT, DELETE")):
         response = await client.get(path)
         assert (response.status_code, response.headers["allow"]) == (405, allowed)
 

@@ -14,15 +14,21 @@ from memory.erasure.rewrite import JournalRewrite
 from parley.errors import RequestError
 from parley.identity import project_address
 from serving.api.messages import (
-    MessageIn,
-    MessageTextIn,
-    correct_message,
+    ProjectMessageIn,
     list_messages,
     post_message,
     withdraw_message,
 )
 from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
-from serving.api.projects import ContextIn, add_context, admit_planner, describe_project, erase_context, list_context
+from serving.api.projects import (
+    ContextIn,
+    ProjectChangeIn,
+    add_context,
+    change_project,
+    describe_project,
+    erase_context,
+    list_context,
+)
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.erasure.journal import JournalErasure
@@ -94,7 +100,7 @@ async def club(
         club = Club(harness, fresh_database)
         await harness.project(club.id, *[await harness.person(uid) for uid in PEOPLE])
         for planner in PLANNERS:
-            await admit_planner(*club.act("owner"), club.id, planner)
+            await change_project(*club.act("owner"), club.id, ProjectChangeIn(planners={planner: True}))
         monkeypatch.setattr(Hosts, "erase", AsyncMock(side_effect=erase_from_journal))
         monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
         monkeypatch.setattr(club.services.limiter, "spend", AsyncMock())
@@ -179,10 +185,10 @@ async def test_two_descriptions_leave_one(club: Club) -> None:
 
 async def test_a_message_is_corrected_once_and_not_after_its_withdrawal(club: Club) -> None:
     async def correct(message: str, text: str) -> str:
-        return (await correct_message(*ana, club.id, message, MessageTextIn(text=text))).id
+        return (await post_message(*ana, club.id, ProjectMessageIn(text=text, replaces=message))).id
 
     ana = club.act("ana")
-    posted = await post_message(*ana, club.id, MessageIn(text="At six."))
+    posted = await post_message(*ana, club.id, ProjectMessageIn(text="At six."))
     assert await club.cross(correct(posted.id, "At seven."), correct(posted.id, "At eight.")) == [200, 409]
     retried = await correct(posted.id, "At seven.")
     assert await club.cross(withdraw_message(*ana, club.id, retried), correct(retried, "At nine.")) == [200, 409]

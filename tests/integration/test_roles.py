@@ -22,10 +22,12 @@ from parley.errors import RequestError
 from parley.people import Person
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
+from serving.api.erasure import erase_person
 from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, revoke_link
 from serving.api.messages import (
     MessageIn,
-    get_message,
+    ProjectMessageIn,
+    list_messages,
     post_message,
     post_room_message,
     request_pass,
@@ -36,7 +38,7 @@ from serving.api.messages import (
 from serving.api.operation import Operation
 from serving.api.participants import take_seat
 from serving.api.people import leave_project
-from serving.api.projects import admit_planner, remove_planner
+from serving.api.projects import ProjectChangeIn, change_project
 from serving.api.rooms import (
     RoomIn,
     RoomOut,
@@ -50,6 +52,7 @@ from serving.api.submissions import VoteIn, cancel_room, close_room
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
+from serving.erasure.receipts import ErasureReceipt
 from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
@@ -143,7 +146,7 @@ async def room(services: Services) -> RoomOut:
 
     room = await open_with_guests(services, "guest", "waiting")
     await open_with_guests(services, "guest-elsewhere")
-    await admit_planner(services, act_as(services, "owner"), CLUB, "bot")
+    await change_project(services, act_as(services, "owner"), CLUB, ProjectChangeIn(planners={"bot": True}))
     await leave_project(services, act_as(services, "owner"), CLUB, "removed")
     await services.adapters.postgres.run(give_belongings)
     return room
@@ -211,13 +214,13 @@ async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: 
 
 async def test_losing_access_ends_streams_and_waits(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:
     room, owner = (await open_with_guests(services, "guest")).room_id, act_as(services, "owner")
-    await admit_planner(services, owner, CLUB, "bot")
+    await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True}))
     readers = [act_as(services, each) for each in ("guest", "member", *CALLERS["Planner"])]
     streams = [await stream_room_events(services, each, room, 0) for each in readers]
     assert [(await anext(each)).kind for each in streams] == ["opened"] * 3
 
     async def remove_readers_during_wait(*_: object) -> bool:
-        await remove_planner(services, owner, CLUB, "bot")
+        await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
         for uid in ("guest", "member"):
             await leave_project(services, owner, CLUB, uid)
         return False
@@ -232,8 +235,8 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
     services: Services, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Services, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
-    owner, body = act_as(services, "owner"), MessageIn(text="Who has the key to the shed?")
-    await admit_planner(services, owner, CLUB, "bot")
+    owner, body = act_as(services, "owner"), ProjectMessageIn(text="Who has the key to the shed?")
+    await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True}))
     await services.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
     link = await create_link(services, owner, CLUB, LinkIn(), "")
     await join_project(services, act_as(services, "writer"), CLUB, "writer", JoinIn(token=link.url.rpartition("/")[2]))
@@ -241,7 +244,7 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
     messages = [await post_message(services, each, CLUB, body) for each in authors]
     assert [(each.label, each.voice) for each in messages] == [("Writer", "person"), ("Planner", "planner")]
     streams = [await stream_messages(services, each, CLUB, 0) for each in authors]
-    await remove_planner(services, owner, CLUB, "bot")
+    await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
     await leave_project(services, owner, CLUB, "writer")
     assert [await anext(each, None) for each in streams] == [None] * 2
     for author, message in zip(authors, messages, strict=True):
@@ -250,7 +253,20 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
         with pytest.raises(RequestError, match="no such message"):
             await withdraw_message(services, author, "elsewhere", message.id)
         await withdraw_message(services, author, CLUB, message.id)
-        assert (await get_message(services, owner, CLUB, message.id)).text == ""
+    assert [each.text for each in (await list_messages(services, owner, CLUB)).messages] == ["", ""]
+
+
+@pytest.mark.parametrize("by_operator", [True, False])
+async def test_an_operators_erasure_revokes_access_and_tells_them_nothing(
+    services: Services, monkeypatch: pytest.MonkeyPatch, by_operator: bool
+) -> None:
+    uid, now = f"erased-{by_operator}".lower(), services.adapters.clock.now()
+    stored = ErasureReceipt(id="1", what="person", at=now, removed={"event": 3}, files_rewritten=True, remains=["Log"])
+    monkeypatch.setattr(Hosts, "erase", AsyncMock(return_value=stored))
+    await services.adapters.registry.put_person(Person(uid=uid, name="Erased"), "test")
+    receipt = await erase_person(services, act_as(services, CALLERS["Operator"][0] if by_operator else uid), uid)
+    assert (await services.accounts.get(uid)).suspended == by_operator
+    assert (receipt.removed, receipt.remains) == (({}, []) if by_operator else (stored.removed, stored.remains))
 
 
 async def test_an_interrupted_removal_can_be_repeated(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:

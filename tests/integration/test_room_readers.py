@@ -33,7 +33,7 @@ from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_e
 from serving.api.proposals import list_open_proposals
 from serving.api.questions import list_questions
 from serving.api.recommendations import RecommendationIn, recommend
-from serving.api.rooms import list_own_rooms, list_rooms
+from serving.api.rooms import list_rooms
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.chat_workspace import ChatWorkspace
@@ -107,7 +107,7 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     monkeypatch.setattr("negotiation.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
     rooms = await list_rooms(*ana.calls, "p")
     assert [(each.status, each.winner) for each in rooms] == [("closed", "up"), ("open", "up")]
-    assert await list_own_rooms(*ana.calls, "ana") == rooms
+    assert await list_rooms(*ana.calls, person="ana") == rooms
     assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["open"]
     assert "Provisional" in [each.heading for each in (await list_notifications(*ana.calls, "ana")).notifications]
     assert [each.kind for each in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2

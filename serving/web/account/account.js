@@ -10,7 +10,6 @@ import {
   input,
   openDialog,
   openFormDialog,
-  quietButton,
   section,
   select,
   submitButton,
@@ -33,7 +32,7 @@ export function accountView({ me }) {
     me.auth.has_session && renderDevices(me),
     section(
       "Decisions in your calendar",
-      "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. A new link replaces the old one.",
+      "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. To revoke a link, create a new one.",
       renderFeed(me),
     ),
     section(
@@ -91,12 +90,7 @@ function renderFeed(me) {
     fill(output, field("Your feed link", url, "Shown only now. In your calendar, choose “subscribe” or “from URL”."));
     url.select();
   };
-  const revoke = async () => {
-    await del("/people/{uid}/calendar-feed", { uid: me.uid });
-    fill(output);
-    toast("The link was revoked.");
-  };
-  return h(".stack", actions(button("Create a feed link", create), quietButton("Revoke link", revoke)), output);
+  return h(".stack", actions(button("Create a feed link", create)), output);
 }
 
 /** @param {Session} me */

@@ -13,7 +13,7 @@ export const getTimezone = () => Intl.DateTimeFormat().resolvedOptions().timeZon
 
 /**
  * Return `GET /me` with `auth` (the sign-in settings) and, once registered, the person's `uid`, `name` and so on.
- * The local owner also gets `people`. Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
+ * Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
  * @returns {Promise<Session>}
  */
 export async function loadSession() {
@@ -24,10 +24,9 @@ export async function loadSession() {
   if (!caller) return { auth, signedOut: true, offered };
   if (!caller.owner)
     return { auth, ...caller, ...(caller.registered && (await get("/people/{uid}", { uid: caller.person }))) };
-  const people = await get("/people");
   const uid = sessionStorage.getItem("person") ?? localStorage.getItem("person");
   if (uid) sessionStorage.setItem("person", uid);
-  return { auth, ...caller, people, ...people.find((each) => each.uid === uid) };
+  return { auth, ...caller, ...caller.people.find((each) => each.uid === uid) };
 }
 
 /** @param {Problem} error */

@@ -9,6 +9,8 @@ import { renderQuestion } from "./questions.js";
 
 const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
+/** The kinds of notification that only say that a question waits. */
+const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
 const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
@@ -49,15 +51,13 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
   );
 
 /**
- * An element that fills itself, since a conflict may need an LLM.
- * @param {Session} me
+ * Whether a notification announces one of these questions.
+ * @param {Api.NotificationOut} notification @param {Api.Question[]} questions
  */
-function renderWaiting(me) {
-  const element = h(".stack.questions", { "aria-live": "polite" });
+function announces(notification, questions) {
   /** @param {Api.Question} question */
-  const render = (question) => renderQuestion(question, () => navigate());
-  get("/people/{uid}/questions", { uid: me.uid }).then((questions) => fill(element, questions.map(render)));
-  return element;
+  const findAnnouncement = ({ kind }) => (ANNOUNCEMENTS.includes(kind) ? kind : "question");
+  return questions.some((each) => each.room === notification.room_id && findAnnouncement(each) === notification.kind);
 }
 
 /** @param {ViewContext} context */
@@ -66,13 +66,20 @@ export async function inboxView({ me }) {
     get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
     renderEmailSettings(me),
   ]);
-  const [list, more] = [h("ul.rows"), actions()];
-  const shown = new Set(); // A new notification shifts the pages.
+  const [waiting, list, more] = [h(".stack.questions", { "aria-live": "polite" }), h("ul.rows"), actions()];
+  /** @type {Map<number, Api.NotificationOut>} By ID, since a new notification shifts the pages. */
+  const loaded = new Map();
+  /** @type {Api.Question[]} */
+  let questions = [];
   let offset = 0;
+  const showList = () => {
+    const news = [...loaded.values()].filter((each) => !announces(each, questions));
+    fill(list, news.map(renderNotification)).hidden = !news.length;
+  };
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
-    list.append(...notifications.filter(({ id }) => !shown.has(id)).map(renderNotification));
-    for (const { id } of notifications) shown.add(id);
+    for (const each of notifications) loaded.set(each.id, each);
+    showList();
     offset += PAGE_SIZE;
     fill(
       more,
@@ -83,6 +90,15 @@ export async function inboxView({ me }) {
     );
   };
   append(inbox);
+  // The page does not wait for these, since a conflict may need an LLM.
+  get("/people/{uid}/questions", { uid: me.uid }).then((found) => {
+    questions = found;
+    fill(
+      waiting,
+      questions.map((each) => renderQuestion(each, () => navigate())),
+    );
+    showList();
+  });
   const [newest] = inbox.notifications;
   return [
     h(
@@ -92,7 +108,7 @@ export async function inboxView({ me }) {
         inbox.unread > 0 &&
         button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
     ),
-    renderWaiting(me),
+    waiting,
     h(
       ".columns",
       newest

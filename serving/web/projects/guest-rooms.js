@@ -9,7 +9,7 @@ const MAX_ROOMS = 100;
 
 /** @param {Session} me @param {Api.ProjectSummary[]} projects The projects of which they are a member. */
 export async function listGuestRooms(me, projects) {
-  const rooms = await get("/people/{uid}/rooms", { uid: me.uid, limit: MAX_ROOMS });
+  const rooms = await get("/rooms", { person: me.uid, limit: MAX_ROOMS });
   return rooms.filter((room) => !projects.some(({ id }) => id === room.project));
 }
 

@@ -1,7 +1,7 @@
 // A project's members and guests, and what its owner can do about them.
 
 import { renderInvitationLink } from "../invitations/share.js";
-import { del, path, post, put } from "../lib/api.js";
+import { del, patch, path } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { formatNames, withSearch } from "../lib/people.js";
 import {
@@ -59,7 +59,7 @@ const renderPeople = (names) => withSearch(names, actions(names.map(personBadge)
  */
 function promoteGuests({ id, guests }, load) {
   const promote = async () => {
-    await post("/projects/{id}/members", { id, body: { guests: Object.keys(guests) } });
+    await patch("/projects/{id}", { id, body: { promote: Object.keys(guests) } });
     toast("They are members now.");
     await load();
   };
@@ -95,7 +95,7 @@ const removePerson = (id, people, load) =>
 const changeOwner = ({ id, names, owner }, load) =>
   openFormDialog(
     "Change the owner",
-    (data) => put("/projects/{id}/owner", { id, body: { owner: data.get("uid") } }).then(load),
+    (data) => patch("/projects/{id}", { id, body: { owner: data.get("uid") } }).then(load),
     personField(
       "New owner",
       Object.entries(names).filter(([uid]) => uid !== owner),

@@ -1,9 +1,8 @@
 // A project's live conversation.
 
 import { createConversation, textBox, withdrawButton } from "../conversation/conversation.js";
-import { del, get, path, post, put, streamEvents } from "../lib/api.js";
+import { del, get, path, post, streamEvents } from "../lib/api.js";
 import { h, navigate, sleep } from "../lib/dom.js";
-import { formatDate } from "../lib/format.js";
 import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 const RECONNECT_MS = 2000;
@@ -21,7 +20,7 @@ export async function renderMessages({ me, id, signal }, members) {
   const renderOwnActions = ({ id: message, text }) => {
     /** @param {Fields} data */
     const save = (data) =>
-      put("/projects/{id}/messages/{message}", { id, message, body: { text: data.get("text") } }).then(showOwn);
+      post("/projects/{id}/messages", { id, body: { text: data.get("text"), replaces: message } }).then(showOwn);
     const words = field("What you want to say instead", textBox(text), NOTICE);
     return [
       quietButton("Correct", () =>
@@ -90,12 +89,12 @@ async function follow(id, position, add, signal) {
   }
 }
 
-/** @param {string} id @param {Api.PublicMessage} message @param {Api.PublicMessage} [answered] */
-function raiseQuestion(id, message, answered) {
+/** @param {string} project @param {Api.PublicMessage} message @param {Api.PublicMessage} [answered] */
+function raiseQuestion(project, message, answered) {
   /** @param {Fields} data */
   const ask = async (data) => {
-    const body = { question: data.get("question"), wait_for_people: true };
-    const room = await post("/projects/{id}/messages/{message}/question", { id, message: message.id, body });
+    const body = { project, question: data.get("question"), wait_for_people: true, from_message: message.id };
+    const room = await post("/rooms", { body });
     navigate(path`#/rooms/${room.room_id}`);
   };
   const text = `${answered?.text ?? ""}\n${message.text}`.trim();
@@ -105,16 +104,10 @@ function raiseQuestion(id, message, answered) {
 }
 
 /**
- * The message from which a room was opened, if the reader can still read it.
+ * A link to the conversation from which a room was opened, if the reader can read it.
  * @param {Room} room
  */
-export function renderOrigin({ project: id, config, is_guest }) {
-  const message = config.from_message;
-  if (!message || is_guest) return null;
-  const origin = h("p.hint");
-  /** @param {Api.ProjectMessage} said */
-  const describe = ({ label, at }) =>
-    origin.append("From ", h("a", { href: path`#/projects/${id}` }, `${label}’s message of ${formatDate(at)}`));
-  get("/projects/{id}/messages/{message}", { id, message }).then(describe, () => origin.remove());
-  return origin;
+export function renderOrigin({ project, config, is_guest }) {
+  if (!config.from_message || is_guest) return null;
+  return h("p.hint", "From ", h("a", { href: path`#/projects/${project}` }, "a message of the project"));
 }

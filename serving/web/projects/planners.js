@@ -1,25 +1,27 @@
 // The planners that a project has admitted: programs or people who may open and read its rooms.
 
-import { del, put } from "../lib/api.js";
+import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 /** @param {Api.ProjectDetails} project @param {boolean} isOwner @param {Action} load */
 export function renderPlanners({ id: project, planners }, isOwner, load) {
   if (!isOwner && !planners.length) return null;
+  /** @param {string} id @param {boolean} isAdmitted */
+  const change = (id, isAdmitted) =>
+    patch("/projects/{id}", { id: project, body: { planners: { [id]: isAdmitted } } }).then(load);
   /** @param {string} id */
   const remove = (id) =>
     openFormDialog(
       `Remove ${id}?`,
-      () => del("/projects/{id}/planners/{planner}", { id: project, planner: id }).then(load),
+      () => change(id, false),
       h("p", "It loses access at once, and its webhooks are deleted. The rooms that it opened stay."),
       submitButton("Remove planner"),
     );
   const admit = () =>
     openFormDialog(
       "Admit a planner",
-      (data) =>
-        put("/projects/{id}/planners/{planner}", { id: project, planner: data.get("planner").trim() }).then(load),
+      (data) => change(data.get("planner").trim(), true),
       h(
         "p",
         "It can open and read this project’s rooms, and ask every member’s twin what is shared here. It is removed when you leave.",

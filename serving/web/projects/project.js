@@ -53,7 +53,7 @@ export async function projectView({ me, id, signal }) {
 }
 
 /** @param {string} id @param {number} offset */
-const fetchRooms = (id, offset) => get("/projects/{id}/rooms", { id, limit: PAGE_SIZE, offset });
+const fetchRooms = (id, offset) => get("/rooms", { project: id, limit: PAGE_SIZE, offset });
 
 /** @param {string} id @param {Api.RoomSummary[]} rooms @param {number} offset */
 function renderRoomRows(id, rooms, offset) {

@@ -1,6 +1,6 @@
 // What an organiser does with a room: confirm, correct, close, reopen, cancel and delete it.
 
-import { del, patch, path, post, put } from "../lib/api.js";
+import { del, patch, path, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createIssueEditor } from "../question/issues.js";
@@ -182,7 +182,8 @@ export const renderDeletionReceipt = ({ remains }) => [
 /** @param {Room} state */
 function renderReopenRequest({ me, room_id }) {
   return button("Ask the organiser to reopen", async () => {
-    await put("/rooms/{id}/reopen-requests/{uid}", { id: room_id, uid: me.uid });
+    const body = { question: `${room_id}:conflict`, answer: "ask the organiser to reopen" };
+    await post("/people/{uid}/answers", { uid: me.uid, body });
     toast("The organiser was asked, without your name or your reason.");
   });
 }

@@ -9,23 +9,22 @@ import { actions, button } from "../lib/widgets.js";
  * and what later decisions have done to the result itself.
  * @param {Room} state
  */
-export function renderPrecedents({ room_id, status, may_manage, understanding, superseded }) {
+export function renderPrecedents({ me, room_id, status, may_manage, understanding, superseded }) {
   const isOpen = status === "open" || status === "draft";
   /** @param {Api.DecisionWarning} warning */
   const render = ({ decision, item, text, replaces }) => {
-    /** @param {boolean} answer */
+    const question = `${room_id}:supersession:${decision}${item === null ? "" : `:${item}`}`;
+    /** @param {string} answer */
     const send = (answer) =>
-      post("/rooms/{id}/supersessions", { id: room_id, body: { decision, item, replaces: answer } }).then(() =>
-        navigate(),
-      );
+      post("/people/{uid}/answers", { uid: me.uid, body: { question, answer } }).then(() => navigate());
     return h(
       ".card.notice.fair.stack",
       h("p", text),
       may_manage &&
         decision &&
         actions(
-          replaces !== true && button("This replaces it", () => send(true)),
-          replaces !== false && button("It is another matter", () => send(false)),
+          replaces !== true && button("This replaces it", () => send("yes")),
+          replaces !== false && button("It is another matter", () => send("no")),
         ),
     );
   };

@@ -1,6 +1,6 @@
 // The operator's section of the settings: accounts, who may create projects, and storage limits.
 
-import { del, get, patch, put } from "../lib/api.js";
+import { del, get, patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import {
   actions,
@@ -43,14 +43,14 @@ export async function renderAccounts(me) {
       accounts.length === 0 && h("small", "No account was found."),
     );
   };
-  const [policy] = await Promise.all([get("/settings/accounts"), load()]);
+  const [settings] = await Promise.all([get("/settings"), load()]);
   return section(
     "Accounts",
     "You see who has an account, and nothing that they have told their twin.",
     h(
       ".columns",
       h(".card.stack", form(load, field("Find an account", search), actions(h("button", "Search"))), list),
-      h(".card", renderPolicy(policy)),
+      h(".card", renderPolicy(settings.accounts)),
     ),
   );
 }
@@ -59,12 +59,12 @@ export async function renderAccounts(me) {
 function renderPolicy(policy) {
   /** @param {Fields} data */
   const save = async (data) => {
-    const body = {
+    const accounts = {
       project_creators: /** @type {Api.AccountPolicy["project_creators"]} */ (data.get("project_creators")),
       person_storage_mb: Number(data.get("person_storage_mb")),
       server_storage_mb: Number(data.get("server_storage_mb")),
     };
-    await put("/settings/accounts", { body });
+    await patch("/settings", { body: { accounts } });
     toast("Saved.");
   };
   /** @param {"person_storage_mb" | "server_storage_mb"} name */
@@ -127,7 +127,7 @@ function editAccount({ uid, name, suspended, may_create_projects, storage_mb }, 
 function confirmDeletion({ uid, name }, reload) {
   openFormDialog(
     `Delete ${name}’s account?`,
-    () => del("/accounts/{uid}", { uid }).then(reload),
+    () => del("/people/{uid}", { uid }).then(reload),
     h("p", "Their twin and their files are erased. Rooms keep their results, without the name."),
     actions(h("button.primary.bad", "Delete permanently")),
   );

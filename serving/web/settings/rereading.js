@@ -17,13 +17,13 @@ export async function renderRereading(me, signal) {
   let state;
   let wasShown = false;
   const load = async () => {
-    state = await get("/people/{uid}/rereading", { uid: me.uid });
-    wasShown ||= Boolean(state.model && state.files);
-    card.hidden = !(wasShown && state.model);
-    redraw(card, state, () => [h("h2.kicker", "Earlier imports"), renderState(state, setRunning)]);
+    state = (await get("/people/{uid}/ingestion", { uid: me.uid, limit: 0 })).rereading;
+    wasShown ||= Boolean(state?.files);
+    card.hidden = !(wasShown && state);
+    redraw(card, state, () => state && [h("h2.kicker", "Earlier imports"), renderState(state, setRunning)]);
   };
   await load();
-  poll(load, () => (state.running ? 2 : 60), signal);
+  poll(load, () => (state?.running ? 2 : 60), signal);
   return card;
 }
 

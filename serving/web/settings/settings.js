@@ -1,6 +1,6 @@
 // The settings view: the mode for everybody, and the LLM connection and accounts for the operator.
 
-import { del, get, post, put } from "../lib/api.js";
+import { get, patch, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, field, form, input, openFormDialog, select, submitButton, tag } from "../lib/widgets.js";
@@ -35,7 +35,7 @@ export async function settingsView({ me, signal }) {
   /** @type {AbortController} */
   let controller;
   const load = async () => {
-    const [{ model }, llm] = await Promise.all([get("/server"), canEdit && get("/settings/llm"), refreshMode()]);
+    const [{ model }, settings] = await Promise.all([get("/server"), canEdit && get("/settings"), refreshMode()]);
     fill(
       lead,
       model
@@ -44,7 +44,9 @@ export async function settingsView({ me, signal }) {
     );
     fill(
       controls,
-      llm ? renderControls(llm, load, test) : h("p", "Only the operator of this server can change the LLM."),
+      settings
+        ? renderControls(settings.llm, load, test)
+        : h("p", "Only the operator of this server can change the LLM."),
     );
     controller?.abort();
     controller = new AbortController();
@@ -84,7 +86,7 @@ function renderControls(llm, onSaved, test) {
   const disconnect = () =>
     openFormDialog(
       "Disconnect the LLM?",
-      () => del("/settings/llm").then(() => navigate()),
+      () => patch("/settings", { body: { llm: null } }).then(() => navigate()),
       h("p", "Its key is deleted, and all twins return to offline mode. They keep what they have learned."),
       submitButton("Go offline"),
     );
@@ -126,7 +128,7 @@ function renderForm(llm, onSaved, test) {
       api_key: data.get("api_key") || undefined,
       thinking: /** @type {Api.LlmIn["thinking"]} */ (data.get("thinking")),
     };
-    const connect = () => put("/settings/llm", { body }).then(onSaved);
+    const connect = () => patch("/settings", { body: { llm: body } }).then(onSaved);
     const overall = await test(body);
     if (overall.status === "ok") await connect();
     else if (overall.name !== "model, connection")

@@ -1,6 +1,6 @@
 // The review of an import: its questions, whose words were read, and what was learned, removed or skipped.
 
-import { post, put } from "../lib/api.js";
+import { patch, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { actions, button, checkbox, field, form, openDialog, quietButton, select } from "../lib/widgets.js";
@@ -104,7 +104,7 @@ function renderSpeakerForm(me, { files, speakers, needs_answer }, reload) {
   const picker = select("file", options, { chosen: files[0].sha256, onchange: showChoices });
   /** @param {string[]} names */
   const answer = (names) =>
-    put("/people/{uid}/documents/{sha256}/speaker", { uid: me.uid, sha256: picker.value, body: { names } }).then(
+    patch("/people/{uid}/documents/{sha256}", { uid: me.uid, sha256: picker.value, body: { speakers: names } }).then(
       reload,
     );
   showChoices();
@@ -123,11 +123,10 @@ function renderSpeakerForm(me, { files, speakers, needs_answer }, reload) {
 function renderReplacement(me, { newer, earlier, state, description, reason, removed }, reload) {
   /** @param {boolean} replaces */
   const answer = (replaces) =>
-    put("/people/{uid}/documents/{sha256}/replaces/{earlier}", {
+    patch("/people/{uid}/documents/{sha256}", {
       uid: me.uid,
       sha256: newer,
-      earlier,
-      body: { replaces },
+      body: { replaces: { [earlier]: replaces } },
     }).then(reload);
   const isReplaced = state === "replaced";
   return h(

@@ -1,6 +1,6 @@
 // The sources view: uploads and connectors, with their progress.
 
-import { del, get, poll, post, upload } from "../lib/api.js";
+import { del, get, poll, put, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import {
   actions,
@@ -47,10 +47,7 @@ export async function sourcesView({ me, id, signal }) {
   };
   let busy = false;
   const load = async () => {
-    const [uploads, { connections }] = await Promise.all([
-      get("/people/{uid}/uploads", { uid: me.uid, limit: PAGE_SIZE, offset }),
-      get("/people/{uid}/ingestion", { uid: me.uid }),
-    ]);
+    const { uploads, connections } = await get("/people/{uid}/ingestion", { uid: me.uid, limit: PAGE_SIZE, offset });
     busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
     redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, load)));
     const ids = uploads.map(({ upload_id }) => upload_id);
@@ -73,7 +70,7 @@ export async function sourcesView({ me, id, signal }) {
   };
   const [projects, { connectors }, rereading] = await Promise.all([
     get("/people/{uid}/projects", { uid: me.uid }),
-    get("/people/{uid}/ingestion", { uid: me.uid }),
+    get("/people/{uid}/ingestion", { uid: me.uid, limit: 0 }),
     renderRereading(me, signal),
     load(),
   ]);
@@ -190,7 +187,7 @@ function createUploadRow(me, { upload_id: id, files }, reload) {
       if (!done) redraw(body, null, () => []);
     },
     async loadReview() {
-      const review = await get("/uploads/{id}/review", { id }).catch((error) => {
+      const { review } = await get("/uploads/{id}", { id, review: true }).catch((error) => {
         redraw(body, error.message, () => h("p.error", `The review could not be loaded. ${error.message}`));
         throw error;
       });
@@ -250,7 +247,9 @@ function renderConnection(me, { kind, name, polled_at, reason }, reload) {
     h(
       ".actions.corrections",
       quietButton("Sync now", () =>
-        post("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name }).then(() => toast("Sync started.")),
+        put("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name, body: {} }).then(() =>
+          toast("Sync started."),
+        ),
       ),
       quietButton("Disconnect", disconnect),
     ),

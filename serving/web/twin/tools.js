@@ -41,7 +41,7 @@ export async function renderAdviceFields(me) {
 /** @param {Session} me @param {RunTool} run */
 async function explainDecision(me, run) {
   const title = "Explain a decision";
-  const rooms = (await get("/people/{uid}/rooms", { uid: me.uid, limit: 20 })).filter(isActive);
+  const rooms = (await get("/rooms", { person: me.uid, limit: 20 })).filter(isActive);
   if (!rooms.length) {
     const leave = button("Go to my projects", () => navigate("#/projects"));
     return openDialog(title, h("p", "You are not part of a decision yet."), actions(leave));

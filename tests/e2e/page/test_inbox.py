@@ -37,6 +37,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
     tab.follow("Inbox")
     expect(page.locator(".rating-card")).to_contain_text(QUESTION)
+    expect(tab.item(f"Question for you: {QUESTION}")).to_have_count(0)
     tab.check_layout("inbox-question")
     tab.press("Skip")
     tab.expect_text("Answer submitted.")

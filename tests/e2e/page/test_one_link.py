@@ -335,8 +335,7 @@ def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors
 
 def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(ben := visit(), "Ben")
-    ana.http.post(f"{ana.project}/members").raise_for_status()
-    ana.http.put(f"{ana.project}/owner", json={"owner": uid}).raise_for_status()
+    ana.http.patch(ana.project, json={"promote": [uid], "owner": uid}).raise_for_status()
     bens = ben.post(f"{ana.project}/links", json={}).json()
     ben.delete(f"{ana.project}/members/{uid}").raise_for_status()  # Ana succeeds him
     expired = ana.http.post(f"{ana.project}/links", json={"days": 1e-15}).json()  # the clock stands still
@@ -383,9 +382,9 @@ def test_used_setup_link_stays_used_after_erasure(shared: RunningServer, visit: 
 
 def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -> None:
     command = [Path(sys.executable).with_name("parley"), "operators", "--remove", ana.uid]
-    ana.http.get("/settings/llm").raise_for_status()
+    ana.http.get("/settings").raise_for_status()
     subprocess.run(command, env=server_environment(shared.state, shared.now, {}), check=True)
-    assert_problem(ana.http.get("/settings/llm"), 403)
+    assert_problem(ana.http.get("/settings"), 403)
 
 
 def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:

@@ -152,10 +152,12 @@ def test_a_reason_becomes_a_value_that_can_be_rewritten(server: RunningServer, c
 @pytest.fixture
 def failing_llm(client: ApiClient) -> Iterator[None]:
     with ModelEndpoint(lambda _: ChatReply("Hello.")) as endpoint:
-        client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "failing"}).raise_for_status()
+        client.http.patch(
+            "/settings", json={"llm": {"base_url": endpoint.base_url, "name": "failing"}}
+        ).raise_for_status()
         endpoint.script = lambda _: ErrorReply(401)
         yield
-        client.http.delete("/settings/llm").raise_for_status()
+        client.api.change_settings(llm=None)
 
 
 @pytest.mark.slow

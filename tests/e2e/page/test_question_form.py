@@ -40,7 +40,7 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     expect(page.get_by_label("Food or drink")).to_be_checked()
     page.get_by_label("A place or an activity").check()
     tab.check_layout("preview")
-    assert client.api.list_rooms(project) == []
+    assert client.api.list_rooms(project=project) == []
 
     tab.press("Ask the group")
     tab.expect_text("0 of 2 have answered")

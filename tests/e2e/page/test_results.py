@@ -47,7 +47,8 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
     notes = {"notes.md": "I love bowling.\n\nMust get the EpiPen renewed.\n\nThe stairs were painted."}
     ulla, _ = people = client.create_group("page-unread", {"ulla": notes, "vidar": {"notes.md": "I love bowling."}})
     room = client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
-    review = client.api.review_upload(client.http.get(f"/people/{ulla}/uploads").json()[0]["upload_id"])
+    [upload] = client.api.get_ingestion_status(ulla, limit=1).uploads
+    review = client.api.get_upload(upload.upload_id, review=True).review
     assert len(review.unread) == 2 and "only searched" in review.notice
 
     tab.open_as(ulla, f"{server.url}/#/rooms/{room}")

@@ -46,7 +46,7 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
             tab.press("Go offline")
             tab.expect_text("Offline mode: no LLM is connected")
         finally:
-            client.http.delete("/settings/llm").raise_for_status()
+            client.api.change_settings(llm=None)
 
 
 @pytest.mark.slow

@@ -67,9 +67,9 @@ def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment:
     bot = ApiClient.at(deployment.url, deployment.request_program_token(resource=API, scope="plan:bbq"))
     with ana.http, bot.http:
         ana.create_project("bbq", "ana")
-        assert_problem(bot.http.get("/projects/bbq/rooms"), 403)
-        ana.api.admit_planner("bbq", "bot")
-        assert bot.http.get("/projects/bbq/rooms").json() == []
+        assert_problem(bot.http.get("/rooms?project=bbq"), 403)
+        ana.api.change_project("bbq", planners={"bot": True})
+        assert bot.http.get("/rooms?project=bbq").json() == []
 
 
 def test_a_person_who_asks_for_roles_as_scopes_gets_none(deployment: Deployment, tab: Tab) -> None:

@@ -35,20 +35,22 @@ class FakeServer:
                 return self.build_status(names, "seen")
             self.uploads.append(names)
             return {"upload_id": str(len(self.uploads) - 1)}
-        if path.endswith("/review"):
+        if path.startswith("/uploads/"):
             parts = ("authorship", "learned", "totals", "ended", "replacements", "failed", "unread")
             parts += ("group", "mediator", "releasable")
             review = {"upload_id": path.split("/")[2], "person": "ana", "done": True, "skipped": self.skipped}
-            return review | {"notice": ""} | {part: [] for part in parts}
-        if path.startswith("/uploads/"):
-            return self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
+            review |= {"notice": ""} | {part: [] for part in parts}
+            status = self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
+            return status | {"review": review if request.url.params.get("review") else None}
         return {
             "person": "ana",
             "sources": {},
             "connections": [],
             "connectors": [],
             "names_waiting": 0,
-            "dead_letters": 0,
+            "dead_letters": [],
+            "uploads": [],
+            "rereading": None,
         }
 
     def build_status(self, names: list[str], state: str) -> dict[str, Any]:

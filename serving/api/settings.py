@@ -1,0 +1,170 @@
+"""The operator's settings: the LLM in use, and the rules for accounts."""
+
+from dataclasses import asdict
+from typing import Literal
+
+from pydantic import ConfigDict, Field, HttpUrl, field_validator
+
+from memory.accounts.accounts import AccountPolicy
+from parley.errors import RequestError
+from parley.settings import Settings
+from parley.settings.groups import DEFAULT_MODELS, Thinking
+from serving.api.operation import operation, route
+from serving.api.schema import Credential, Schema
+from serving.auth.access import Access
+from serving.auth.rules import OPERATOR_IN_PERSON
+from serving.doctor import check_llm, require_response
+from serving.llm_connection import LlmConnection
+from serving.services import Services
+
+
+class LlmIn(Schema):
+    """A chat model."""
+
+    model_config = ConfigDict(
+        str_strip_whitespace=True,
+        json_schema_extra={"examples": [{"base_url": "http://127.0.0.1:9/v1", "name": "my-model"}]},
+    )
+
+    base_url: HttpUrl | None = Field(None, description="An OpenAI-compatible address, or another for the provider.")
+    name: str = Field(
+        min_length=1, max_length=200, pattern=r"^[ -~]+$", description="`provider:model`, or its name at `base_url`."
+    )
+    api_key: Credential | None = Field(
+        None, repr=False, description="If omitted, the stored key is kept, unless the provider or address changes."
+    )
+    thinking: Thinking = "low"
+
+    @field_validator("base_url")
+    @classmethod
+    def _reject_credentials(cls, url: HttpUrl | None) -> HttpUrl | None:
+        if url and (url.username or url.password or url.query or url.fragment):
+            raise ValueError("use an address without a login, a query or a fragment")
+        return url
+
+
+class LlmChecksIn(Schema):
+    """Which model to test."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"candidate": None}]})
+
+    candidate: LlmIn | None = Field(None, description="A model that is not connected yet. Null for the one in use.")
+
+
+class LlmOut(Schema):
+    """The LLM in use. Its key is never returned."""
+
+    source: Literal["environment", "stored", "unreadable", "none"] = Field(
+        description="`unreadable`: the server's encryption key has changed, so it runs offline."
+    )
+    base_url: str | None = Field(description="Only for a stored connection.")
+    name: str | None
+    has_key: bool
+    thinking: Thinking
+    default_models: dict[str, str] = Field(description="A current, inexpensive model of each provider.")
+
+
+class FindingOut(Schema):
+    """One result of `parley doctor`. `weak` means usable with limits."""
+
+    status: Literal["ok", "weak", "failed"]
+    name: str
+    detail: str
+
+
+class SettingsIn(Schema):
+    """A change to the server's settings. Omitted fields are unchanged."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"llm": None}]})
+    llm: LlmIn | None = Field(None, description="Null deletes the stored connection and its key: offline mode.")
+    accounts: AccountPolicy | None = Field(None, description="Existing projects and files stay.")
+
+
+class SettingsOut(Schema):
+    """The server's settings."""
+
+    llm: LlmOut
+    accounts: AccountPolicy
+
+
+@route("GET /settings")
+@operation(OPERATOR_IN_PERSON)
+async def get_settings(services: Services, access: Access) -> SettingsOut:
+    """Get the LLM in use without its key, who may create projects, and the storage limits."""
+    return SettingsOut(llm=await _describe_llm(services), accounts=await services.accounts.load_policy())
+
+
+@route("PATCH /settings", errors=[409])
+@operation(OPERATOR_IN_PERSON)
+async def change_settings(services: Services, access: Access, body: SettingsIn) -> SettingsOut:
+    """Connect or disconnect an LLM, or set the rules for accounts, without a restart.
+
+    Nothing changes unless a new LLM answers a short request.
+    """
+    llm = services.adapters.llm
+    if body.llm:
+        connection = await _build_connection(services, body.llm)
+        async with llm.meter.count():
+            await require_response(connection.apply(services.settings))
+        await llm.save(connection)
+    elif "llm" in body.model_fields_set:
+        await llm.refresh()
+        _require_editable(services.settings)
+        await llm.save(None)
+    if body.accounts:
+        await services.accounts.set_policy(body.accounts)
+    return await get_settings(services, access)
+
+
+@route("POST /settings/llm/checks", errors=[409])
+@operation(OPERATOR_IN_PERSON)
+async def run_llm_checks(services: Services, access: Access, body: LlmChecksIn) -> list[FindingOut]:
+    """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
+    llm = services.adapters.llm
+    await llm.refresh()
+    settings = llm.settings
+    if body.candidate:
+        settings = (await _build_connection(services, body.candidate)).apply(services.settings)
+    require_llm(settings)
+    async with llm.meter.count():
+        return [FindingOut(**asdict(each)) async for each in check_llm(settings, llm.traffic)]
+
+
+def require_llm(settings: Settings) -> None:
+    """Raise RequestError (409) in offline mode."""
+    if not settings.has_model:
+        raise RequestError("No LLM is connected.", 409, "The operator can connect one in the settings.")
+
+
+async def _describe_llm(services: Services) -> LlmOut:
+    llm = services.adapters.llm
+    await llm.refresh()
+    stored = "stored" if llm.name else "unreadable" if llm.is_unreadable else "none"
+    return LlmOut(
+        source="environment" if services.settings.has_model else stored,
+        base_url=None if services.settings.has_model else llm.settings.model.base_url,
+        name=llm.name and (llm.settings.model.name or llm.name),
+        has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
+        thinking=llm.settings.model.thinking,
+        default_models=DEFAULT_MODELS,
+    )
+
+
+async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
+    """Keep the stored key if none is given, but never for another provider or address."""
+    await services.adapters.llm.refresh()
+    _require_editable(services.settings)
+    base_url = str(body.base_url).rstrip("/") if body.base_url else None
+    connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
+    old, new = services.adapters.llm.settings.llm, connection.apply(services.settings).llm
+    if new is None:
+        raise RequestError("The model has no provider.", 422, "Write its name as provider:model, or give an address.")
+    if old and old.account.api_key and (old.provider, old.account.base_url) == (new.provider, new.account.base_url):
+        return connection.replace(api_key=body.api_key or old.account.api_key.get_secret_value())
+    return connection
+
+
+def _require_editable(environment: Settings) -> None:
+    if environment.has_model:
+        advice = "Change it there, or remove its key, address and name and restart."
+        raise RequestError("The LLM is set in the server's environment.", 409, advice)
