@@ -27,7 +27,7 @@ class Operation:
     def format_path(self, **ids: str) -> str:
         """Fill in the path parameters, of which missing ones become "described", and add the required query."""
         path = re.sub(r"\{(\w+)\}", lambda found: ids.get(found[1], "described"), self.path)
-        return str(httpx.URL(path, params=self.query))
+        return str(httpx.URL(path, params={name: ids.get(name, value) for name, value in self.query.items()}))
 
     def check(self, response: httpx.Response) -> None:
         """Assert that the response's status, media type and body are documented."""
@@ -51,6 +51,8 @@ def list_operations(document: Document) -> Iterator[Operation]:
         for method, operation in methods.items():
             content = operation.get("requestBody", {}).get("content", {})
             query, body = _build_query(operation.get("parameters", [])), _build_body(content, document)
+            if (method, path) == ("get", "/rooms"):  # It needs one of its two optional filters.
+                query["project"] = "described"
             yield Operation(method.upper(), path, query, body, operation["responses"], document)
 
 

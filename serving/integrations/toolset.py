@@ -178,7 +178,7 @@ TOOLS = {
         _close_room,
         "replaces",
         "Adopt an accepted plan, or stop waiting for people. This books its times and sends invitations. Returns the "
-        "room: nothing was adopted unless it has a `winner`.",
+        "room: a plan is adopted only if its `status` is `accepted`.",
         ["room_id"],
     ),
     "cancel_room": AgentTool(

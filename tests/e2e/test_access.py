@@ -120,7 +120,8 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
             assert response is None or not any(secret in response.text for secret in secrets), each.path
             continue
         real = {kind: {name: named.get(name, body[name]) for name in body} for kind, body in each.body.items()}
-        existing = stranger.request(each.method, each.format_path(uid=ANA, id=id, pid=club["proposal_id"]), **real)
+        path = each.format_path(uid=ANA, id=id, pid=club["proposal_id"], project=CLUB)
+        existing = stranger.request(each.method, path, **real)
         assert assert_problem(existing, 403) == assert_problem(
             stranger.request(each.method, each.format_path(), **each.body), 403
         ), each.path

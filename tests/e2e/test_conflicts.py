@@ -108,12 +108,12 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
 
 def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
-    room, (ana, ben, cy) = decide(client, "dislike", "sushi")
+    room, (ana, ben, _) = decide(client, "dislike", "sushi")
     assert "you can ask the organiser" in client.ask(ben, "I hate sushi.")["answer"]
     ask = {"question": f"{room}:conflict", "answer": "ask the organiser to reopen"}
     client.api.answer_question(ben, **ask)
     [request] = list_notices(client, ana, "reopen_request")
-    client.api.answer_question(cy, **ask)  # who has no conflict
+    client.api.answer_question(ana, **ask)  # who has no conflict
     assert list_notices(client, ana, "reopen_request") == [request] and client.room(room)["status"] == "closed"
     client.reopen(room)
     wait_for(lambda: list_notices(client, ben, "reopened"), "the others hear of it")

@@ -220,7 +220,8 @@ async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningS
         room = (await call_tool(planner, "submit_plan", **plan, items=[{"label": "Peanut satay"}]))["room_id"]
         await call_tool(planner, "get_room", room_id=room)
         closed = await call_tool(planner, "close_room", room_id=room)
-        assert "winner" not in closed and "Peanut satay" in str(closed["plan"]["findings"])
+        assert closed["result"].startswith("The plan needs changes.") and closed["plan"]["status"] != "accepted"
+        assert "Peanut satay" in str(closed["plan"]["findings"])
     async with connect_mcp(server, "") as owner:
         unknown = await call_expecting_error(owner, "get_brief", project="missing")
         assert "web page" in unknown and "PUT" not in unknown

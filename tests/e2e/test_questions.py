@@ -93,7 +93,7 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     client.api.answer_question(ana, question=question.id, answer=words)
     wait_for(lambda: len(client.room(room)["progress"]["rounds"]) > rounds, "the answer is counted")
     client.wait_for_result(room)
-    assert not client.api.list_questions(ana, room=room)
+    assert "unknown" not in list_kinds(client, ana)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
     assert not any(each.evidence for each in client.api.list_questions(ana, room=later["room_id"]))

@@ -76,7 +76,8 @@ class Team:
         return self.decide(f"When is the {occasion}: 7 July 2026 10:00-11:00 or 8 July 2026 10:00-11:00?", project)
 
     def count_questions(self, room: Json) -> int:
-        return len(self.client.api.list_questions(self.ana, room=room["room_id"]))
+        asked = self.client.api.list_questions(self.ana, room=room["room_id"])
+        return sum(each.kind in ("rating", "opinion", "unknown") for each in asked)
 
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""
