@@ -1,6 +1,5 @@
 """An AutoGen planner that takes any goal to an accepted plan and a task timeline. It talks to Parley over A2A.
 
-    pip install 'autogen-ext[openai]==0.7.5'
     export OPENAI_API_KEY=...    # or OPENAI_BASE_URL, for a local model with structured output
     python examples/planner.py garden "Open the garden to the street within six weeks"
 
