@@ -2,7 +2,7 @@
 
 import { createConversation, textBox, withdrawButton } from "../conversation/conversation.js";
 import { del, get, path, post, streamEvents } from "../lib/api.js";
-import { h, navigate, sleep } from "../lib/dom.js";
+import { h, navigate, randomId, sleep } from "../lib/dom.js";
 import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 const RECONNECT_MS = 2000;
@@ -91,10 +91,11 @@ async function follow(id, position, add, signal) {
 
 /** @param {string} project @param {Api.PublicMessage} message @param {Api.PublicMessage} [answered] */
 function raiseQuestion(project, message, answered) {
+  const attempt = randomId(); // A retry finds the same room.
   /** @param {Fields} data */
   const ask = async (data) => {
     const body = { project, question: data.get("question"), wait_for_people: true, from_message: message.id };
-    const room = await post("/rooms", { body });
+    const room = await post("/rooms", { body, headers: { "idempotency-key": attempt } });
     navigate(path`#/rooms/${room.room_id}`);
   };
   const text = `${answered?.text ?? ""}\n${message.text}`.trim();
