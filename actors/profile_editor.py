@@ -6,7 +6,14 @@ from datetime import datetime
 
 from actors.dependencies import TwinDependencies
 from actors.matching.occasions import judge_occasions
-from actors.profile.corrections import build_correction, find_entry, plan_correction, plan_dismissal, plan_release
+from actors.profile.corrections import (
+    build_correction,
+    find_entry,
+    plan_confirmation,
+    plan_correction,
+    plan_dismissal,
+    plan_release,
+)
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.rating.ballot import select_listed
@@ -101,14 +108,21 @@ class ProfileEditor:
             new = writer.build_event(material, written, transaction)
             await dependencies.journal.append([new], transaction, fence=self._memory.fence)
 
-    async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> Profile:
+    async def confirm_summary(self, summary_id: str) -> None:
+        """Confirm the summary with this ID. Safe to retry. Raises RequestError (409): see `plan_confirmation`."""
+        async with self._edit_lock:
+            await self._memory.refresh()
+            transaction = new_transaction()
+            if events := plan_confirmation(self._fold, summary_id, transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
+
+    async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> None:
         """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
         async with self._edit_lock:
             events = _plan_value_edit(
                 await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
             )
             await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
-        return await self._memory.profile(())
 
     # --- audiences and modes
 
@@ -159,11 +173,11 @@ def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key:
     target = next((each for each in profile.value_summary if each.id == remove), None)
     own = [each.text for each in profile.value_summary if each.origin == "person" and each is not target]
     if remove and target is None and add not in own:
-        raise RequestError("Your values have no such statement.", 404, "They may have been rewritten: load them again.")
+        raise RequestError("Your summary has no such sentence.", 404, "It may have been rewritten: load it again.")
     events: list[TwinEvent] = [_take_back(target)] if target else []
     if add and add not in own:
         if len(own) >= MAX_VALUES:
-            raise RequestError(f"You have written {MAX_VALUES} statements already.", 422, "Rewrite or delete one.")
+            raise RequestError(f"You have written {MAX_VALUES} sentences already.", 422, "Rewrite or delete one.")
         if has_credentials(add):
             raise RequestError("That seems to contain a password or a key.", 422, "Leave it out.")
         events.append(ValueStated(text=add))

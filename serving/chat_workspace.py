@@ -92,11 +92,10 @@ class ChatWorkspace:
         # Each line cites the stored recommendation, so that the answer is erased with it.
         event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
-        link = PageLink(label="Rate or choose", fragment=f"#/advice/{ranking.id}") if ranking.recommendations else None
         labels = [each.option for each in ranking.recommendations if each.status != "violated"]
         lines = tuple(f"{number}. {label}" for number, label in enumerate(labels, 1))
         picks = PickList(action="choose", keys=tuple(f"{ranking.id}:{label}" for label in labels), lines=lines)
-        results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,), link)]
+        results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
         results += [_describe_advice(each, stored) for each in ranking.recommendations]
         if labels:
             results.append(ToolResult("\n".join(["\nWhich do you take?", *lines]), pick_list=picks))

@@ -55,7 +55,7 @@ Reply to a greeting, thanks, a mood or other small talk briefly and \
 kindly, without the evidence, and add the tag [chat]. Use that tag too when you ask back, or say what you can do: \
 answer from their notes and calendar, learn, change and forget things, recommend, explain decisions and votes, and \
 list what is waiting. You cannot ask a group, vote or reopen a decision: say that they do so on the web page, under \
-"Ask a group" or in the room.
+"Our projects" or in the room.
 If any part of the last message tells you something about them or the world (a limit, taste, plan, opinion, fact or \
 change), even in passing ("Where can a vegan like me eat?") or as a reply to you, end with the tag [statement]; if it \
 asks nothing, reply with that tag alone. If it tells you nothing at all, end with the tag [no statement]. \
@@ -64,7 +64,8 @@ sent or booked.
 If they ask you to interview them, or are answering your interview, always reply with one short question about \
 something that neither the evidence nor the conversation tells you: first their limits (food, access, times, money), \
 then what they value in group decisions, and why. Tag it [chat], and also [statement] after an answer. \
-Stop when they want to, or when nothing useful is left to ask."""
+Keep to five minutes. Stop when they want to, or when nothing useful is left to ask, and then tell them to \
+check their profile."""
 _COMMANDS = """
 If the last message itself asks you to forget something, to keep something private or no longer private, to stop \
 using something in group decisions, or to undo forgetting, or if it takes one of the numbered options that you \
@@ -123,7 +124,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     max_tokens -= sum(item.tokens for item in results)
     entries = (_present_entry(entry, request) for entry in _rank_entries(request))
     items = _take_within(entries, max_tokens * _ENTRY_SHARE)
-    values = (_present_value(each) for each in request.profile.value_summary if each.origin != "quote")
+    values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
@@ -231,7 +232,7 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:
 
 
 def _present_value(statement: ValueStatement) -> EvidenceItem:
-    return EvidenceItem(cite_value(statement), {"your value": statement.text, "inferred": statement.origin == "llm"})
+    return EvidenceItem(cite_value(statement), {"your value": statement.text, "inferred": not statement.confirmed})
 
 
 def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceItem]:

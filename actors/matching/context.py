@@ -170,7 +170,7 @@ def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
         ids = (statement.id, *(each.id for each in statement.evidence))
         if statement.origin == "person":
             yield PromptEvidence(ids, {"values_in_own_words": statement.text})
-        elif statement.origin == "llm":
+        else:
             yield PromptEvidence(ids, {"summary_of_values": statement.text}, is_summary=True)
 
 

@@ -7,7 +7,8 @@ from typing import get_args
 
 from actors.profile.fold import ProfileFold
 from actors.profile.plain_views import is_releasable
-from actors.profile.validity import is_repetition
+from actors.profile.validity import is_repetition, list_stand_ins, resolve_entries
+from actors.profile.value_summary import build_summary
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
@@ -46,6 +47,52 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     # Confirming revives an ended entry, but must not revive its ended repetitions along with a current one.
     ids = [entry] if change == "confirm" and not target.superseded_at else find_repetitions(profile, target)
     return build_correction(fold, ids, change, key, at)
+
+
+def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime) -> list[NewEvent]:
+    """Build the events that confirm what is still unconfirmed in a person's summary. No audience changes.
+
+    Args:
+        fold: The person's folded journal.
+        summary_id: The ID of the summary that they have read.
+        key: The idempotency key of the events.
+        at: The time of the confirmation.
+
+    Raises:
+        RequestError: 409 if the summary has changed, or if confirming it would end or relax a hard limit.
+    """
+    summary = build_summary(fold.profile, at)
+    if summary.unconfirmed and summary.id != summary_id:
+        raise RequestError("Your twin has learned something since you read this.", 409, "Read it again, and confirm.")
+    entries = [id for id in summary.unconfirmed if id in fold.statements]
+    if limit := _find_weakened_limit(fold, entries):
+        description = limit.describe(fold.timezone, fold.profile.titles)
+        raise RequestError(f"Another line contradicts “{description}”.", 409, "Correct one of them, and then confirm.")
+    events: list[NewEvent] = []
+    for id in entries:
+        events += build_correction(fold, [id], "confirm", f"{key}:{id}", at)
+    if any(each.origin == "llm" and not each.confirmed for each in summary.account):
+        event = Corrected(ids=(fold.state.value_summary.written_id,), change="confirm")
+        events.append(NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event))
+    return events
+
+
+def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry | None:
+    """A confirmed entry may replace or stand in for a hard limit, where a suggested one may not."""
+    statements = {id: each for id, each in fold.statements.items() if not each.is_unread}
+    statements |= {id: statements[id].replace(status="confirmed") for id in ids}
+    before = fold.profile
+    after = before.replace(entries=resolve_entries(statements, fold.state.read_at))
+
+    def is_as_strict(new: ProfileEntry, old: ProfileEntry) -> bool:
+        lasts = new.valid_until is None or (old.valid_until is not None and old.valid_until <= new.valid_until)
+        has_new_exception = len(list_stand_ins(new, after)) > len(list_stand_ins(old, before))
+        return lasts and not has_new_exception
+
+    for limit in before.constraints:
+        if not any(is_repetition(each, limit) and is_as_strict(each, limit) for each in after.constraints):
+            return limit
+    return None
 
 
 def plan_release(fold: ProfileFold, ids: Set[str], key: str, at: datetime) -> list[NewEvent]:

@@ -104,8 +104,7 @@ class DisclosurePolicy:
             calendars=profile.calendars,
             decisions={id: each for id, each in profile.decisions.items() if not each.is_secret},
             corrected=profile.corrected,
-            # Quoted reasons count through their entries and choices.
-            value_summary=tuple(each for each in self.whole.value_summary if each.origin in ("person", "llm")),
+            value_summary=profile.value_summary,
         )
         return self.select(usable)
 

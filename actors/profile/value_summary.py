@@ -1,14 +1,14 @@
-"""Fold the summary of a person's values.
+"""Fold the account that an LLM writes of a person, and build the summary that they confirm.
 
 An LLM may draw on more than it cites. So whenever the person takes anything back, all that it wrote is withdrawn.
 """
 
-from collections.abc import Iterator
-from itertools import islice
+from collections.abc import Iterator, Sequence
+from datetime import datetime
 
 from pydantic import BaseModel, Field
 
-from actors.profile.citations import cite_decision, cite_entries
+from actors.profile.citations import cite_statement
 from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.twin import (
@@ -21,13 +21,20 @@ from parley.events.twin import (
     ValueStated,
     ValuesWritten,
 )
-from parley.profile.claims import find_earlier_reasons, list_outdated
-from parley.profile.entries import Profile, Statement
-from parley.profile.tastes import Leaning
-from parley.profile.value_summary import MAX_VALUES, ValueStatement
+from parley.identity import derive_id
+from parley.profile.claims import list_outdated
+from parley.profile.description import join_phrases
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.facts import PersonalFact
+from parley.profile.tastes import Leaning, Opinion, Preference
+from parley.profile.value_summary import Summary, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
+from parley.profile.wording import word_statement
+from parley.profile.work import Skill
 
 _FIRST_EVIDENCE, _FURTHER_EVIDENCE = 3, 5  # tastes, opinions and reasons, before the value summary is written (again)
+_MAX_NAMED = 4  # things in one of code's sentences
+_MAX_ALIKE = 2  # sentences for facts, and for other views
 
 
 class ValueSummaryState(BaseModel):
@@ -35,16 +42,18 @@ class ValueSummaryState(BaseModel):
 
     Attributes:
         written: The LLM's latest version, unless it was withdrawn.
+        written_id: Its journal ID.
         own: The person's own statements, by journal ID.
         rejected: Fingerprints of the statements that they deleted or rewrote.
         rejected_texts: Their wording, for the writer to avoid. It is withdrawn like a version.
         misread: Fingerprints of the sentences that those cited, which the writer no longer gets.
         epoch: It grows whenever something is taken back. A version that was begun before that is ignored.
         evidence_count: How many tastes, opinions and reasons for choices there have been.
-        has_begun: The value summary may have had a statement that is not the person's own.
+        has_begun: An LLM has written a version.
     """
 
     written: ValuesWritten | None = None
+    written_id: str = ""
     own: dict[str, str] = Field(default_factory=dict)
     rejected: frozenset[str] = frozenset()
     rejected_texts: tuple[str, ...] = ()
@@ -67,7 +76,10 @@ class ValueSummaryState(BaseModel):
             self.epoch += 1
         match event:
             case ValuesWritten() if event.epoch == self.epoch:
-                self.written, self.has_begun = event, True
+                self.written, self.written_id, self.has_begun = event, event_id, True
+            case Corrected(change="confirm") if self.written and self.written_id in event.ids:
+                confirmed = [each.replace(confirmed=True) for each in self.written.statements]
+                self.written = self.written.replace(statements=confirmed)
             case ValueStated():
                 self.own[event_id] = event.text
             case ValueRejected():
@@ -77,19 +89,18 @@ class ValueSummaryState(BaseModel):
                 self.epoch += 1  # A version that is being written may have seen them.
             case PreferenceStated() if isinstance(event.statement.value, Leaning):
                 self.evidence_count += 1
-                self.has_begun |= _shows_values(event.statement)
             case ChoiceMade() if event.decision.why:
                 self.evidence_count += 1
-                self.has_begun = True
 
     def list_statements(self, profile: Profile, forgotten: frozenset[str]) -> tuple[ValueStatement, ...]:
-        """Return the person's own statements, then the LLM's or, without those, the reasons that the person gave."""
+        """Return the person's own statements, then those of the LLM that still stand."""
         own = [
-            ValueStatement(id=id, text=text, origin="person") for id, text in self.own.items() if id not in forgotten
+            ValueStatement(id=id, text=text, origin="person", confirmed=True)
+            for id, text in self.own.items()
+            if id not in forgotten
         ]
-        found = _drop_outdated(self.written, profile) if self.written else _quote_reasons(profile)
-        kept = (each for each in found if fingerprint_sentence(each.text) not in self.rejected)
-        return (*own, *islice(kept, MAX_VALUES))
+        written = _drop_outdated(self.written, profile) if self.written else ()
+        return (*own, *(each for each in written if fingerprint_sentence(each.text) not in self.rejected))
 
     def _takes_back(self, event: Event) -> bool:
         match event:
@@ -126,19 +137,62 @@ def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueSt
             yield statement
 
 
-def _shows_values(statement: Statement) -> bool:
-    value = statement.value
-    return isinstance(value, Leaning) and bool(statement.reason or value.importance == "high")
+def build_summary(profile: Profile, now: datetime) -> Summary:
+    """Build the summary of a whole profile. Code words the account unless an LLM has written one."""
+    current = [each for each in profile.current if each.valid_until is None or now < each.valid_until]
+    limits = [each for each in current if each.value.is_hard or each.value.is_soft_limit]
+    limits.sort(key=lambda each: (each.value.is_hard, each.is_vital), reverse=True)
+    account = list(profile.value_summary)
+    unconfirmed = [each.id for each in limits if each.status != "confirmed" and not each.unused]
+    unconfirmed += [each.id for each in account if not each.confirmed]
+    if all(each.origin == "person" for each in account):
+        # A repetition replaces its entry, but tells nothing new.
+        known = {(each.key, each.value) for each in profile.entries if each.status == "confirmed"}
+        for text, entries in _word_account(current, profile.timezone):
+            new = [each.id for each in entries if (each.key, each.value) not in known]
+            evidence = tuple(cite_statement(each.id, each) for each in entries)
+            account.append(
+                ValueStatement(id=entries[0].id, text=text, origin="entries", evidence=evidence, confirmed=not new)
+            )
+            unconfirmed += new
+    content = [f"{each.id} {each.value.model_dump_json()}" for each in limits] + [each.text for each in account]
+    return Summary(
+        id=derive_id("summary", *content).hex,
+        limits=tuple(each.id for each in limits),
+        account=tuple(account),
+        unconfirmed=tuple(unconfirmed),
+    )
 
 
-def _quote_reasons(profile: Profile) -> Iterator[ValueStatement]:
-    """Yield the entries with a reason or a high importance, then the choices with a reason, each newest first."""
-    earlier = find_earlier_reasons(profile)
-    views = [earlier.get(each.id, each) for each in reversed(profile.current)]
-    usable = [each for each in views if not (each.private or each.unused or each.is_narrow)]
-    evidence = list(cite_entries(filter(_shows_values, usable)))
-    evidence += [
-        cite_decision(id, each) for id, each in reversed(profile.decisions.items()) if each.shows_values and each.why
-    ]
-    for text, cited in {each.quote: each for each in evidence}.items():
-        yield ValueStatement(id=cited.id, text=text, origin="quote", evidence=(cited,))
+def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
+    """Yield a few sentences, each with its entries: the strongest, and then the newest, that are lasting and open."""
+    usable = [x for x in reversed(current) if not (x.private or x.unused or x.is_narrow or x.begins_later)]
+    facts, views = list[ProfileEntry](), list[ProfileEntry]()
+    named: dict[str, list[tuple[str, ProfileEntry]]] = {"I am good at": [], "I like": [], "I do not like": []}
+    for entry in sorted(usable, key=_measure_strength, reverse=True):
+        match value := entry.value:
+            case PersonalFact():
+                facts.append(entry)
+            case Skill(level="competent" | "expert"):
+                named["I am good at"].append((value.name, entry))
+            case Preference(condition=None, over=None, is_tolerance=False) if value.score:
+                named["I like" if value.score > 0 else "I do not like"].append((value.subject, entry))
+            case Leaning():
+                views.append(entry)
+    for entry in facts[:_MAX_ALIKE]:
+        yield word_statement(entry, timezone), [entry]
+    for opening, things in named.items():
+        if shown := things[:_MAX_NAMED]:
+            yield f"{opening} {join_phrases([name for name, _ in shown])}.", [entry for _, entry in shown]
+    for entry in views[:_MAX_ALIKE]:
+        yield word_statement(entry, timezone), [entry]
+
+
+def _measure_strength(entry: ProfileEntry) -> float:
+    match value := entry.value:
+        case Preference(score=degree) | Opinion(agreement=degree):
+            return abs(value.weigh(degree))
+        case Skill(level="expert"):
+            return 1
+        case _:
+            return 0

@@ -46,7 +46,7 @@ _MAX_PROPOSAL_CHARS, _MAX_NOTE_CHARS = 1_500, 24_000
 _DAYS_AHEAD, _TRIP_DAYS = 120, 7
 _NEEDS_CALENDAR = "a calendar that shows enough free time then"
 _NEEDS_LIKE = "a like or an earlier choice of yours that I can match to {} without an LLM"
-_NEEDS_LLM = "an LLM to work this out. To split work by everybody's skills and hours, list the tasks in “Ask a group”"
+_NEEDS_LLM = "an LLM to work this out. To split work by everybody's skills and hours, list the tasks in a room"
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:

@@ -82,15 +82,12 @@ def twin(team: Team) -> None:
     team.visit("chat: a colleague", by=BEN, uid=ANA, message=_write_question(team))
     team.visit("complete_chat", model=ANA, messages=[{"role": "user", "content": _write_question(team)}])
     team.visit("run_selftest", facts=[{"question": "Do I like chess?", "said": "I love chess."}])
-    values = team.visit("add_value", text=f"Fairness matters more to me than {word}.")["values"]
-    team.visit("refresh_values")
-    team.visit("delete_value", id=values[-1]["id"])
+    summary = team.visit("correct_summary", add=f"Fairness matters more to me than {word}.")["summary"]
+    team.call("correct_summary", remove=summary["account"][0]["id"])
     [entry] = team.visit("add_entries: a hard limit", entries=[{"value": {"type": "allergy", "allergen": word}}])[
         "entries"
     ]
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
-    team.visit("get_recommendation", id=advice["id"])
-    team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
     room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also settles the decisions for its option.
     question = team.visit("list_questions: in a room", room=room)[0]
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])

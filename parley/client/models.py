@@ -1258,13 +1258,6 @@ class Opinion(Model):
     agreement: float = 1
 
 
-class OptionAnswerOut(Model):
-    """A recorded answer."""
-
-    id: str
-    """The ID of the resulting profile entry."""
-
-
 class OptionRequest(Model):
     """One possible answer to an issue."""
 
@@ -1567,6 +1560,11 @@ class ProfileOut(Model):
 
     person: str
     name: str
+    summary: Summary
+    group: list[parley.rooms.debate.Source]
+    """All that the group may hear, in any project, by entry ID."""
+    mediator: list[parley.rooms.debate.Source]
+    """All that the mediator may be told in confidence."""
     voice: str
     """A description of their writing style. Empty until there is enough text."""
     style: dict[str, Any]
@@ -1574,8 +1572,6 @@ class ProfileOut(Model):
     entries: list[ProfileEntryOut]
     unread: list[UnreadSentence]
     """Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."""
-    values: list[ValueStatement]
-    """The current account of their values and trade-offs."""
     manner: Manner
     """The twin's speaking style, based on their writing and ratings."""
     tendencies: list[str]
@@ -2273,31 +2269,6 @@ class SpeakerGroup(Model):
     description: str
 
 
-class StoredRecommendationsOut(Model):
-    """An earlier ranking, with its context and the option that the person chose, if any."""
-
-    id: str
-    person: str
-    summary: str
-    """What the twin recommends, or why it cannot."""
-    recommended: str | None
-    """Null if the twin does not know, or if everything is ruled out."""
-    needs_rating: bool
-    """The twin does not know. Send `ratings` as the person's choice."""
-    recommendations: list[Recommendation]
-    """By score. Show a winner only if it is `recommended`."""
-    goal: Literal["take", "give_up"] = "take"
-    assumption: str = ""
-    """What coming first means, if in doubt. Set `goal` to reverse it."""
-    importing: bool = False
-    """Whether some of the person's text was still waiting to be read."""
-    context: str
-    options: list[str] | None
-    """As they were given. Null if the twin suggested them."""
-    project: str | None
-    chosen: str | None
-
-
 class StreamOptions(Model):
     """Options for a streamed completion."""
 
@@ -2326,6 +2297,29 @@ class SubsetIssue(Model):
     kind: Literal["subset"] = "subset"
     seats: int | None = None
     personal: bool = False
+
+
+class Summary(Model):
+    """What a person confirms or corrects: their limits, and a short account of them.
+
+    Attributes:     id: A hash of the content, by which they confirm exactly what they have read.     limits:
+    The IDs of all their current limits, the hard ones first.     account: Their own sentences, and then the
+    LLM's or, without those, code's.     unconfirmed: The IDs of the entries and of the LLM's sentences that
+    they have yet to confirm.
+    """
+
+    id: str
+    limits: list[str]
+    account: list[ValueStatement]
+    unconfirmed: list[str]
+
+
+class SummaryOut(Model):
+    """The summary after a confirmation or a correction."""
+
+    summary: Summary
+    conflicts: list[parley.rooms.outcomes.Question]
+    """With decisions or own votes. Show them: they count as told."""
 
 
 class TaskShare(Model):
@@ -2515,23 +2509,19 @@ class UploadStatus(Model):
 
 
 class ValueStatement(Model):
-    """One thing that matters to a person, in the first person.
+    """One sentence of the account of a person, in the first person.
 
-    Attributes:     id: The journal ID of its event, plus `:<part>` if an LLM wrote it.     origin: An `llm`
-    wrote it, the `person` did, or it is a `quote` of a reason that they gave.     evidence: The person's words
-    that it rests on. Empty if they wrote it themselves.
+    Attributes:     id: The journal ID of its event, plus `:<part>` if an LLM wrote it. If code worded it, that
+    of its first entry.     origin: An `llm` wrote it, the `person` did, or code worded it from `entries`.
+    evidence: The person's words that it rests on. Empty if they wrote it themselves.     confirmed: Whether the
+    person has written or confirmed it.
     """
 
     id: str
     text: str
-    origin: Literal["llm", "person", "quote"]
+    origin: Literal["llm", "person", "entries"]
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
-
-
-class ValuesOut(Model):
-    """The summary of a person's values and trade-offs."""
-
-    values: list[ValueStatement]
+    confirmed: bool = False
 
 
 class VoteGrid(Model):

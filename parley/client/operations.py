@@ -533,7 +533,7 @@ class Operations:
 
     @operation("GET", "/twin/{uid}/profile", query=["as_of"])
     def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:
-        """Get a twin's profile entries and values with their evidence, its writing style and its accuracy."""
+        """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
 
     @operation("POST", "/twin/{uid}/profile/entries")
     def add_entries(
@@ -567,17 +567,16 @@ class Operations:
     ) -> models.CorrectionOut:
         """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
 
-    @operation("POST", "/twin/{uid}/values")
-    def add_value(self, uid: str, *, text: str, replaces: str | None = NOT_GIVEN) -> models.ValuesOut:
-        """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
+    @operation("PATCH", "/twin/{uid}/summary")
+    def correct_summary(
+        self, uid: str, *, confirm: str | None = NOT_GIVEN, remove: str | None = NOT_GIVEN, add: str | None = NOT_GIVEN
+    ) -> models.SummaryOut:
+        """Confirm your limits and your twin's account of you, or correct that account. Safe to retry.
 
-    @operation("DELETE", "/twin/{uid}/values/{id}")
-    def delete_value(self, uid: str, id: str) -> models.ValuesOut:
-        """Delete a statement of your values. Your twin does not write it again."""
-
-    @operation("POST", "/twin/{uid}/values/refresh")
-    def refresh_values(self, uid: str) -> models.ValuesOut:
-        """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
+        Nothing that your twin reads later ends a confirmed hard limit, and an LLM keeps a confirmed sentence
+        when it writes again. Confirming changes no audience, and is refused if it would end or relax a hard
+        limit. To correct a limit, or a sentence that code has worded, correct its entries.
+        """
 
     @operation("POST", "/twin/{uid}/ratings")
     def rate_answer(
@@ -683,10 +682,6 @@ class Operations:
     ) -> models.RecommendationsOut:
         """Rank or propose options for a person, with reasons and evidence that only they may read."""
 
-    @operation("GET", "/recommendations/{id}")
-    def get_recommendation(self, id: str) -> models.StoredRecommendationsOut:
-        """Get an earlier ranking and the option that the person chose."""
-
     @operation("POST", "/recommendations/{id}/choice")
     def choose(
         self,
@@ -698,10 +693,6 @@ class Operations:
         why: str | None = NOT_GIVEN,
     ) -> models.ChoiceOut:
         """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
-
-    @operation("POST", "/recommendations/{id}/answer")
-    def answer_recommendation(self, id: str, *, option: str, answer: Literal["yes", "no"]) -> models.OptionAnswerOut:
-        """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
 
     @operation("POST", "/rooms", headers=["idempotency_key"])
     def open_room(

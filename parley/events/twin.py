@@ -80,7 +80,7 @@ class ChoiceMade(Event):
 
 
 class Corrected(Event):
-    """The person corrected an entry with its repetitions, or a choice.
+    """The person corrected an entry with its repetitions or a choice, or confirmed a `ValuesWritten`.
 
     Attributes:
         ids: What was corrected.

@@ -51,7 +51,7 @@ def _may_add_reason(entry: Statement, later: Statement) -> bool:
     return entry.origin == "llm" and entry.audience != "self" and not (entry.value.is_hard or is_corrected)
 
 
-def find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
+def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     """Return, by the ID of each current entry that repeats a view without its reason, the entry that gave one.
 
     A reason is looked up instead of copied, so that it is hidden and erased with its own sentence. A change of mind
@@ -72,7 +72,7 @@ def find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
 
 def restore_reasons(profile: Profile) -> Profile:
     """Return the profile for its person or their twin's judgement, with those reasons on the current entries."""
-    earlier, entries = find_earlier_reasons(profile), list[ProfileEntry]()
+    earlier, entries = _find_earlier_reasons(profile), list[ProfileEntry]()
     for entry in profile.entries:
         entries.append(entry.replace(reason=earlier[entry.id].reason) if entry.id in earlier else entry)
     return profile.replace(entries=entries)

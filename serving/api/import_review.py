@@ -265,7 +265,7 @@ def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
         if each.is_ending:
             lines.append(f"No longer: {words}")
         else:
-            lines.append(f"{words} (a hard constraint)" if each.value.is_hard else words)
+            lines.append(f"{words} (a hard limit)" if each.value.is_hard else words)
     return lines + [f'The wording "{each.text[:_QUOTE_CHARS]}"' for each in select_events(events, ItemImported)]
 
 

@@ -131,7 +131,7 @@ def _state_result(record: RecommendationRecord) -> str:
     if not record.advice:
         return "I have nothing to propose yet, but I can rank options that you name."
     if record.needs_rating:
-        return "I don't know which you would prefer. Please rate the options, and I'll learn from it."
+        return "I don't know which you would prefer. Tell me what you choose, and I'll learn from it."
     if best is None:
         return "All of these are ruled out."
     drops = record.request.goal == "give_up"

@@ -20,12 +20,13 @@ from parley.journal import StoredEvent
 from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
-from parley.profile.claims import identify_claim, restore_reasons
+from parley.profile.claims import identify_claim, list_standing, restore_reasons
 from parley.profile.decisions import Decision
 from parley.profile.description import format_period
 from parley.profile.entries import EntryOrigin, EntryStatus, Profile
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
+from parley.rooms.debate import Source
 from serving.api.schema import Schema
 from serving.composition import Adapters
 
@@ -134,6 +135,12 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
         for entry in restore_reasons(profile).entries
     ]
     return statements + [_present_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
+
+
+def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
+    """List the words that exactly this audience may hear in some project, newest first."""
+    standing = [each for each in reversed(list_standing(profile)) if each.audience == audience and not each.unused]
+    return [Source(id=each.id, text=each.wording) for each in standing]
 
 
 def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntryOut:

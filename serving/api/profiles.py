@@ -11,6 +11,7 @@ from pydantic import ConfigDict, Field, model_validator
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
 from actors.profile.plain_views import release_plain_view
+from actors.profile.value_summary import build_summary
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.profile_editor import ProfileEditor
 from actors.rating.conflicts import may_cause_conflict
@@ -34,8 +35,9 @@ from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 from parley.profile.unread import UnreadSentence
-from parley.profile.value_summary import ValueStatement
+from parley.profile.value_summary import Summary
 from parley.profile.values import ProfileValue
+from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
 from parley.schedule import Timestamp
 from parley.text.style import compute_style_metrics, describe_style
@@ -47,6 +49,7 @@ from serving.api.profile_view import (
     ProfileEntryOut,
     find_routines,
     list_entries,
+    list_wordings,
     present_entry,
 )
 from serving.api.schema import FreeText, Schema, ShortText, Uid
@@ -73,7 +76,7 @@ EXAMPLE_VALUES: list[dict[str, Any]] = [
 ]
 MAX_SELFTEST_FACTS = 50
 
-ValueId = Annotated[str, Field(min_length=1, max_length=64)]
+SummaryId = Annotated[str, Field(min_length=1, max_length=64)]
 Stars = Annotated[int, Field(ge=1, le=5)]
 
 TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
@@ -107,13 +110,15 @@ class ProfileOut(Schema):
 
     person: PersonId
     name: str
+    summary: Summary
+    group: list[Source] = Field(description="All that the group may hear, in any project, by entry ID.")
+    mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
     unread: list[UnreadSentence] = Field(
         description="Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."
     )
-    values: list[ValueStatement] = Field(description="The current account of their values and trade-offs.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
@@ -121,18 +126,26 @@ class ProfileOut(Schema):
     stats: ProfileStats
 
 
-class ValueIn(Schema):
-    """A statement of the person's values, in their own words."""
+class SummaryIn(Schema):
+    """A confirmation of the summary, or a correction of its account. Send `remove` and `add` to rewrite a sentence."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I would rather pay more than travel far."}]})
-    text: Phrase
-    replaces: ValueId | None = Field(None, description="To rewrite a statement: its ID.")
+    model_config = ConfigDict(json_schema_extra={"examples": [{"add": "I would rather pay more than travel far."}]})
+    confirm: SummaryId | None = Field(None, description="The ID of the summary that you have read.")
+    remove: SummaryId | None = Field(None, description="The ID of a sentence by you or the LLM. It does not come back.")
+    add: Phrase | None = Field(None, description="A sentence in your own words, which your twin never changes.")
+
+    @model_validator(mode="after")
+    def _require_one_action(self) -> Self:
+        if bool(self.confirm) == bool(self.remove or self.add):
+            raise ValueError("give either `confirm`, or `remove`, `add` or both")
+        return self
 
 
-class ValuesOut(Schema):
-    """The summary of a person's values and trade-offs."""
+class SummaryOut(Schema):
+    """The summary after a confirmation or a correction."""
 
-    values: list[ValueStatement]
+    summary: Summary
+    conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
 
 
 class CorrectionIn(Schema):
@@ -290,7 +303,7 @@ async def get_profile(
     uid: Uid,
     as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
 ) -> ProfileOut:
-    """Get a twin's profile entries and values with their evidence, its writing style and its accuracy."""
+    """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
     person = await services.adapters.registry.get_person(uid)
     stored = await services.twin(uid).call(TwinMemory.profile)
     entries, stream = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())], twin_address(uid)
@@ -308,11 +321,13 @@ async def get_profile(
     return ProfileOut(
         person=uid,
         name=person.name,
+        summary=build_summary(stored, services.adapters.clock.now()),
+        group=list_wordings(stored, "group"),
+        mediator=list_wordings(stored, "mediator"),
         voice=describe_style(style, person.name),
         style=dict(compute_style_metrics(style)),
         entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
         unread=list(stored.unread),
-        values=list(stored.value_summary),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
@@ -389,32 +404,28 @@ async def correct_entry(services: Services, access: Access, uid: Uid, entry: Uid
     )
 
 
-@route("POST /twin/{uid}/values", errors=[404])
+@route("PATCH /twin/{uid}/summary", errors=[404, 409])
 @operation(is_self("uid"))
-async def add_value(services: Services, access: Access, uid: Uid, body: ValueIn) -> ValuesOut:
-    """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
+async def correct_summary(services: Services, access: Access, uid: Uid, body: SummaryIn) -> SummaryOut:
+    """Confirm your limits and your twin's account of you, or correct that account. Safe to retry.
+
+    Nothing that your twin reads later ends a confirmed hard limit, and an LLM keeps a confirmed sentence when it
+    writes again. Confirming changes no audience, and is refused if it would end or relax a hard limit. To correct a
+    limit, or a sentence that code has worded, correct its entries.
+    """
     await services.adapters.registry.get_person(uid)
-    profile = await services.twin(uid).call(ProfileEditor.edit_values, body.replaces, body.text, new_transaction())
-    return ValuesOut(values=list(profile.value_summary))
-
-
-@route("DELETE /twin/{uid}/values/{id}", errors=[404])
-@operation(is_self("uid"))
-async def delete_value(services: Services, access: Access, uid: Uid, id: ValueId) -> ValuesOut:
-    """Delete a statement of your values. Your twin does not write it again."""
-    await services.adapters.registry.get_person(uid)
-    profile = await services.twin(uid).call(ProfileEditor.edit_values, id, None, new_transaction())
-    return ValuesOut(values=list(profile.value_summary))
-
-
-@route("POST /twin/{uid}/values/refresh", errors=[404], streams=True)
-@operation(is_self("uid"))
-async def refresh_values(services: Services, access: Access, uid: Uid) -> ValuesOut:
-    """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
-    await services.adapters.registry.get_person(uid)
-    twin = services.twin(uid)
-    await twin.call(ProfileEditor.refresh_values, force=True)
-    return ValuesOut(values=list((await twin.call(TwinMemory.profile, ())).value_summary))
+    twin, now = services.twin(uid), services.adapters.clock.now()
+    limits = set[str]()
+    if body.confirm:
+        read = build_summary(await twin.call(TwinMemory.profile), now)
+        limits = set(read.limits).intersection(read.unconfirmed)
+        await twin.call(ProfileEditor.confirm_summary, body.confirm)
+    else:
+        await twin.call(ProfileEditor.edit_values, body.remove, body.add, new_transaction())
+    return SummaryOut(
+        summary=build_summary(await twin.call(TwinMemory.profile), now),
+        conflicts=await report_conflicts(services, access, uid, limits) if limits else [],
+    )
 
 
 @route("POST /twin/{uid}/ratings", errors=[404])

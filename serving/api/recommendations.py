@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Annotated, Literal, Self
+from typing import Annotated, Self
 from uuid import uuid4
 
 from pydantic import ConfigDict, Field, model_validator
@@ -24,7 +24,6 @@ from parley.issues import Issue
 from parley.issues.yes_no import YesNoIssue
 from parley.options import NO_OPINION, Goal
 from parley.people import Person
-from parley.profile.answers import record_answer
 from parley.profile.decisions import Decision
 from parley.profile.estimates import Basis
 from parley.records import Evidence
@@ -129,29 +128,6 @@ class ChoiceOut(Schema):
     matched: bool
 
 
-class OptionAnswerIn(Schema):
-    """Whether an option is possible for the person, despite the constraints that the twin could not check."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Sushi bar", "answer": "yes"}]})
-    option: ShortText
-    answer: Literal["yes", "no"]
-
-
-class OptionAnswerOut(Schema):
-    """A recorded answer."""
-
-    id: str = Field(description="The ID of the resulting profile entry.")
-
-
-class StoredRecommendationsOut(RecommendationsOut):
-    """An earlier ranking, with its context and the option that the person chose, if any."""
-
-    context: str
-    options: tuple[str, ...] | None = Field(description="As they were given. Null if the twin suggested them.")
-    project: ProjectId | None
-    chosen: str | None
-
-
 @route("POST /recommendations/generate", errors=[400, 404, 409], core=True)
 @operation(is_self("body.person") & if_present(is_member, "body.project"))
 async def recommend(services: Services, access: Access, body: RecommendationIn) -> RecommendationsOut:
@@ -178,21 +154,6 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         request = await _parse_options(request, person.timezone, services)
         request = await _add_project_context(request, sources, person, services)
     return await _present(await services.twin(person.uid).call(Twin.recommend, request), person.uid, services)
-
-
-@route("GET /recommendations/{id}", errors=[404])
-@operation(owns_recommendation("id"))
-async def get_recommendation(services: Services, access: Access, id: Uid) -> StoredRecommendationsOut:
-    """Get an earlier ranking and the option that the person chose."""
-    uid, record = await _load_record(id, services)
-    decisions = (await services.twin(uid).call(TwinMemory.profile, [record.subject])).decisions.values()
-    return StoredRecommendationsOut(
-        **dict(await _present(record, uid, services)),
-        context=record.request.context,
-        options=record.request.options,
-        project=record.request.project,
-        chosen=next((each.best.label for each in decisions if each.polarity > 0), None),
-    )
 
 
 @route("POST /recommendations/{id}/choice", errors=[404])
@@ -226,23 +187,6 @@ async def _save_choice(
     recommended = record.recommended.label if record.recommended else None
     matched = chosen is not None and chosen == recommended
     return ChoiceOut(id=str(events[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
-
-
-@route("POST /recommendations/{id}/answer", errors=[404])
-@operation(owns_recommendation("id"))
-async def answer_recommendation(services: Services, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
-    """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
-    uid, record = await _load_record(id, services)
-    asked = {item.label: item for item in record.advice if item.rating.unknown_constraints}
-    advice = asked.get(body.option)
-    if advice is None or advice.candidate is None:
-        raise RequestError("Nothing was asked about that option.", 422, f"Give one of {list(asked)}.")
-    at, possible = await next_event_time(services, uid), body.answer == "yes"
-    events = await build_decision_events(
-        services, uid, record_answer(advice.candidate, advice.rating.unknown_constraints, at, possible=possible)
-    )
-    await services.adapters.journal.append(events, new_transaction())
-    return OptionAnswerOut(id=str(events[0].id))
 
 
 async def _parse_options(request: RecommendationRequest, timezone: str, services: Services) -> RecommendationRequest:

@@ -106,7 +106,7 @@ class FileImport:
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
         yield from describe_costs(*self.costs)
         if self.reviews:
-            yield f"To answer questions or correct the review: {build_page_link(self.client, 'sources')}"
+            yield f"To answer questions or correct the review: {build_page_link(self.client, 'profile/sources')}"
             yield f"To undo: parley undo-import {' '.join(each.upload_id for each in self.reviews)}{options}"
         yield f"{len(parsed)} of {len(self.files)} files ingested."
 

@@ -238,7 +238,7 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 def _render_profile(profile: Profile) -> Iterator[str]:
     yield "# Your profile"
     if profile.value_summary:
-        yield "\n## What matters to you\n"
+        yield "\n## About you\n"
     for value in profile.value_summary:
         yield f"- {value.text}"
         if value.origin == "llm":

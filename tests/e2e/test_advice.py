@@ -168,6 +168,6 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
 
         skill = next(each["id"] for each in client.profile(team.ben)["entries"] if "lettering" in each["description"])
         client.http.delete(f"/twin/{team.ben}/memories/{skill}").raise_for_status()
-        assert client.http.get(f"/recommendations/{advice[-1].id}").status_code == 404
+        assert client.http.post(f"/recommendations/{advice[-1].id}/choice", json={"words": "Tea"}).status_code == 404
         assert "Show Pronouns" not in client.http.get(f"/twin/{team.ana}/sessions/s").text
         client.http.close()

@@ -116,7 +116,7 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
         (tmp_path / f"{day}.txt").write_text(CHAT.format(day=day))
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert "Skipper: “I love sailing.”" in output
-    assert f"{server.url}/#/sources" in output
+    assert f"{server.url}/#/profile/sources" in output
     [upload] = client.api.get_ingestion_status(uid, limit=50).uploads
     [group] = client.api.get_upload(upload.upload_id, review=True).review.authorship
     client.api.change_document(uid, group.files[0].sha256, speakers=["Skipper"])

@@ -39,8 +39,6 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     assert choose(client, ranking, option="Pizza", why="I hate queues.") == choice
     first = recommend(client, ana)["recommendations"][0]
     assert (first["option"], first["evidence"][0]["id"]) == ("Pizza", choice["id"])
-    stored = client.http.get(f"/recommendations/{ranking['id']}").json()
-    assert (stored["recommendations"], stored["chosen"]) == (ranking["recommendations"], "Pizza")
     assert client.list_preferences(ana) == ["choice Pizza", "dislike queues", "like sushi"]
     assert client.profile(ana)["faithfulness"]["decisions"] == 1
     choose(client, recommend(client, ana), words="pizza")

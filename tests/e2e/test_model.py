@@ -383,8 +383,11 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
     held = client.profile(ana), stores.memories(model_server, ana), stores.events(model_server, f"twin/{ana}")
     assert VALUE not in str(held)
 
-    [written] = client.api.refresh_values(ana).values
-    assert client.api.delete_value(ana, written.id).values == []
+    client.ask(ana, "I love sushi.")  # Any new event asks for the next version.
+    wait_for(lambda: stores.expedite_job(model_server, f"write_values/{ana}"), "the job is queued again")
+    wait_for(lambda: VALUE in str(client.profile(ana)["summary"]), "the account is written again")
+    [written] = client.api.get_profile(ana).summary.account
+    assert VALUE not in str(client.api.correct_summary(ana, remove=written.id).summary)
 
 
 def test_a_killed_twin_returns_with_its_memory_and_its_answers(client: ApiClient, model_server: RunningServer) -> None:

@@ -298,11 +298,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
             f"/twin/{ana}/chat", json={"message": "Ideas?", "session_id": "ideas", "tool": tool}
         ).raise_for_status()
 
-        paths = [
-            f"/rooms/{room}/ballots/{ana}?reasons=true",
-            f"/recommendations/{advice.id}",
-            f"/twin/{ana}/sessions/ideas",
-        ]
+        paths = [f"/rooms/{room}/ballots/{ana}?reasons=true", f"/twin/{ana}/sessions/ideas"]
         for reader in (club.ana, club.ben, club.planner):
             responses = [reader.http.get(path) for path in paths]
             assert {OWN_EYES in each.text for each in responses} == {reader is club.ana}
@@ -504,13 +500,19 @@ def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: Runni
         advice = club.ana.api.recommend(person=ana, context="Dinner?", options=["Rice", "Noodles"])
         club.ana.api.choose(advice.id, option="Rice", why="For the zqxwhy.")
         club.ana.wait_for_projections()
-        club.ana.http.post(f"/twin/{ana}/values", json={"text": "I want zqxown."}).raise_for_status()
-        values = club.ana.http.post(f"/twin/{ana}/values/refresh").json()["values"]
+        club.ana.api.correct_summary(ana, add="I want zqxown.")
+
+        def load_account() -> list[dict[str, Any]] | None:
+            stores.expedite_job(repeating, f"write_values/{ana}")
+            account = club.ana.profile(ana)["summary"]["account"]
+            return account if account[-1]["origin"] == "llm" else None
+
+        values = wait_for(load_account, "the LLM has written the account")
         assert "zqxanswer zqxdiary zqxown zqxwhy" in values[1]["text"]
         assert "zqx" not in club.read_everything([club.decide(), club.decide("Pizza", "Sushi")])
 
         post_import(club.cleo, club.uid("cleo"), fetch_export(club.ana, ana)).raise_for_status()
-        moved = club.cleo.profile(club.uid("cleo"))["values"]
+        moved = club.cleo.profile(club.uid("cleo"))["summary"]["account"]
         assert [each["text"] for each in moved] == [each["text"] for each in values]
 
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()

@@ -71,7 +71,7 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
 
     client.http.delete(f"/projects/summer/context/{entry}").raise_for_status()
     paths = f"/rooms/{room['room_id']}", f"/rooms/{room['room_id']}/events"
-    assert client.http.get(f"/recommendations/{advice['id']}").status_code == 404
+    assert client.http.post(f"/recommendations/{advice['id']}/choice", json={"words": "Home"}).status_code == 404
     assert [path for path in paths if "at most" in client.http.get(path).raise_for_status().text] == []
     assert client.http.get("/projects/summer/context").json() == []
 

@@ -215,7 +215,7 @@ async def test_corrected_minutes_replace_the_turns_that_no_other_file_has(harnes
     before = await mia.load_knowledge()
     [(state, removed)] = await mia.review(new)
     assert (state, await mia.review(other)) == ("asked", [])
-    assert removed[0].endswith("(a hard constraint)")
+    assert removed[0].endswith("(a hard limit)")
 
     await mia.answer(new, old, replaces=True)
     after = await mia.load_knowledge()

@@ -38,7 +38,7 @@ _SEARCH_MARGIN = 0.2  # below the best score
 _MAX_COMPARED, _MAX_SENTENCES, _MAX_CHARS = 40, 3, 400
 
 DONT_KNOW = "I don't know: I found nothing about that."
-_USE_THE_PAGE = "For advice, press “Recommend”. To ask a group, vote or change your profile, use the page."
+_USE_THE_PAGE = "For advice, press “Recommend”. To open a room, vote or change your profile, use the page."
 ONLY_SEARCHED = f"Without an LLM I can only search. {_USE_THE_PAGE}"
 ABILITIES = (
     "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "
@@ -46,8 +46,7 @@ ABILITIES = (
 )
 
 _PAGES = (
-    PageLink(label="Ask a group", fragment="#/ask"),
-    PageLink(label="Advice", fragment="#/advice"),
+    PageLink(label="Our projects", fragment="#/projects"),
     PROFILE_LINK,
     PageLink(label="Your inbox", fragment="#/inbox"),
 )

@@ -13,6 +13,7 @@ from actors.matching.job import build_matcher
 from actors.matching.offline import OfflineMatcher
 from actors.profile.citations import cite_value
 from actors.profile.forms import Form
+from actors.profile.value_summary import build_summary
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
@@ -25,6 +26,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
+from parley.profile.value_summary import Summary
 from parley.profile.values import ProfileValue
 from serving.api.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -113,6 +115,14 @@ class Pair(Group):
         assert (VALUE in stored) == any(each.text == VALUE for each in value_summary)
         return [each.text for each in value_summary]
 
+    async def summarise(self) -> Summary:
+        await self.restart()
+        return build_summary(await self.ana.memory.profile(), self.world.clock.now())
+
+    async def confirm(self) -> None:
+        summary = await self.summarise()
+        await self.ana.editor.confirm_summary(summary.id)
+
     async def score_pizza(self) -> float:
         return find_scores(await self.read(await self.decide("Pizza", "Soup"), "ana"), "ana")["Pizza"]
 
@@ -131,7 +141,6 @@ async def test_an_opinion_keeps_its_reason_condition_importance_and_rank(pair: P
     entry = (await pair.ana.memory.profile()).current[-1]
     assert entry.value.describe() == "Agrees: Ship weekly, if tests pass (choice 1) (matters a lot)"
     assert entry.reason == "My last launch flopped"
-    assert await pair.list_values() == ["Ship weekly if tests pass. My last launch flopped."]
     assert "flopped" not in str([fact for fact in pair.world.graph.stored if fact.evidence_id == entry.id])
 
 
@@ -161,12 +170,8 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
     await pair.enter(Preference(subject="soup", score=1), reason="of zqxreason", private=private)
     await pair.say("As for soup, well.", kind=kind, object="soup")
     await pair.decide("Pizza", "Soup")
-    shown = (
-        list_entries(await pair.ana.memory.profile())[-1].reason,
-        await pair.list_values(),
-        pair.model.prompts["Judgements"],
-    )
-    assert ["zqxreason" in str(each) for each in shown] == [is_kept] * 3
+    shown = list_entries(await pair.ana.memory.profile())[-1].reason, pair.model.prompts["Judgements"]
+    assert ["zqxreason" in str(each) for each in shown] == [is_kept] * 2
 
 
 async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
@@ -306,3 +311,70 @@ async def test_an_own_statement_can_be_forgotten_and_restored() -> None:
     for message, count in (("Forget what I said about punctuality.", 0), ("Undo", 1)):
         await world.chat("ana", message)
         assert len((await (await world.twin("ana")).memory.profile()).value_summary) == count
+
+
+async def test_without_an_llms_account_code_words_one_from_open_and_lasting_entries(pair: Pair) -> None:
+    await pair.enter(Preference(subject="therapy", score=1), private=True)
+    await pair.enter(Preference(subject="soup", score=1), scope={"occasion": "lunch"})
+    await pair.enter(Preference(subject="darts", score=1, condition="it rains"))
+    assert [each.text for each in (await pair.summarise()).account] == [
+        "I like pizza and hiking.",
+        "I do not like karaoke.",
+        "I love darts, if it rains.",
+    ]
+
+
+async def test_a_confirmation_lasts_until_something_changes(pair: Pair) -> None:
+    await pair.say("I pay at most 20.", kind="price", amount=20)
+    read = await pair.summarise()
+    assert len(read.unconfirmed) == 4
+    for _ in range(2):
+        await pair.ana.editor.confirm_summary(read.id)
+    await pair.say("I love pizza, really.", kind="like", object="pizza", strength=1)
+    assert (await pair.summarise()).unconfirmed == ()
+
+    await pair.say("I like chess.", kind="like", object="chess")
+    assert (await pair.summarise()).unconfirmed == (await pair.find_entry("ana", "chess"),)
+    with pytest.raises(RequestError, match="since you read this"):
+        await pair.ana.editor.confirm_summary(read.id)
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+async def test_nothing_read_later_ends_a_confirmed_limit(pair: Pair, is_confirmed: bool) -> None:
+    await pair.say("I pay at most 20.", kind="price", amount=20)
+    if is_confirmed:
+        await pair.confirm()
+    await pair.say("I pay at most 50.", kind="price", amount=50)
+    ruled_out = list_ruled_out(await pair.read(await pair.decide("Zoo (€30 each)", "Park (€0 each)"), "ana"))
+    assert ruled_out == ["Zoo (€30 each)"] * is_confirmed
+
+
+async def test_confirming_is_refused_if_it_would_end_a_hard_limit(pair: Pair) -> None:
+    await pair.enter(PriceLimit(amount=20), status="confirmed")
+    await pair.say("I pay at most 50.", kind="price", amount=50)
+    before = await pair.summarise()
+    with pytest.raises(RequestError, match="contradicts “Pays at most 20"):
+        await pair.confirm()
+    assert await pair.summarise() == before and len(before.limits) == 2
+
+
+async def test_confirming_changes_no_audience_and_revives_nothing(pair: Pair) -> None:
+    await pair.say("I am allergic to figs.", kind="allergy", object="figs", private=True)
+    await pair.enter(PriceLimit(amount=20), valid_until=pair.world.clock.now() + timedelta(days=1))
+    pair.world.clock.advance(timedelta(days=2))
+    fields = {"id", "audience", "wording", "private", "confidential", "valid_until"}
+    before = [each.model_dump(include=fields) for each in (await pair.ana.memory.profile()).entries]
+    await pair.confirm()
+    assert [each.model_dump(include=fields) for each in (await pair.ana.memory.profile()).entries] == before
+    assert (await pair.summarise()).unconfirmed == ()
+
+
+async def test_a_confirmed_sentence_outlasts_a_new_version_but_not_its_evidence(pair: Pair) -> None:
+    await pair.ana.editor.refresh_values()
+    await pair.confirm()
+    pair.model.values = [{"text": "I like a walk.", "cites": [3]}]
+    await pair.ana.editor.refresh_values(force=True)
+    account = (await pair.summarise()).account
+    assert [(each.text, each.confirmed) for each in account] == [(VALUE, True), ("I like a walk.", False)]
+    await pair.ana.editor.correct(await pair.find_entry("ana", "pizza"), "not_me", "c")
+    assert await pair.list_values() == []

@@ -107,7 +107,11 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
         ("Can I do Monday, Tuesday or Friday?", False),
     ],
 )
+<<<<<<< HEAD
 async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
+=======
+async def test_offline_a_limit_before_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
+>>>>>>> cbf94532 (Let a person confirm or correct one summary of their limits and themselves)
     world = TwinWorld({"ana": "Ana"})
     [answer] = await world.chat("ana", question)
     profile = await (await world.twin("ana")).memory.profile()
