@@ -14,30 +14,24 @@ import { setViewerZone } from "./lib/format.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
 import { inboxView, renderBadge } from "./notifications/inbox.js";
-import { privacyView } from "./privacy/privacy.js";
-import { roomSharingView, sharingView } from "./privacy/sharing.js";
+import { roomSharingView, sharingView } from "./privacy/choice.js";
 import { projectView } from "./projects/project.js";
 import { projectListView } from "./projects/projects.js";
 import { roomView } from "./room/room.js";
 import { watchMode } from "./settings/mode.js";
 import { settingsView } from "./settings/settings.js";
-import { adviceView } from "./twin/advice.js";
 import { profileView } from "./twin/profile.js";
 import { chatView } from "./twin/chat.js";
 import { completeGoogleConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
-import { sourcesView } from "./twin/sources.js";
 
 /** Views by the first segment of the fragment. `under` is the navigation item to highlight. */
 const VIEWS = new Map([
-  ["chat", { draw: chatView, under: "chat", tab: "Chat" }],
-  ["profile", { draw: profileView, under: "chat", tab: "Profile" }],
-  ["advice", { draw: adviceView, under: "chat", tab: "Advice" }],
-  ["sources", { draw: sourcesView, under: "chat", tab: "Sources" }],
-  ["privacy", { draw: privacyView, under: "chat", tab: "Privacy" }],
+  ["profile", { draw: profileView, under: "profile", tab: "Profile" }],
+  ["chat", { draw: chatView, under: "profile", tab: "Chat" }],
   ["room-sharing", { draw: roomSharingView }],
   ["sharing", { draw: sharingView }],
-  ["limits", { draw: firstRunView, under: "chat" }],
+  ["limits", { draw: firstRunView, under: "profile" }],
   [
     "projects",
     { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
@@ -64,7 +58,7 @@ const link = (name, label, current) => h("a", { href: `#/${name}`, "aria-current
 
 /** @param {Session} me @param {string} current @param {HTMLSpanElement} badge */
 const renderMasthead = (me, current, badge) => [
-  link("chat", "My twin", current),
+  link("profile", "My twin", current),
   link("projects", "Our projects", current),
   link("inbox", ["Inbox", badge], current),
   link(
@@ -91,7 +85,7 @@ async function renderView(signal) {
   setViewerZone(me.timezone);
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
-  const home = me.invitations?.length || me.auth.has_session ? "projects" : "chat";
+  const home = me.invitations?.length || me.auth.has_session ? "projects" : "profile";
   const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   watchMode(me, name, signal);

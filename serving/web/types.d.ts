@@ -40,7 +40,7 @@ declare global {
     log: HTMLElement;
   }
 
-  type RunTool = (label: string, name: string, values?: Api.ToolIn["arguments"]) => void;
+  type RunTool = (label: string, name?: string, values?: Api.ToolIn["arguments"]) => void;
 
   /** A submitted form's texts. The markup, not the type checker, limits a select to the values that `Text` allows. */
   interface Fields extends Iterable<[string, string]> {

@@ -34,7 +34,7 @@ export const nameField = (hint) =>
  * A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`.
  * @param {(name: string) => Promise<unknown>} create @param {string} next
  */
-export function renderRegistration(create, next = "#/limits") {
+export function renderRegistration(create, next = "#/profile") {
   /** @param {Fields} data */
   const start = async (data) => {
     await create(data.get("name").trim());

@@ -1,8 +1,10 @@
 // The welcome view: an introduction, and sign-in or registration.
 
+import { get } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, button, personBadge } from "../lib/widgets.js";
 import { withSearch } from "../lib/people.js";
+import { renderLlmStep } from "../settings/mode.js";
 import { actAs, createPerson, signOut } from "./session.js";
 import { renderRegistration, renderSignInOptions } from "./sign-in.js";
 
@@ -16,13 +18,14 @@ const STEPS = [
     "Each twin learns from its person’s votes, notes and calendar, and shows the source of everything it knows.",
   ],
   [
-    "Get a decision you can check",
+    "Get a result you can check",
     "See which option won, and why. Once the vote has closed, it changes only if somebody reopens it.",
   ],
 ];
 
 /** @param {Session} me */
-export function welcomeView(me) {
+export async function welcomeView(me) {
+  const llmStep = renderLlmStep(me, await get("/server"));
   return [
     h(
       ".columns.welcome",
@@ -31,10 +34,10 @@ export function welcomeView(me) {
         h("h1", "Decide together, ", h("em", "without the forty messages.")),
         h(
           "p.lead",
-          "Your twin learns what you like and when you are free, and speaks for you when your group has something to settle.",
+          "Your twin learns what you like and when you are free, and speaks for you when there is something to settle.",
         ),
       ),
-      h(".card.stack", renderFirstStep(me)),
+      h(".stack", llmStep, h(".card.stack", renderFirstStep(me, llmStep ? "Or start without one" : "Start here"))),
     ),
     h(
       "ol.grid.steps",
@@ -43,15 +46,15 @@ export function welcomeView(me) {
   ];
 }
 
-/** @param {Session} me */
-function renderFirstStep(me) {
+/** @param {Session} me @param {string} title */
+function renderFirstStep(me, title) {
   const next = location.hash.length > "#/".length ? location.hash : undefined; // a link to a project or room comes first
   const invitationHint =
     me.auth.issuer === "local" && h("p", "New here? Ask your organiser for the link under “Invite people”.");
   if (me.signedOut) return [h("h2", "Sign in"), invitationHint, renderSignInOptions(me)];
   if (me.owner || me.person)
     return [
-      h("h2", "Start here"),
+      h("h2", title),
       renderRegistration((name) => createPerson(me, name), next),
       me.people?.length > 0 && renderPersonSwitcher("Or continue as", me.people),
     ];

@@ -123,6 +123,16 @@ export function createFoldedCard(summary, ...children) {
 }
 
 /**
+ * Show the first items, and the rest on request. With an `id`, the rest stays open through a redraw.
+ * @param {Child[]} items @param {number} visible @param {string} [id] @param {string} wrapper
+ */
+export function fold(items, visible, id, wrapper = ".stack") {
+  const rest = items.slice(visible);
+  const more = rest.length > 0 && h("details", { id }, h("summary", `${rest.length} more`), h(wrapper, rest));
+  return [h(wrapper, items.slice(0, visible)), more];
+}
+
+/**
  * Open a modal dialog. Escape, the cross and leaving the view close it.
  * @param {string} title @param {Child[]} children
  */

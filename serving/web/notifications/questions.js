@@ -28,7 +28,7 @@ export function renderQuestion(question, onAnswered, room) {
     toast(answer.ratings ? "Your ratings are in." : "Answer submitted.");
     return onAnswered();
   };
-  const href = question.room ? path`#/rooms/${question.room}` : kind === "unread" ? "#/profile" : "#/sources";
+  const href = question.room ? path`#/rooms/${question.room}` : kind === "unread" ? "#/profile" : "#/profile/sources";
   const element = h(
     ".card.stack.question",
     { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },

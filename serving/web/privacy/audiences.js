@@ -2,7 +2,7 @@
 
 import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { select, toast } from "../lib/widgets.js";
+import { fold, select, toast } from "../lib/widgets.js";
 
 export const AUDIENCES = [
   ["group", "The group"],
@@ -15,13 +15,15 @@ export const AUDIENCES = [
  * @param {Session} me @param {Api.Source} wording @param {string} audience @param {Action} reload
  */
 export function renderWording(me, { id, text }, audience, reload) {
+  let stored = audience;
   const onchange = async () => {
     const change = /** @type {Api.CorrectionIn["change"]} */ (choice.value);
     choice.disabled = true;
     try {
       await patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change } });
+      stored = change;
     } catch (error) {
-      choice.value = audience;
+      choice.value = stored;
       throw error;
     } finally {
       choice.disabled = false;
@@ -30,7 +32,6 @@ export function renderWording(me, { id, text }, audience, reload) {
     toast("Saved.");
   };
   const choice = select("", AUDIENCES, {
-    id: `audience-${id}`,
     chosen: audience,
     "aria-label": `Who may hear “${text}”`,
     onchange,
@@ -38,19 +39,38 @@ export function renderWording(me, { id, text }, audience, reload) {
   return h(".spread.audience", h("span", text), choice);
 }
 
-/** @param {Session} me @param {Api.DisclosureOut} disclosure @param {Action} reload */
-export const renderAudiences = (me, { group, mediator, kept }, reload) => [
-  h("h3", "The group may hear"),
-  h("small", group.length ? "A change here holds in all your projects." : "Nothing yet."),
-  group.map((each) => renderWording(me, each, "group", reload)),
-  h("h3", "The mediator may hear, in confidence"),
-  h("small", mediator.length ? "The mediator is the AI that drafts a decision. It is not told why." : "Nothing yet."),
-  mediator.map((each) => renderWording(me, each, "mediator", reload)),
-  kept.length > 0 &&
+/**
+ * What each audience may hear. Given a number of `visible` wordings, all others are folded.
+ * @param {Session} me @param {Partial<Api.DisclosureOut>} disclosure @param {Action} reload
+ */
+export function renderAudiences(me, { group, mediator, kept = [] }, reload, visible = Infinity) {
+  /** @param {Api.Source[]} wordings @param {string} audience */
+  const render = (wordings, audience) => wordings.map((each) => renderWording(me, each, audience, reload));
+  return [
     h(
-      "details",
-      { id: "kept" },
-      h("summary", `Only your twin knows (${kept.length})`),
-      kept.map((each) => renderWording(me, each, "self", reload)),
+      "small",
+      group.length
+        ? "A change holds in all your projects."
+        : "Nothing yet. Your entries still count in your twin’s sealed ballots.",
     ),
-];
+    fold(render(group, "group"), visible, "more-heard"),
+    mediator.length > 0 &&
+      h(
+        "details",
+        { id: "mediator", open: visible === Infinity },
+        h("summary", `Only the mediator may hear (${mediator.length})`),
+        h(
+          ".stack",
+          h("small", "The mediator is the AI that drafts a result. It is not told why."),
+          render(mediator, "mediator"),
+        ),
+      ),
+    kept.length > 0 &&
+      h(
+        "details",
+        { id: "kept" },
+        h("summary", `Only your twin knows (${kept.length})`),
+        h(".stack", render(kept, "self")),
+      ),
+  ];
+}

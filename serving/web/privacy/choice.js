@@ -1,11 +1,11 @@
 // The one choice on joining a project: how the twin represents its person there.
 
 import { get, patch, path } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
-import { actions, checkbox, form, submitButton, tag, toast } from "../lib/widgets.js";
+import { fill, h, redraw } from "../lib/dom.js";
+import { actions, checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 import { renderAudiences } from "./audiences.js";
 
-const QUESTION = "How should your twin represent you?";
+const QUESTION = "How should your twin speak for you?";
 const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
@@ -14,7 +14,7 @@ const MODES = {
   ],
   show_me_first: [
     "Show me first",
-    "Only the mediator reads your position, in confidence, until you send it. Your twin does not reply.",
+    "Until you send your position, only the mediator reads it: the AI that drafts a result. Your twin does not reply.",
   ],
   only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes count in its sealed ballot."],
 };
@@ -23,13 +23,13 @@ const MODES = {
  * The form. The mode is saved only when it is submitted.
  * @param {Session} me @param {string} project @param {string} label @param {Action} [onSaved]
  */
-export async function renderChoice(me, project, label, onSaved) {
+async function renderChoice(me, project, label, onSaved) {
   const address = { uid: me.uid, id: project };
   const [status, list] = [h("small"), h(".stack.spoken")];
   const reload = async () => {
     const disclosure = await get("/people/{uid}/projects/{id}/disclosure", address);
     status.textContent = disclosure.has_chosen ? "" : `Until you choose, “${MODES[disclosure.mode][0]}” holds.`;
-    redraw(list, disclosure, () => renderAudiences(me, disclosure, reload));
+    redraw(list, disclosure, () => [h("h3", "What the group may hear"), renderAudiences(me, disclosure, reload)]);
     return disclosure;
   };
   const { mode, has_chosen } = await reload();
@@ -53,6 +53,46 @@ export async function renderChoice(me, project, label, onSaved) {
   };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
   return form(save, status, modes, list, submitButton(label));
+}
+
+/** The step after joining a project. @param {ViewContext} context */
+export async function sharingView(context) {
+  const { id, title } = await get("/projects/{id}", { id: context.id });
+  return renderStep(context, id, `Your twin in ${title}`, path`#/projects/${id}`);
+}
+
+/** The same step from a room, such as after a guest's vote. @param {ViewContext} context */
+export async function roomSharingView(context) {
+  const { config } = await get("/rooms/{id}", { id: context.id });
+  return renderStep(context, config.proposal.project, "Your twin in this project", path`#/rooms/${context.id}`);
+}
+
+/** @param {ViewContext} context @param {string} project @param {string} title @param {string} next */
+async function renderStep({ me, signal }, project, title, next) {
+  return h(
+    ".first-run",
+    h("h1", title),
+    h("p.lead", "You can change this at any time under “My twin”, or ", h("a", { href: next }, "decide later"), "."),
+    h(".card", await renderChoice(me, project, "Continue", () => signal.aborted || location.replace(next))),
+  );
+}
+
+/**
+ * A line with the mode in one project, which fills itself.
+ * @param {Session} me @param {{ id: string, title: string }} project @param {Action} reload
+ */
+export function renderMode(me, { id, title }, reload) {
+  const label = h("b");
+  const load = async () => {
+    const { mode } = await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id });
+    fill(label, MODES[mode][0]);
+  };
+  const change = async () => {
+    const dialog = openDialog(`Your twin in ${title}`, await renderChoice(me, id, "Save", () => dialog.close()));
+    dialog.addEventListener("close", () => Promise.all([load(), reload()]));
+  };
+  load();
+  return h("li", { "aria-label": title }, h("p", `${title}: `, label), quietButton("Change", change));
 }
 
 /**

@@ -22,8 +22,9 @@ export function renderNotices(me, room) {
       h("h3", TITLES[kind]),
       text.split("\n").map((line) => h("p", line)),
       actions(
-        kind === "conflict" && h("a", { href: "#/profile" }, "Your profile"),
-        !room && h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
+        room
+          ? h("a", { href: "#/profile" }, "Your limits")
+          : h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
         h("small", "Only you see this."),
       ),
     );

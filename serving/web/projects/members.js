@@ -37,7 +37,7 @@ export function renderMembers(me, project, load) {
       h("small", "Guests take part only in the questions whose link they followed."),
       isOwner && button("Make all guests members", () => promoteGuests(project, load)),
     ],
-    h("a", { href: path`#/privacy/${id}` }, "What my twin may share here"),
+    h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),
     h(
       ".actions.corrections",
       isOwner && [

@@ -15,6 +15,26 @@ function describeTrouble({ llm, llm_budget }) {
   return llm?.status === "limited" ? "The LLM is busy, so results take longer" : null;
 }
 
+/** @param {Session} me */
+export const canConnectLlm = (me) => Boolean(me.owner || (me.operator && me.person));
+
+/**
+ * The operator's first step. There is none for anybody else, or once an LLM is connected.
+ * @param {Session} me @param {Api.ServerOut} server
+ */
+export const renderLlmStep = (me, { model }) =>
+  canConnectLlm(me) &&
+  !model &&
+  h(
+    ".card.notice.stack",
+    h("h2", "First, connect an LLM"),
+    h(
+      "p",
+      "With one, twins understand free text and debate for their people. Without one, Parley is a poll with forms, calendars and search.",
+    ),
+    h(".actions", h("a.button.primary", { href: "#/settings" }, "Connect an LLM")),
+  );
+
 let isAlwaysShown = false;
 
 export async function refreshMode() {

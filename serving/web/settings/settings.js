@@ -5,7 +5,7 @@ import { fill, h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, field, form, input, openFormDialog, select, submitButton, tag } from "../lib/widgets.js";
 import { renderAccounts } from "./accounts.js";
-import { refreshMode } from "./mode.js";
+import { canConnectLlm, refreshMode } from "./mode.js";
 import { renderRereading } from "./rereading.js";
 
 const ANY_URL = "Any OpenAI-compatible URL";
@@ -31,7 +31,7 @@ export async function settingsView({ me, signal }) {
     h(".stack", { "aria-live": "polite" }),
     h("div"),
   ];
-  const canEdit = me.owner || (me.operator && me.person);
+  const canEdit = canConnectLlm(me);
   /** @type {AbortController} */
   let controller;
   const load = async () => {
@@ -41,6 +41,7 @@ export async function settingsView({ me, signal }) {
       model
         ? `The connected LLM is ${model}. Its provider receives the messages, imports and profiles that twins work with.`
         : "No LLM is connected. Twins use forms, calendars, search and plain English statements. With an LLM they understand free text.",
+      model && [" ", h("a", { href: "#/profile" }, "Go on to your twin"), "."],
     );
     fill(
       controls,
@@ -77,7 +78,7 @@ function renderControls(llm, onSaved, test) {
       h("p", "This LLM is set in the server’s environment, so it can be changed only there."),
       actions(testButton),
     ];
-  const editor = h(".card", renderForm(llm, onSaved, test));
+  const editor = h(".card", h("h2", "Connect an LLM"), renderForm(llm, onSaved, test));
   if (llm.source !== "stored")
     return [
       llm.source === "unreadable" && h("p.error", "The server’s encryption key has changed. Connect the LLM again."),

@@ -15,31 +15,22 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { formatList } from "../lib/format.js";
-import { renderNotices } from "../privacy/notices.js";
 import { renderQuotes } from "./evidence.js";
-import { renderTools } from "./tools.js";
+import { INTERVIEW, renderTools } from "./tools.js";
 
 /**
- * A question is suggested only if some profile entry can answer it.
- * @type {[string, (entry: Api.ProfileEntryOut) => boolean][]}
+ * The `id` names the session. The session "interview" begins by itself.
+ * @param {ViewContext} context
  */
-const SUGGESTIONS = [
-  ["What do you know about me?", (entry) => entry.value && !entry.private],
-  ["What do I like?", ({ value }) => value?.type === "preference" && value.score > 0],
-  ["Am I free on Saturday?", ({ origin }) => origin === "calendar"],
-];
-
-/** @param {ViewContext} context */
 export async function chatView({ me, id, signal }) {
-  /** @type {[Api.ChatSessionPreview[], Api.TurnOut[], Pick<Api.ProfileOut, "entries">]} */
-  const [sessions, turns, { entries }] = await Promise.all([
+  /** @type {[Api.ChatSessionPreview[], Api.TurnOut[], Api.ServerOut]} */
+  const [sessions, turns, { model }] = await Promise.all([
     get("/twin/{uid}/sessions", { uid: me.uid, limit: 12 }),
     id ? get("/twin/{uid}/sessions/{session_id}", { uid: me.uid, session_id: id }) : [],
-    id ? { entries: [] } : get("/twin/{uid}/profile", { uid: me.uid }),
+    get("/server"),
   ]);
-  const suggestions = SUGGESTIONS.filter(([, answers]) => entries.some((entry) => !entry.superseded && answers(entry)));
   /** @type {RunTool} */
-  const runTool = (label, name, values = {}) => void sendMessage(label, { name, arguments: values });
+  const runTool = (label, name, values = {}) => void sendMessage(label, name && { name, arguments: values });
   /** @type {Conversation["pick"]} */
   const pick = (number) => void sendMessage(String(number));
   const conversation = { me, signal, pick, session: id || randomId(), log: h(".stack", { role: "log" }) };
@@ -65,29 +56,22 @@ export async function chatView({ me, id, signal }) {
     "div",
     { hidden: turns.length > 0 },
     h("h1", `Hello, ${me.name}.`),
+    h("p.lead", "I am your twin. Tell me what you like and what never works for you, or ask me something."),
+  );
+  const isInterview = id === "interview";
+  const hint =
+    isInterview &&
     h(
       "p.lead",
-      "I am your twin. Tell me what you like, ",
-      h("a", { href: "#/limits" }, "mark what never works for you"),
-      ", or ",
-      h("a", { href: "#/sources" }, "give me your notes and calendar"),
-      ". Then ask me about them.",
-    ),
-    actions(suggestions.map(([suggestion]) => button(suggestion, () => sendMessage(suggestion)))),
-  );
+      "Stop whenever you like. Then ",
+      h("a", { href: "#/profile" }, "check what your twin has learned"),
+      ".",
+    );
+  const tools = renderTools(me, Boolean(model), runTool);
+  const element = h(".conversation", greeting, hint, conversation.log, tools, renderComposer(sendMessage));
   if (turns.length) requestAnimationFrame(() => scrollToEnd(conversation));
-  return h(
-    ".columns.chat",
-    h(
-      ".conversation",
-      renderNotices(me),
-      greeting,
-      conversation.log,
-      renderTools(me, runTool),
-      renderComposer(sendMessage),
-    ),
-    h("aside.stack", renderSessions(sessions, id)),
-  );
+  else if (isInterview) runTool(INTERVIEW);
+  return h(".columns.chat", element, h("aside.stack", renderSessions(sessions, id)));
 }
 
 /** @param {string} message */

@@ -180,7 +180,7 @@ export async function completeGoogleConsent() {
   const { uid, name, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
-  history.replaceState(null, "", `${getRedirectUri()}#/sources`);
+  history.replaceState(null, "", `${getRedirectUri()}#/profile/sources`);
   if (!params.has("code"))
     throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
   const consent = { ticket, state, code: params.get("code") };

@@ -2,7 +2,7 @@
 
 import { get } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { button, openDialog } from "../lib/widgets.js";
+import { button, fold, openDialog } from "../lib/widgets.js";
 import { formatDate, joinParts } from "../lib/format.js";
 
 /** @type {Record<string, string>} */
@@ -12,7 +12,7 @@ const ORIGINS = {
   calendar: "Your calendar",
   context: "Shared with a project",
   decision: "The decision log",
-  result: "A room’s decision",
+  result: "A room’s result",
 };
 
 /** @param {Api.Evidence} evidence */
@@ -67,11 +67,8 @@ async function fetchExcerpt(me, { source, span, quote }) {
 export function renderQuotes(me, evidence, visible = 3) {
   const distinct = evidence.filter((each) => each === evidence.find(({ quote }) => quote === each.quote));
   const all = distinct.map((each) => renderQuote(me, each));
-  const summary = visible ? `${all.length - visible} more` : `Evidence (${all.length})`;
-  return [
-    all.slice(0, visible),
-    all.length > visible && h("details", h("summary", summary), h(".stack", all.slice(visible))),
-  ];
+  if (visible) return fold(all, visible);
+  return all.length > 0 && h("details", h("summary", `Evidence (${all.length})`), h(".stack", all));
 }
 
 /**

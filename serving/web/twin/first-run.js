@@ -38,7 +38,7 @@ const DAY_PARTS = {
 export async function firstRunView({ me, id }) {
   const schemas = await loadValueSchemas();
   const diets = listChoices(schemas.diet.properties.name).filter(([name]) => name);
-  const next = id ? path`#/rooms/${id}` : "#/chat";
+  const next = id ? path`#/rooms/${id}` : "#/profile";
   const absences = h(".stack", absence());
   /** @param {Fields} data */
   const save = async (data) => {
@@ -48,7 +48,7 @@ export async function firstRunView({ me, id }) {
       return navigate(next);
     }
     const { conflicts } = await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries } });
-    toast(`Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.`);
+    toast(`Recorded ${pluralise(entries.length, "limit")}.`);
     showConflicts(conflicts, () => navigate(next));
   };
   return h(
@@ -89,7 +89,7 @@ export async function firstRunView({ me, id }) {
         ),
         actions(
           h("button.primary", "Save"),
-          quietButton("Skip", () => navigate(next)),
+          quietButton("Cancel", () => navigate(next)),
         ),
       ),
     ),

@@ -3,10 +3,9 @@
 import { patch, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
-import { actions, button, checkbox, field, form, openDialog, quietButton, select } from "../lib/widgets.js";
+import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
 import { renderWording } from "../privacy/audiences.js";
 import { renderQuote } from "./evidence.js";
-import { renderUnread } from "./unread.js";
 
 /** @param {Session} me @param {Api.UploadReview} review @param {Action} reload */
 export function renderReview(me, review, reload) {
@@ -31,16 +30,19 @@ export function renderReview(me, review, reload) {
   const release = () => post("/uploads/{id}/release", { id: review.upload_id }).then(reload);
   return [
     renderPart("Please answer", questions, 2),
-    renderUnread(me, review.unread, reload),
-    review.notice && h("p", review.notice, " ", h("a", { href: "#/limits" }, "Open the form")),
+    review.unread.length > 0 &&
+      h(
+        "p.asked",
+        "This may state limits that your twin could not read. It asks you about them at the top of this page.",
+      ),
     renderPart("Whose words were read", speakers),
-    renderPart("Hard constraints", learned.filter(({ hard }) => hard).map(renderEntry), 10),
+    renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), 10),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
     renderPart("The group may hear", renderWordings(review.group, "group"), 20),
-    renderPart("The mediator may hear, in confidence", renderWordings(review.mediator, "mediator"), 20),
+    renderPart("Only the mediator may hear", renderWordings(review.mediator, "mediator"), 20),
     renderPart("May the group hear these?", renderWordings(review.releasable, "self"), 20),
     review.releasable.length > 0 &&
-      actions(button("Release these", release), h("small", "No LLM has checked them, so read them first.")),
+      actions(button("Let the group hear these", release), h("small", "No LLM has checked them, so read them first.")),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", versions),
     renderPart("Skipped", renderLines(skipped)),
@@ -51,19 +53,9 @@ export function renderReview(me, review, reload) {
 /** @param {string[]} lines @param {string} tone */
 const renderLines = (lines, tone = "") => lines.map((line) => h("p", { class: tone }, line));
 
-/** @param {string} title @param {Child[]} items @param {number} [visible] */
-const renderPart = (title, items, visible) =>
-  items.length > 0 && h(".part", { role: "group", "aria-label": title }, h("h2.kicker", title), fold(items, visible));
-
-/**
- * Show the first items, and the rest on request.
- * @param {Child[]} items @param {number} visible
- */
-export const fold = (items, visible = 5) => [
-  items.slice(0, visible),
-  items.length > visible &&
-    h("details", h("summary", `${items.length - visible} more`), h(".part", items.slice(visible))),
-];
+/** @param {string} title @param {Child[]} items */
+const renderPart = (title, items, visible = 5) =>
+  items.length > 0 && h(".part", { role: "group", "aria-label": title }, h("h3.kicker", title), fold(items, visible));
 
 /** @param {Session} me @param {Api.SpeakerGroup} group @param {Action} reload */
 function renderSpeakers(me, group, reload) {
@@ -135,7 +127,7 @@ function renderReplacement(me, { newer, earlier, state, description, reason, rem
     renderLines([description, reason]),
     removed.length > 0 && [
       h("small", isReplaced ? "Removed:" : "Replacing it would remove:"),
-      fold(renderLines(removed)),
+      fold(renderLines(removed), 5),
     ],
     actions(
       !isReplaced && button("Replace it", () => answer(true)),

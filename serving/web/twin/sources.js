@@ -1,4 +1,4 @@
-// The sources view: uploads and connectors, with their progress.
+// The sources of a twin: uploads and connectors, with their progress.
 
 import { del, get, poll, put, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
@@ -7,6 +7,7 @@ import {
   button,
   checkbox,
   field,
+  fold,
   input,
   openFormDialog,
   quietButton,
@@ -19,7 +20,7 @@ import {
 import { capitalise, formatDate, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { describeCost, renderRereading, renderUsage } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
-import { fold, renderReview } from "./import-review.js";
+import { renderReview } from "./import-review.js";
 
 /** @type {Record<string, TagStyle>} */
 const STATES = {
@@ -29,68 +30,93 @@ const STATES = {
   failed: ["not read", "bad"],
 };
 const STAGES = { journal: "Storing", extraction: "Reading", embedding: "Indexing" };
+const WITHOUT_LLM =
+  "Without an LLM it reads only calendars and plain statements, such as “I am allergic to peanuts”, and searches the rest. Enter your limits in the form.";
 const PAGE_SIZE = 10;
 const MAX_SEPARATE_FILES = 5;
 const MAX_BATCH_FILES = 200;
 const MAX_BATCH_BYTES = 100 * 1024 * 1024;
 
-/** @param {ViewContext} context */
-export async function sourcesView({ me, id, signal }) {
-  const offset = Number(id) || 0;
-  const [files, connected] = [h(".stack"), h("ul.rows")];
+/**
+ * Return the folded `element`, and `refresh()`. Reviews are loaded only while it is open.
+ * @param {Session} me @param {boolean} open @param {Action} onChange Runs when the twin may know more or less.
+ * @param {AbortSignal} signal
+ */
+export async function createSources(me, open, onChange, signal) {
+  const [status, files, connected] = [h("span"), h(".stack"), h("ul.rows")];
+  const element = h("details.card", { open, ontoggle: () => refresh() }, h("summary", h("h2", "Sources"), " ", status));
   /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
-  let reviewed = "";
-  const reload = () => {
+  let [limit, busy, reviewed] = [PAGE_SIZE, false, ""];
+  /** @type {string} */
+  let imported;
+  const refresh = () => {
     reviewed = "";
     return load();
   };
-  let busy = false;
+  const reload = () => Promise.all([refresh(), onChange()]);
+  const showOlder = () => {
+    limit += PAGE_SIZE;
+    return load();
+  };
   const load = async () => {
-    const { uploads, connections } = await get("/people/{uid}/ingestion", { uid: me.uid, limit: PAGE_SIZE, offset });
-    busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
-    redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, load)));
-    const ids = uploads.map(({ upload_id }) => upload_id);
-    for (const status of uploads) {
-      if (!rows.has(status.upload_id)) rows.set(status.upload_id, createUploadRow(me, status, reload));
-      rows.get(status.upload_id).showStatus(status);
+    const { uploads, connections, connectors } = await get("/people/{uid}/ingestion", { uid: me.uid, limit });
+    const state = describeState(uploads, connections);
+    redraw(status, state, () => state && tag(state, "fair"));
+    redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, reload)));
+    for (const upload of uploads) {
+      if (!rows.has(upload.upload_id)) rows.set(upload.upload_id, createUploadRow(me, upload, reload));
+      rows.get(upload.upload_id).showStatus(upload);
     }
+    const ids = uploads.map(({ upload_id }) => upload_id);
     redraw(files, ids, () => [
       h(
         "ul.rows",
         ids.map((id) => rows.get(id).element),
       ),
-      uploads.length === PAGE_SIZE && h("a", { href: `#/sources/${offset + PAGE_SIZE}` }, "Older files"),
+      ids.length === limit && actions(button("Older files", showOlder)),
     ]);
-    // One import can change the review of another.
     const finished = uploads.filter(({ done }) => done).map(({ upload_id }) => upload_id);
-    if (reviewed === finished.join()) return;
-    const results = await Promise.allSettled(finished.map((id) => rows.get(id).loadReview()));
-    if (results.every(({ status }) => status === "fulfilled")) reviewed = finished.join();
+    if (imported !== undefined && imported !== finished.join()) await onChange();
+    imported = finished.join();
+    if (element.open && reviewed !== imported) {
+      // One import can change the review of another.
+      const results = await Promise.allSettled(finished.map((id) => rows.get(id).loadReview()));
+      if (results.every(({ status }) => status === "fulfilled")) reviewed = finished.join();
+    }
+    return connectors;
   };
-  const [projects, { connectors }, rereading] = await Promise.all([
+  const [{ model }, projects, rereading, connectors] = await Promise.all([
+    get("/server"),
     get("/people/{uid}/projects", { uid: me.uid }),
-    get("/people/{uid}/ingestion", { uid: me.uid, limit: 0 }),
     renderRereading(me, signal),
     load(),
   ]);
   poll(load, () => (busy ? 1 : 10), signal);
-  return [
-    h("h1", "What your twin reads"),
+  element.append(
     h(
-      "p.lead",
-      "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project. Each import shows what the group may hear of it.",
+      ".stack",
+      h("small", "Your twin learns only from what you wrote yourself. Nobody else sees a file unless you share it."),
+      !model && h("small", WITHOUT_LLM),
+      rereading,
+      renderDropZone(me, projects, load),
+      h("details", h("summary", "Connect a calendar, website or account"), renderConnectors(me, connectors, load)),
+      connected,
+      files,
     ),
-    h(
-      ".columns",
-      h(".stack", rereading, renderDropZone(me, projects, load), files),
-      h(
-        "aside.stack",
-        h(".card.stack", h("h2.kicker", "Connect a source"), renderConnectors(me, connectors, load)),
-        connected,
-      ),
-    ),
-  ];
+  );
+  return { element, refresh };
+}
+
+/**
+ * What must be visible while the sources are folded.
+ * @param {Api.UploadStatus[]} uploads @param {Api.ConnectionOut[]} connections
+ */
+function describeState(uploads, connections) {
+  const files = uploads.flatMap((upload) => upload.files);
+  if (uploads.some(({ done }) => !done)) return "still reading";
+  if (files.some(({ needs_answer }) => needs_answer)) return "needs an answer";
+  return connections.some(({ reason }) => reason) && "has a problem";
 }
 
 /** @param {Session} me @param {Api.ProjectSummary[]} projects @param {Action} reload */

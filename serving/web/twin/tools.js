@@ -1,61 +1,40 @@
 // Buttons that call the twin's tools directly. They need no LLM.
 
 import { get } from "../lib/api.js";
-import { h, navigate } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { splitItems } from "../lib/format.js";
-import { actions, button, field, input, openDialog, openFormDialog, select, submitButton } from "../lib/widgets.js";
+import { button, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { isActive } from "../room/status.js";
 
+export const INTERVIEW = "Interview me";
+
 /**
- * `run(label, name, arguments)` sends a tool call as a chat message, and does not wait for the answer.
- * @param {Session} me @param {RunTool} run
+ * `run(label, name, arguments)` sends a message, as a tool call if it has a `name`, and does not wait for the answer.
+ * @param {Session} me @param {boolean} hasLlm @param {RunTool} run
  */
-export function renderTools(me, run) {
+export function renderTools(me, hasLlm, run) {
   return h(
     ".actions.tools",
     { role: "group", "aria-label": "Things your twin can do" },
+    hasLlm && button(INTERVIEW, () => run(INTERVIEW)),
+    button("What do you know about me?", () => run("What do you know about me?")),
     button("What is waiting?", () => run("What is waiting for me?", "list_waiting")),
-    button("Explain a decision", () => explainDecision(me, run)),
-    button("Ask a group", () => navigate("#/ask")),
-    button("Vote", () => navigate("#/inbox")),
+    button("Explain a result", () => explainResult(me, run)),
     button("Recommend", () => recommend(me, run)),
     button("Check my calendar", () => checkCalendar(run)),
     button("Search", () => search(run)),
-    button("Change or forget", () => navigate("#/profile")),
   );
 }
 
-/** The fields of a request for advice. @param {Session} me */
-export async function renderAdviceFields(me) {
-  const projects = await get("/people/{uid}/projects", { uid: me.uid });
-  const choices = [["", "None"], ...projects.map(({ id, title }) => [id, title])];
-  const question = input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" });
-  return [
-    field("What are you choosing?", question),
-    field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave it empty to get proposals."),
-    projects.length > 0 && field("Project", select("project", choices), "Its notes, decisions and budget apply."),
-    submitButton("Ask for advice"),
-  ];
-}
-
 /** @param {Session} me @param {RunTool} run */
-async function explainDecision(me, run) {
-  const title = "Explain a decision";
+async function explainResult(me, run) {
   const rooms = (await get("/rooms", { person: me.uid, limit: 20 })).filter(isActive);
-  if (!rooms.length) {
-    const leave = button("Go to my projects", () => navigate("#/projects"));
-    return openDialog(title, h("p", "You are not part of a decision yet."), actions(leave));
-  }
+  if (!rooms.length) return toast("You are not in a room yet.");
+  const choices = rooms.map(({ room_id, question }) => [room_id, question]);
   openFormDialog(
-    title,
+    "Explain a result",
     (data) => run("What was decided, and how did you vote?", "explain_decision", { room: data.get("room") }),
-    field(
-      "Decision",
-      select(
-        "room",
-        rooms.map(({ room_id, question }) => [room_id, question]),
-      ),
-    ),
+    field("Room", select("room", choices)),
     submitButton("Explain"),
   );
 }
@@ -69,7 +48,17 @@ async function recommend(me, run) {
       options: splitItems(data.get("options")),
       project: data.get("project") || null,
     });
-  openFormDialog("Recommend", ask, await renderAdviceFields(me));
+  const projects = await get("/people/{uid}/projects", { uid: me.uid });
+  const choices = [["", "None"], ...projects.map(({ id, title }) => [id, title])];
+  const question = input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" });
+  openFormDialog(
+    "Recommend",
+    ask,
+    field("What are you choosing?", question),
+    field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave it empty to get proposals."),
+    projects.length > 0 && field("Project", select("project", choices), "Its notes, results and budget apply."),
+    submitButton("Ask for advice"),
+  );
 }
 
 /** @param {RunTool} run */

@@ -52,9 +52,9 @@ class Tab:
         self.page.get_by_role("radiogroup", name=option).get_by_role("radio", name=answer, exact=True).check()
 
     def change_entry(self, words: str, action: str) -> None:
-        """Choose an action from a profile entry's menu."""
-        self.entry(words).get_by_text("Change", exact=True).click()
-        self.press(action, self.entry(words))
+        """Choose a correction for the line with these words."""
+        self.press("Change", self.entry(words))
+        self.press(action, self.page.get_by_role("dialog"))
 
     def press(self, name: str, within: Locator | None = None) -> None:
         """Press a button with the keyboard, once its view has loaded and no dialog covers it."""

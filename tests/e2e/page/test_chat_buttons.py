@@ -1,4 +1,4 @@
-"""Every suggestion and button of the chat, offline, in a real browser."""
+"""Every button of the chat, offline, in a real browser."""
 
 from playwright.sync_api import expect
 
@@ -46,13 +46,8 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
             tab.press(name)
         expect(page.locator(".answer:last-child:not([aria-busy]) .answer-text")).to_contain_text(gives)
 
-    for suggestion, text in {
-        "What do you know about me?": "walnut",
-        "What do I like?": "Thai",
-        "Am I free on Saturday?": "Yes",
-    }.items():
-        page.goto(f"{server.url}/#/chat")
-        use(suggestion, gives=text)
+    page.goto(f"{server.url}/#/chat")
+    use("What do you know about me?", gives="walnut")
     use("What is waiting?", gives="Nothing is waiting")
     use("Search", "Find", fields={"Search for": "sister Clare"}, gives="Bristol")
     use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")
@@ -69,24 +64,19 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     page.locator(".pick-list").get_by_role("button", name="walnut").click()
     tab.expect_text("I'll keep this private: Allergic to walnut")
     expect(page.locator(".pick-list:visible")).to_have_count(0)
-    page.get_by_role("link", name="Rate or choose").last.click()
-    tab.item("origami").get_by_label("Your rating").select_option("5")
-    tab.check_layout("advice-unknown")
-    tab.press("Send my ratings")
-    tab.expect_text("has learned from")
-    tab.follow("My twin")
-    tab.press("Ask a group")
+    tab.follow("Our projects")
     tab.follow("page-tools")
     tab.type("What shall we decide?", "Thai curry or walnut salad?")
     tab.press("Continue")
     tab.press("Ask the group")
     tab.expect_text("Not possible for somebody: walnut salad")
     tab.follow("My twin")
-    use("Explain a decision", "Explain", gives="ruled out")
+    tab.follow("Chat")
+    use("Explain a result", "Explain", gives="ruled out")
     tab.check_layout("chat-tools", 2400)
 
-    page.goto(f"{server.url}/#/advice")
+    tab.press("Recommend")
     tab.type("What are you choosing?", "Dinner on Friday")
     page.get_by_role("combobox", name="Project").select_option("page-tools")
     tab.press("Ask for advice")
-    expect(page.get_by_role("heading", name="Thai")).to_be_visible()
+    expect(page.locator(".answer:last-child .pick-list").get_by_role("button", name="Thai")).to_be_visible()

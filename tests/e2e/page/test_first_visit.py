@@ -14,7 +14,7 @@ def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, cl
     tab.type("What is your name?", "Zoë Page")
     tab.check_layout("welcome")
     tab.press("Get started")
-    tab.press("Skip")
+    tab.follow("Chat")
     tab.expect_text("Offline mode")
     tab.send_message("I love rhubarb.")
     tab.page.reload()

@@ -71,7 +71,6 @@ def test_full_journey_from_sign_in_to_erasure_and_import(deployment: Deployment,
     deployment.sign_in(tab, "ana")
     tab.type("What is your name?", "Ana")
     tab.press("Get started")
-    tab.press("Skip")
     upload_files(tab)
     ask_and_open_evidence(tab)
     create_project(deployment, tab)
@@ -81,7 +80,7 @@ def test_full_journey_from_sign_in_to_erasure_and_import(deployment: Deployment,
 
 
 def upload_files(tab: Tab) -> None:
-    tab.follow("give me your notes")
+    tab.press("Give it a file")
     files = [STORY.resolve_file(name) for name in STORY.people[0].files]
     tab.page.get_by_label("Choose files").set_input_files(files)
     for file in files:
@@ -177,14 +176,14 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
 
 def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.follow("My twin")
-    tab.follow("Profile")
-    expect(tab.entry("grilled halloumi").get_by_role("button", name="Erase")).to_have_count(0)
-    tab.entry("grilled halloumi").get_by_role("combobox").select_option(label="Only my twin")
+    tab.unfold("Entries")
+    tab.press("Change", tab.entry("Likes grilled halloumi"))
+    tab.page.get_by_role("dialog").get_by_role("combobox").select_option(label="Only my twin")
     tab.expect_text("Saved.")
-    expect(tab.entry("grilled halloumi").get_by_role("combobox")).to_have_value("self")
+    tab.press("Close")
     tab.check_layout("profile")
-    tab.type("Search profile", "sardines")
-    tab.change_entry("grilled sardines", "Not me")
+    tab.type("Search entries", "sardines")
+    tab.change_entry("Loves grilled sardines", "Not me")
     expect(tab.entry("grilled sardines")).to_have_count(0)
     assert "sardines" not in deployment.make_client("ana").ask("ana", STORY.people[0].ask)["answer"]
 
@@ -217,6 +216,7 @@ def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.page.get_by_label("Zip file").set_input_files(export)
     tab.press("Import")
     tab.follow("My twin")
+    tab.follow("Chat")
     tab.follow(STORY.people[0].ask)
     tab.expect_text("I like grilled halloumi.")
 
@@ -273,28 +273,30 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
 
 def test_ratings_and_choices_teach_the_twin(deployment: Deployment, tab: Tab) -> None:
     gus = deployment.register("gus", "I love pizza.")
-    deployment.sign_in(tab, "gus")
+    deployment.sign_in(tab, "gus", "chat")
     tab.press("Not quite", tab.send_message("Do you like pizza?"))
     tab.page.get_by_label("What it says").select_option(label="Mostly right")
     tab.page.get_by_label("How it sounds").select_option(label="Hardly like me")
     tab.press("Rate")
-    tab.follow("Advice")
+    tab.press("Recommend")
     tab.type("What are you choosing?", "Dinner on Friday")
     tab.type("Options", "Sushi\nPizza")
     tab.press("Ask for advice")
-    expect(tab.page.get_by_role("heading", level=3)).to_have_text(["Pizza", "Sushi"])
+    expect(tab.page.locator(".pick-list button")).to_have_text(["1. Pizza", "2. Sushi"])
     tab.check_layout("advice")
-    tab.press("I chose this", tab.item("Sushi"))
-    tab.expect_text("Your twin predicted something else")
+    tab.press("2. Sushi")
+    tab.expect_text("You chose “Sushi”")
     tab.follow("Profile")
-    tab.expect_text("Not known until you have made 5 decisions")
+    tab.unfold("How well it knows you")
+    tab.expect_text("Not known until you have voted or chosen 5 times")
     assert gus.profile("gus")["faithfulness"]["decisions"] >= 1
     assert gus.profile("gus")["faithfulness"]["ratings"] == {"count": 1, "content": 4, "voice": 2}
 
 
 def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab: Tab) -> None:
     cal = deployment.register("cal")
-    deployment.sign_in(tab, "cal", "sources")
+    deployment.sign_in(tab, "cal", "profile/sources")
+    tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("CalDAV")
     for name, value in {"name": "Home", "url": "https://10.0.0.1/", "username": "cal", "password": "hidden"}.items():
         tab.page.get_by_role("dialog").locator(f"[name={name}]").fill(value)
@@ -309,7 +311,8 @@ def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab:
 def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: Tab) -> None:
     hana = deployment.register("hana", "I love figs.", "I love tea.")
     hana.upload("hana", {"notes.md": "I love plums."})
-    deployment.sign_in(tab, "hana", "sources")
+    deployment.sign_in(tab, "hana", "profile/sources")
+    tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("Website")
     tab.type("Address", deployment.website)
     tab.press("Connect")
@@ -318,15 +321,14 @@ def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: 
     tab.press("Disconnect")
     tab.page.get_by_label("Also erase").check()
     tab.press("Disconnect", tab.page.get_by_role("dialog"))
-    for view, item in (("Sources", "notes.md"), ("Profile", "Loves figs")):
-        tab.follow(view)
-        if view == "Profile":
-            tab.change_entry(item, "Erase")
-            tab.press("Erase permanently")
-        else:
-            tab.press("Undo import", tab.item(item))
-            tab.press("Undo and erase")
-        expect(tab.page.get_by_role("dialog")).to_have_count(0)
+    expect(tab.page.get_by_role("dialog")).to_have_count(0)
+    tab.press("Undo import", tab.item("notes.md"))
+    tab.press("Undo and erase")
+    expect(tab.page.get_by_role("dialog")).to_have_count(0)
+    tab.unfold("Entries")
+    tab.change_entry("Loves figs", "Erase")
+    tab.press("Erase permanently")
+    expect(tab.entry("Loves figs")).to_have_count(0)
     assert hana.list_preferences("hana") == ["like tea"]
 
 
@@ -338,12 +340,12 @@ def test_token_link_and_forged_callback_do_not_sign_in(deployment: Deployment, t
     tab.expect_text("Continue only if it was created for you")
     assert (tab.page.url, tab.page.evaluate("sessionStorage.length")) == (f"{deployment.url}/#/", 0)
     tab.press("Sign in")
-    tab.expect_text("Hello, Ivo.")
+    expect(tab.page.get_by_role("link", name="Account of Ivo")).to_be_visible()
 
 
 def test_interrupted_answer_is_retried_without_duplicating_the_message(deployment: Deployment, tab: Tab) -> None:
     jo = deployment.register("jo")
-    deployment.sign_in(tab, "jo")
+    deployment.sign_in(tab, "jo", "chat")
     tab.type("Message", "I love quinces.")
     cut = 'event: token\ndata: {"text": "No"}\n\n'
     tab.page.route("**/chat", lambda route: route.fulfill(response=route.fetch(), body=cut), times=1)

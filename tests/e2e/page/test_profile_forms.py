@@ -49,13 +49,14 @@ def save_entry(tab: Tab, fields: dict[str, str]) -> None:
 
 def test_the_first_run_form_rules_out_options(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Fern")
+    tab.press("Fill in the form")
     for label in ("Peanuts", "Vegan", "Vegetarian", "Step-free access", "Tuesday afternoon", "Tuesday evening"):
         tab.page.get_by_label(label, exact=True).check()
     for label, text in {"First day": "2026-06-10", "Last day": "2026-06-12", "At most": "30"}.items():
         tab.type(label, text)
     tab.check_layout("limits", height=1100)
     tab.press("Save")
-    tab.expect_text("Hello, Fern.")
+    tab.expect_text("Your twin asks again when this changes.")
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}
@@ -66,8 +67,10 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
 @pytest.mark.slow
 def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Pilar")
+    tab.press("Fill in the form")
     tab.page.get_by_label("Sesame").check()
     tab.press("Save")
+    tab.follow("Chat")
     tab.send_message("I love zelnik.")
     client.create_person("quim")
     client.create_project("pilars-lunch", "pilar", "quim")
@@ -98,8 +101,10 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
 @pytest.mark.slow
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Edith")
-    tab.press("Skip")
-    tab.follow("Profile")
+    tab.press("Fill in the form")
+    tab.page.get_by_label("Sesame").check()
+    tab.press("Save")
+    tab.unfold("Entries")
     types = [model.model_fields["type"].default for model in get_args(get_args(ProfileValue)[0])]
     for name in types:
         tab.press("Add an entry")
@@ -119,34 +124,11 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     tab.check_layout("entries")
 
     values = list_values(client, "edith")
-    assert sorted(value["type"] for value in values) == sorted(types)
+    assert sorted(value["type"] for value in values) == sorted([*types, "allergy"])
     assert {"type": "allergy", "allergen": "mango", "soft": False} in values
     by_type = {value["type"]: value for value in values}
     assert by_type["knowledge"]["available"] is False
     expect(tab.page.get_by_label("Who may hear “I have three free seats.”")).to_have_value("group")
-
-
-@pytest.mark.slow
-def test_a_reason_becomes_a_value_that_can_be_rewritten(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    begin(tab, server, "Valerie")
-    tab.press("Skip")
-    tab.follow("Profile")
-    tab.press("Add an entry")
-    tab.page.get_by_role("dialog").get_by_label("Type").select_option("preference")
-    tab.check_layout("taste-editor")
-    save_entry(tab, {"Subject": "night trains", "Why": "I can read on the way"})
-    tab.page.get_by_text("From your entries and choices").click()
-    tab.check_layout("values")
-    tab.press("Rewrite")
-    save_entry(tab, {"In your words": "Calm matters more to me than speed."})
-    assert [each["text"] for each in client.profile("valerie")["values"]] == ["Calm matters more to me than speed."]
-    tab.page.get_by_text("Written by you").click()
-    tab.press("Delete")
-    tab.expect_text("Nothing yet. It grows")
-
-    tab.change_entry("night trains", "Edit")
-    save_entry(tab, {"Only for": "holidays"})
-    tab.expect_text("night trains (for holidays)")
 
 
 @pytest.fixture
@@ -164,15 +146,10 @@ def failing_llm(client: ApiClient) -> Iterator[None]:
 @pytest.mark.usefixtures("failing_llm")
 def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     begin(tab, server, "Falk")
-    tab.press("Skip")
+    tab.follow("Chat")
     tab.send_message("I love rhubarb.")
     tab.expect_text("The LLM is unavailable.")
     tab.check_layout("failing-llm")
-    tab.follow("Advice")
-    tab.type("What are you choosing?", "Dessert")
-    tab.type("Options", "Rhubarb\nPlums")
-    tab.press("Ask for advice")
-    tab.expect_text("Try again when the LLM is back.")
     tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
 
 

@@ -112,13 +112,6 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.expect_text("Assumed: the best-liked option wins.")
     tab.check_layout("drop-reversed")
 
-    tab.page.goto(f"{server.url}/#/advice")
-    tab.type("What are you choosing?", "Which should I give up?")
-    tab.type("Options", "pizza\nsushi")
-    tab.press("Ask for advice")
-    tab.press("Reverse")
-    expect(tab.page.get_by_role("heading", level=3).first).to_have_text('dropping "sushi"')
-
 
 @pytest.mark.slow
 def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -53,16 +53,17 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
 
     tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
     tab.page.get_by_role("link", name="Check them").click()
-    listed = tab.page.get_by_role("group", name="Are these limits of yours?")
-    expect(listed.get_by_role("listitem")).to_have_count(2)
+    listed = tab.page.get_by_role("group", name="Is this a limit?")
+    expect(listed.locator(".quotation")).to_have_count(2)
     tab.check_layout("unread")
-    listed.get_by_label("The stairs were painted.").get_by_role("button", name="Dismiss").click()
-    expect(listed.get_by_role("listitem")).to_have_count(1)
-    tab.press("Enter it")
+    listed.get_by_text("1 more").click()
+    listed.locator(".entry", has_text="The stairs were painted.").get_by_role("button", name="No", exact=True).click()
+    expect(listed.locator(".quotation")).to_have_count(1)
+    tab.press("Yes, enter it")
     tab.page.get_by_label("Allergic to").fill("prawns")
     tab.press("Save")
     expect(listed).to_have_count(0)
-    expect(tab.page.get_by_role("heading", name="Allergic to prawn")).to_be_visible()
+    expect(tab.entry("Allergic to prawn")).to_be_visible()
 
 
 @pytest.mark.slow
@@ -168,7 +169,9 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     tab.press("Lou")
     expect(tab.record).to_contain_text("1 Mar 2027, 08:00")
     tab.check_layout("local-time")
+    client.ask(people[1], "I love chess.")
     tab.page.goto(f"{server.url}/#/profile")
+    tab.unfold("Entries")
     tab.press("Waking and working hours")
     tab.type("Awake from", "12:00")
     tab.type("Awake until", "05:00")

@@ -16,6 +16,7 @@ def test_the_profile_shows_the_last_selftest(owner: ApiClient, tab: Tab) -> None
     enter_likings(owner, ana, "chess")
     run_night(owner, ana)
     tab.open_as(ana, str(owner.http.base_url.join("/#/profile")))
+    tab.unfold("How well it knows you")
     expect(tab.page.get_by_role("listitem").filter(has_text="right answers about entries")).to_contain_text(
         "confirmed100"
     )

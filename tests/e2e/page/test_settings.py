@@ -38,7 +38,7 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
             tab.press("Read again")
             tab.follow("See what your twin learned")
             tab.expect_text("LLM: tiny")
-            tab.follow("Sources")
+            tab.unfold("Sources")
             tab.expect_text("LLM usage: ")
             tab.check_layout("import-cost")
             tab.follow("Settings")
@@ -51,7 +51,8 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
 
 @pytest.mark.slow
 def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    open_as(tab, f"{server.url}/#/sources", uid := client.create_person("connecting"))
+    open_as(tab, f"{server.url}/#/profile/sources", uid := client.create_person("connecting"))
+    tab.page.get_by_text("Connect a calendar, website").click()
     tab.press("Telegram group")
     tab.expect_text("Export chat history")
     tab.expect_text("PARLEY_TELEGRAM__API_ID")
@@ -60,7 +61,7 @@ def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer,
     tab.press("Google Calendar")
     tab.press("Continue with Google")
     expect(tab.item("primary")).to_contain_text("last checked")
-    assert tab.page.url == f"{server.url}/#/sources"
+    assert tab.page.url == f"{server.url}/#/profile/sources"
     assert client.http.get(f"/people/{uid}/ingestion").json()["connections"][0]["reason"] is None
     client.http.delete(f"/people/{uid}/sources/google_calendar/primary").raise_for_status()
 

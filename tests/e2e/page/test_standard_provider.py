@@ -62,7 +62,7 @@ def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment:
     deployment.sign_in(tab, "ana")
     tab.type("What is your name?", "Ana")
     tab.press("Get started")
-    tab.press("Skip")
+    tab.expect_text("It knows nothing about you yet.")
     ana = ApiClient.at(deployment.url, tab.page.evaluate("sessionStorage.token"))
     bot = ApiClient.at(deployment.url, deployment.request_program_token(resource=API, scope="plan:bbq"))
     with ana.http, bot.http:

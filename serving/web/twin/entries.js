@@ -1,0 +1,146 @@
+// The list of a twin's entries, and the dialog that corrects them.
+
+import { del, patch } from "../lib/api.js";
+import { h, redraw } from "../lib/dom.js";
+import { actions, button, confirmErasure, fold, input, openDialog, quietButton, tag, toast } from "../lib/widgets.js";
+import { formatDate, formatTime, joinParts } from "../lib/format.js";
+import { showConflicts } from "../notifications/questions.js";
+import { renderWording } from "../privacy/audiences.js";
+import { editEntry } from "./entry-editor.js";
+import { renderQuote } from "./evidence.js";
+import { editHours } from "./hours.js";
+
+/** The headings by type of value, or else by origin. */
+const KINDS = {
+  preference: "Likes and dislikes",
+  opinion: "Opinions",
+  skill: "Skills",
+  availability: "Your time",
+  calendar: "From your calendar",
+  choice: "You chose",
+  relationship: "Your people",
+  other: "Other entries",
+  superseded: "No longer true",
+};
+
+/** The button label and the confirmation for each kind of correction. */
+const CHANGES = {
+  not_me: ["Not me", "was removed"],
+  not_any_more: ["Not any more", "no longer applies"],
+  do_not_use: ["Ignore in rooms", "no longer counts in rooms"],
+  use: ["Use in rooms", "counts in rooms again"],
+};
+
+/**
+ * Return the folded `element`, and `show(profile)`. It leaves out the limits, which are all in the summary.
+ * @param {Session} me @param {Action} reload
+ */
+export function createEntries(me, reload) {
+  const list = h(".stack");
+  /** @type {Api.ProfileOut} */
+  let profile;
+  const show = (latest = profile) => {
+    profile = latest;
+    const query = search.value.trim().toLowerCase();
+    const others = profile.entries.filter(({ id }) => !profile.summary.limits.includes(id));
+    const found = others.filter((each) => `${each.description} ${each.evidence.quote}`.toLowerCase().includes(query));
+    redraw(list, found, () => Object.entries(KINDS).map(([kind, title]) => renderKind(kind, title, found)));
+  };
+  /** @param {string} kind @param {string} title @param {Api.ProfileEntryOut[]} found */
+  const renderKind = (kind, title, found) => {
+    const rows = found.filter((entry) => findKind(entry) === kind).map((entry) => renderEntry(me, entry, reload));
+    return rows.length > 0 && h("div", h("h3", title), fold(rows, 10, `more-${kind}`, "ul.lines"));
+  };
+  const search = input("search", {
+    type: "search",
+    placeholder: "Search",
+    "aria-label": "Search entries",
+    oninput: () => show(),
+  });
+  const controls = actions(
+    button("Add an entry", () => editEntry(me, null, reload)),
+    button("Waking and working hours", () => editHours(me, profile.entries, reload)),
+  );
+  return { show, element: h("details.card", h("summary", h("h2", "Entries")), h(".stack", controls, search, list)) };
+}
+
+/** @param {Api.ProfileEntryOut} entry */
+function findKind({ value, origin, superseded }) {
+  const kind = superseded ? "superseded" : (value?.type ?? origin);
+  return kind in KINDS ? kind : "other";
+}
+
+/** @param {string} text @param {Child} notes @param {Action} correct */
+export const renderLine = (text, notes, correct) =>
+  h("li", { "aria-label": text }, h("p", text, " ", notes), quietButton("Change", correct));
+
+/** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload @param {Child} [mark] */
+export function renderEntry(me, entry, reload, mark) {
+  const period = entry.superseded
+    ? `until ${formatDate(entry.superseded_at)}`
+    : joinParts(
+        entry.begins_later && `from ${formatTime(entry.valid_from)}`,
+        entry.valid_until && `until ${formatTime(entry.valid_until)}`,
+      );
+  const notes = [period && h("small", period), " ", entry.unused && tag("not used", "bad"), mark];
+  return renderLine(entry.description, notes, () => correctEntries(me, [entry], reload));
+}
+
+/**
+ * Open a dialog with each entry's source, its audience, and the ways to correct it.
+ * @param {Session} me @param {Api.ProfileEntryOut[]} entries @param {Action} reload
+ */
+export function correctEntries(me, entries, reload) {
+  /** @param {string} label @param {Action} action */
+  const leaveTo = (label, action) =>
+    button(label, () => {
+      dialog.close();
+      return action();
+    });
+  /** @param {Api.ProfileEntryOut} entry @param {(keyof typeof CHANGES)} change */
+  const offer = ({ id, description }, change) =>
+    leaveTo(CHANGES[change][0], async () => {
+      const { conflicts } = await patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change } });
+      await reload();
+      toast(`“${description}” ${CHANGES[change][1]}.`);
+      showConflicts(conflicts);
+    });
+  /** @param {Api.ProfileEntryOut} entry */
+  const erase = ({ description, evidence }) =>
+    confirmErasure(
+      `“${description}”`,
+      "The entry and its source text are erased permanently.",
+      () => del("/twin/{uid}/memories/{id}", { uid: me.uid, id: evidence.id }),
+      reload,
+    );
+  /** @param {Api.ProfileEntryOut} entry */
+  const renderChoices = (entry) =>
+    actions(
+      !entry.superseded && [
+        entry.value && leaveTo("Edit", () => editEntry(me, entry, reload)),
+        offer(entry, "not_me"),
+        offer(entry, "not_any_more"),
+        entry.value && offer(entry, entry.unused ? "use" : "do_not_use"),
+      ],
+      leaveTo("Erase", () => erase(entry)),
+    );
+  /** @param {Api.ProfileEntryOut} entry */
+  const render = (entry) =>
+    h(
+      ".stack.entry.correction",
+      { role: "group", "aria-label": entry.description },
+      h("h3", entry.description),
+      entry.origin === "form" ? h("small", "Entered by you") : renderQuote(me, entry.evidence),
+      entry.reason &&
+        (entry.origin === "form" || !entry.evidence.quote.includes(entry.reason)) &&
+        h("small", `Why: ${entry.reason}`),
+      entry.origin === "calendar" ? h("small", "To change it, change your calendar.") : renderChoices(entry),
+      entry.value &&
+        !entry.superseded && [
+          h("small", "Who may hear this:"),
+          renderWording(me, { id: entry.id, text: entry.wording }, entry.audience, reload),
+        ],
+    );
+  const dialog = openDialog("Correct this", entries.map(render));
+  dialog.querySelector("button").focus(); // Not the first audience, which a key could change.
+}

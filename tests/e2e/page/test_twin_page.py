@@ -1,0 +1,130 @@
+"""The twin's one page in a real browser: starting, confirming and correcting."""
+
+from pathlib import Path
+
+from playwright.sync_api import expect
+
+from parley.settings import REPOSITORY
+from serving.auth.tokens import issue_local_token
+from tests.e2e.page.tab import PHONE, Tab
+from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.extraction import answer_extraction
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
+
+EVERYDAY = REPOSITORY / "evals/understanding/everyday/open"
+FILES = [
+    *(EVERYDAY / f"small-lab/tomasz-{name}" for name in ("cv.txt", "calendar.ics", "chat.txt")),
+    EVERYDAY / "university-friends/nisha/diary.txt",
+]
+PLAIN_STATEMENTS = (
+    "I am allergic to peanuts. I am vegetarian. I am not available on Mondays. I can pay at most 30 euros. "
+    "I love jazz. I love hiking. I like chess. I like Thai food. I love cycling. I hate karaoke. I am good at welding."
+)
+MAX_HEIGHT = 2_000
+QUESTION = "Is there anything that you cannot eat?"
+
+
+def measure_height(tab: Tab) -> int:
+    tab.page.set_viewport_size(PHONE)
+    return tab.page.evaluate("document.documentElement.scrollHeight")
+
+
+def import_files(tab: Tab, files: list[Path]) -> None:
+    tab.press("Give it a file")
+    tab.page.get_by_label("Choose files").set_input_files(files)
+    expect(tab.page.get_by_role("button", name="Undo import")).to_have_count(len(files))
+    expect(tab.page.get_by_text("still reading")).to_have_count(0)
+
+
+def test_the_page_stays_short_after_four_files(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("tomasz-page", "Tomasz Wilk", aliases=["Tomasz"])
+    client.create_project("soil-lab", uid)
+    tab.open_as(uid, server.url)
+    tab.expect_text("Not available: it needs an LLM")
+    tab.check_layout("twin-empty")
+    import_files(tab, FILES)
+    tab.expect_text("Your limits")
+    tab.check_layout("twin-sources")
+    tab.follow("My twin")
+    tab.expect_text("Is this a limit?")
+    tab.check_layout("twin")
+    assert measure_height(tab) <= MAX_HEIGHT
+
+    client.ask(uid, PLAIN_STATEMENTS)  # An LLM finds more in such files than the offline rules do.
+    tab.page.reload()
+    tab.expect_text("Allergic to peanut")
+    tab.check_layout("twin-full")
+    assert measure_height(tab) <= MAX_HEIGHT
+
+
+def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("cora-page")
+    client.upload(uid, {"me.md": "I am allergic to kiwi.\n\nI love jazz.\n\nI like chess."})
+    tab.open_as(uid, server.url)
+    tab.press("Change", tab.item("I like jazz and chess."))
+    tab.check_layout("twin-correct")
+    tab.press("Not me", tab.page.get_by_role("group", name="Likes chess"))
+    expect(tab.item("I like jazz.")).to_be_visible()
+    tab.press("Yes, that\u2019s me")
+    tab.expect_text("Your twin asks again when this changes.")
+    stored = {each.description: (each.status, each.audience) for each in client.api.get_profile(uid).entries}
+    assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "self")}
+
+    client.ask(uid, "I am vegan.")
+    tab.page.reload()
+    expect(tab.entry("Vegan")).to_contain_text("new")
+    expect(tab.entry("kiwi")).not_to_contain_text("new")
+    tab.press("Add a sentence")
+    tab.type("In your words", "Calm matters more to me than speed.")
+    tab.press("Save")
+    tab.press("Change", tab.entry("Calm matters"))
+    tab.type("In your words", "I would rather pay more than travel far.")
+    tab.check_layout("twin-sentence")
+    tab.press("Save")
+    expect(tab.entry("rather pay more")).to_be_visible()
+    tab.unfold("Entries")
+    tab.unfold("How well it knows you")
+    tab.check_layout("twin-changed")
+    tab.press("Change", tab.entry("rather pay more"))
+    tab.press("Delete")
+    expect(tab.entry("rather pay more")).to_have_count(0)
+    assert [each.text for each in client.api.get_profile(uid).summary.account] == ["I like jazz."]
+
+
+def test_only_the_operator_is_offered_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    offer = tab.page.get_by_role("link", name="Connect an LLM")
+    tab.page.goto(server.url)
+    expect(offer).to_be_visible()
+    tab.check_layout("first-visit")
+    tab.type("What is your name?", "Opal")
+    tab.press("Get started")
+    ways = tab.page.get_by_role("list", name="Ways to start").get_by_role("listitem")
+    expect(ways).to_have_count(3)
+    expect(offer).to_be_visible()
+
+    token = issue_local_token(server.state, client.create_person("milo-page"))
+    tab.page.set_extra_http_headers({"Authorization": f"Bearer {token}"})
+    tab.page.reload()
+    expect(tab.page.get_by_role("link", name="Account of Milo")).to_be_visible()
+    expect(ways).to_have_count(3)
+    expect(offer).to_have_count(0)
+
+
+def interview(request: Request) -> ChatReply:
+    return ChatReply(answer_extraction(request.prompt, []) if request.schema_name else f"{QUESTION} [chat]")
+
+
+def test_one_tap_starts_the_interview(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    uid = client.create_person("ines-page")
+    with ModelEndpoint(interview) as endpoint:
+        client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "tiny"}).raise_for_status()
+        try:
+            tab.open_as(uid, server.url)
+            tab.press("Five-minute interview")
+            tab.expect_text("Not quite")
+            tab.check_layout("interview")
+            tab.page.reload()
+            tab.expect_text(QUESTION)
+            assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
+        finally:
+            client.http.delete("/settings/llm").raise_for_status()
