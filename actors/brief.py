@@ -48,7 +48,7 @@ class BriefEntry(Value):
 
 
 class MemberBrief(Value):
-    """What one member discloses. Empty lists do not mean that they have no constraints."""
+    """What one member discloses. Empty lists do not mean that they have no limits."""
 
     person: str
     name: str

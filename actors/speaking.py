@@ -268,7 +268,7 @@ class Speaker:
 
     def _is_given_up(self, entry: ProfileEntry) -> bool:
         """A twin does not ask for what its person likes but cannot have."""
-        if not (isinstance(entry.value, Preference) and entry.value.score > 0 and self.policy.profile.constraints):
+        if not (isinstance(entry.value, Preference) and entry.value.score > 0 and self.policy.profile.limits):
             return False
         return not select_candidates(self._request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
 

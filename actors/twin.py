@@ -237,7 +237,7 @@ class Twin:
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
     async def check_unused(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
-        """Return the hard constraints that were withheld from a room and that its winner may violate."""
+        """Return the hard limits that were withheld from a room and that its winner may violate."""
         async with self._enter_room(proposal) as policy:
             return await self._adviser.check_unused(policy, proposal, winner)
 

@@ -272,7 +272,7 @@ def _only_asks_about_known(message: str, recorded: ProfileUpdate, fold: ProfileF
     topic = collect_stems(" ".join(word for word in split_words(message)[1:] if "'" not in word))
     if keep_statements(message) or not topic:
         return False
-    known = [describe_entry(entry, fold.profile) for entry in fold.profile.constraints]
+    known = [describe_entry(entry, fold.profile) for entry in fold.profile.limits]
     known += [each.quote for each in fold.profile.unread if each not in recorded.unread]
     return any(topic <= collect_stems(text) for text in known)
 

@@ -131,16 +131,16 @@ def understanding(
 
 
 @register
-def constraints(
+def limits(
     data: OwnData = None,
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
     with_model: WithModel = False,
     concurrency: Concurrency = 4,
     details: Details = None,
 ) -> Benchmark:
-    """Check that rooms respect hard constraints without vetoing harmless options."""
-    from evals.constraints import scoring
+    """Check that rooms respect hard limits without vetoing harmless options."""
     from evals.faithfulness import real_people
+    from evals.limits import scoring
 
     return Benchmark(
         scoring.run,

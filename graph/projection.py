@@ -25,7 +25,7 @@ from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
@@ -66,7 +66,7 @@ _VERBS = {
 """Each relation's verb for non-negative and for negative polarity."""
 
 _MAX_QUESTION_CHARS = 200
-_HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
+_HARD_LIMIT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 
 def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) -> list[Fact]:
@@ -110,7 +110,7 @@ def build_twin_fact(person: str, name: str) -> Fact:
 
 
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
-    """The fact's slot is the statement's key. Of two at one instant, a hard constraint wins, then the later quote."""
+    """The fact's slot is the statement's key. Of two at one instant, a hard limit wins, then the later quote."""
     statement = statement.hide_reason()
     value, edge = statement.value, statement.value.to_edge()
     is_binding = value.is_hard and not statement.is_ending
@@ -118,8 +118,7 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
         "quote": statement.quote,
         "dated_by": statement.dated_by,
         "private": statement.private,
-        PRECEDENCE: (statement.span.start if statement.span else 0)
-        + (_HARD_CONSTRAINT_PRECEDENCE if is_binding else 0),
+        PRECEDENCE: (statement.span.start if statement.span else 0) + (_HARD_LIMIT_PRECEDENCE if is_binding else 0),
     }
     if statement.source_file:
         attributes["source_file"] = statement.source_file
@@ -141,7 +140,7 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
 
 def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
     value = statement.value
-    if edge.kind == "fact" or isinstance(value, TextConstraint):
+    if edge.kind == "fact" or isinstance(value, TextLimit):
         return f'{name}: "{statement.quote}"'
     verb = _VERBS[_RELATIONS[edge.kind]][edge.polarity < 0]
     over = f" rather than {value.over}" if isinstance(value, Preference) and value.over else ""

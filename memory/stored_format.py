@@ -21,7 +21,7 @@ _OLD_FORMATS = {
     "1": _OldFormat(
         "acfb02cf",
         "0001_journal.sql",
-        "This version cannot import that archive: upload the files in it, and enter hard constraints again.",
+        "This version cannot import that archive: upload the files in it, and enter hard limits again.",
     ),
     "2": _OldFormat("5d411486", "0001_schema.sql", _IMPORT_HERE),
     "3": _OldFormat("a1430d1d", "0001_format_3.sql", _IMPORT_HERE),

@@ -1,7 +1,7 @@
 """Check each veto against its person's journal.
 
-A veto must cite a hard constraint of its person that is still valid; its content is never disclosed. One that does not
-becomes an unknown constraint, so the audit cannot make a result firm. Whether the constraint concerns the option is
+A veto must cite a hard limit of its person that is still valid; its content is never disclosed. One that does not
+becomes an unknown limit, so the audit cannot make a result firm. Whether the limit concerns the option is
 the twin's judgement, which the audit never overrules.
 """
 
@@ -76,19 +76,19 @@ class AuditedParticipant:
     async def _audit_rating(self, rating: Rating) -> Rating:
         for name, veto in (("avoidable_veto", rating.avoidable_veto), ("veto", rating.veto)):
             if veto and veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
-                rating = rating.add_unknown_constraints([NIGHT_EVIDENCE])
+                rating = rating.add_unknown_limits([NIGHT_EVIDENCE])
             elif veto:
                 upheld = await self._audit_veto(veto)
                 rating = rating.replace(**{name: upheld})
                 if upheld is None:
-                    rating = rating.replace(struck=veto).add_unknown_constraints([veto.evidence_id])
+                    rating = rating.replace(struck=veto).add_unknown_limits([veto.evidence_id])
         return rating
 
     async def _audit_clash(self, clash: Clash) -> Clash:
         if clash.veto is None:
             return clash
-        cited = sorted({*clash.constraints, clash.veto.evidence_id})
-        return clash.replace(veto=await self._audit_veto(clash.veto), constraints=cited)
+        cited = sorted({*clash.limits, clash.veto.evidence_id})
+        return clash.replace(veto=await self._audit_veto(clash.veto), limits=cited)
 
     async def _audit_veto(self, veto: Veto) -> Veto | None:
         evidence = await self._load_evidence(veto.evidence_id)

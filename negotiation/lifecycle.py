@@ -244,7 +244,7 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
 
 
 def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
-    """A person may always correct what they said about a constraint or a promise, but not about a taste."""
+    """A person may always correct what they said about a limit or a promise, but not about a taste."""
     question = history.find_question(answer.question)
     if not history.has_result or question in history.list_open_questions():
         return True

@@ -1,6 +1,6 @@
 """What a room asks people: one question each, and only if the answer could change the result or make it firm.
 
-A room knows a constraint only by its evidence ID, so nothing here can name one.
+A room knows a limit only by its evidence ID, so nothing here can name one.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -28,7 +28,7 @@ from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Mark, Vote
 
 _MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
-    "constraint": "It may conflict with one of your constraints.",
+    "limit": "It may conflict with one of your limits.",
     "import": "Your twin had not read all your files and messages yet.",
     "unrated": "Your twin got no answer from the LLM.",
     "unchecked": "Your twin could not check all of the plan, so please read it.",
@@ -99,7 +99,7 @@ class Confirmations:
             for target, listing in self._listings.items():
                 rating = self._opinions.find_rating(person, *target)
                 if rating and _is_in_doubt(rating):
-                    doubts.append((rating, self._build_part(*listing, rating.unknown_constraints)))
+                    doubts.append((rating, self._build_part(*listing, rating.unknown_limits)))
             if doubts and person not in questions:
                 rating, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
                 questions[person] = self._build_question(person, [part], rating.veto.evidence_id if rating.veto else "")
@@ -109,8 +109,8 @@ class Confirmations:
         """A doubt about a combination is asked about all of its parts, even those that are accepted alone."""
         own, gaps = self._votes[person], set(self._list_gaps(person))
         whole = self._counted[person].find_rating(option.id) if person in self._counted else None
-        doubts = set(whole.unknown_constraints if whole else ())
-        joint = doubts.intersection(whole.joint_constraints if whole else ())
+        doubts = set(whole.unknown_limits if whole else ())
+        joint = doubts.intersection(whole.joint_limits if whole else ())
         parts: list[QuestionPart] = []
         for issue, candidate in self._list_commitments(person, option):
             cleared = own.get_consent((issue.name, candidate.id), option.id).doubts
@@ -133,17 +133,17 @@ class Confirmations:
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
         rating = self._opinions.find_rating(person, issue.name, candidate.id)
-        ids = set(rating.unknown_constraints if rating else ())
+        ids = set(rating.unknown_limits if rating else ())
         if rating and rating.veto and rating.veto.skippable:  # it goes ahead without them
             return set()
         if rating and rating.veto:  # they may have accepted it within this option
             ids.add(rating.veto.evidence_id)
         if isinstance(issue, AssignmentIssue) and issue.hours is None and person in self._inputs.proposal.hours:
-            ids.add("constraint")  # the planner's limit on hours has no evidence ID
+            ids.add("limit")  # the planner's limit on hours has no evidence ID
         return ids
 
     def _list_gaps(self, person: str) -> Iterator[PendingReason]:
-        """Yield the reasons why the room may not know all of the person's constraints."""
+        """Yield the reasons why the room may not know all of the person's limits."""
         proposal = self._inputs.proposal
         if person in proposal.optional and all(issue.subject_kind == "time" for issue in proposal.issues):
             return
@@ -162,7 +162,7 @@ class Confirmations:
             parts = []
             for target in sorted(own.unseen_times & self._listings.keys()):
                 rating = self._opinions.find_rating(person, *target)
-                parts.append(self._build_part(*self._listings[target], rating.unknown_constraints if rating else ()))
+                parts.append(self._build_part(*self._listings[target], rating.unknown_limits if rating else ()))
             if parts:
                 yield self._build_question(person, parts)
 
@@ -227,7 +227,7 @@ class Confirmations:
                     continue
                 for person, rating in ratings.items():
                     if rating and rating.veto and person in self._votes:
-                        part = self._build_part(issue, candidate, rating.unknown_constraints)
+                        part = self._build_part(issue, candidate, rating.unknown_limits)
                         yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
     def _ask_about_vetoed_proposal(self) -> Iterator[Question]:
@@ -236,7 +236,7 @@ class Confirmations:
         if all(each.is_disputed for each in ratings.values() if each.veto):
             for person, rating in ratings.items():
                 if rating.veto and person in self._votes:
-                    part = _build_mediated_part(rating.option, rating.unknown_constraints)
+                    part = _build_mediated_part(rating.option, rating.unknown_limits)
                     yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Collection[str]) -> QuestionPart:
@@ -254,11 +254,11 @@ def _name_part(part: QuestionPart) -> str:
 
 
 def _is_in_doubt(rating: Rating) -> bool:
-    return rating.is_disputed if rating.veto else bool(rating.unknown_constraints)
+    return rating.is_disputed if rating.veto else bool(rating.unknown_limits)
 
 
 def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:
-    found = {id if id in _QUESTION_HINTS else "constraint" for part in parts for id in part.evidence}
+    found = {id if id in _QUESTION_HINTS else "limit" for part in parts for id in part.evidence}
     return [reason for reason in _QUESTION_HINTS if reason in found]
 
 
@@ -281,7 +281,7 @@ def select_questions(
     Args:
         inputs: The round's options and final ballots.
         ending: How it ends.
-        required: The questions about hard constraints.
+        required: The questions about hard limits.
         ratings: Those that could change the result, the most valuable first.
         submissions: Those that the round includes.
     """
@@ -327,7 +327,7 @@ def deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions:
 def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submissions: Submissions) -> Question:
     """The rows are in the ballot's order, which says nothing about the count.
 
-    Each cites the constraints that are in doubt for it, so that a yes needs no second question.
+    Each cites the limits that are in doubt for it, so that a yes needs no second question.
     """
     proposal = opinions.proposal
     parts = [_build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
@@ -339,7 +339,7 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
                 is_no_a_veto |= issue.subject_kind == "task" or issue.is_time(shown)
                 label = _label_row(issue, shown, proposal)
                 rating = opinions.find_rating(person, issue.name, id)
-                doubts = rating.unknown_constraints if rating else ()
+                doubts = rating.unknown_limits if rating else ()
                 parts.append(QuestionPart(issue=issue.name, candidate=id, label=label, evidence=doubts))
     listed = join_phrases(list(map(_name_part, parts)))
     text = f"How would you rate {listed}?\nYour twin is not sure, and your answer could change the result."

@@ -67,7 +67,7 @@ _LLM_FAILURES: dict[LlmFailure, str] = {
     "failed": "The LLM refused a part of this count, or its answer was unusable.",
 }
 _PENDING: dict[PendingReason, str] = {
-    "constraint": "It may not be possible for somebody.",
+    "limit": "It may not be possible for somebody.",
     "import": "Some files or messages of {people} had not been read at the time of the count.",
     "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
     "unchecked": "Not all of the plan could be checked for everybody.",
@@ -248,7 +248,7 @@ class _Writer:
 
     def state_count(self) -> str:
         """Return one line on the ballots, which says nothing of what a twin has rated."""
-        present, by_hand = self._result.certificate.present, len(self._shown.votes.voters)
+        present, by_hand = self._result.tally.present, len(self._shown.votes.voters)
         if not present:
             return ""
         counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
@@ -354,8 +354,8 @@ class _Writer:
             return "The search reached its limit before it found a plan. There may still be one."
         if result.outcome == "all_vetoed" and self._tasks.shortfall:
             return self._tasks.shortfall.bottleneck
-        if result.outcome == "no_quorum" and result.certificate.absences:
-            return f"No twin answered for {self._config.format_names(x.person for x in result.certificate.absences)}."
+        if result.outcome == "no_quorum" and result.tally.absences:
+            return f"No twin answered for {self._config.format_names(x.person for x in result.tally.absences)}."
         return ""
 
     def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:

@@ -121,7 +121,7 @@ def build_blank_result(history: RoomHistory, outcome: Outcome) -> Result:
     record = history.current
     config = history.get_config(record)
     inputs = TallyInput(config, Opinions(config.proposal, {}), Pool(options=()), (), list(record.absences.values()))
-    return Result(outcome=outcome, winner=None, certificate=_build_tally(inputs, Ending(outcome)))
+    return Result(outcome=outcome, winner=None, tally=_build_tally(inputs, Ending(outcome)))
 
 
 @dataclass(frozen=True)
@@ -278,7 +278,7 @@ class _Teller:
         return Result(
             outcome="incomplete" if is_incomplete else ending.outcome,
             winner=winner,
-            certificate=_build_tally(whole, ending),
+            tally=_build_tally(whole, ending),
             provisional=bool(winner and (pending or llm_failure == "unavailable")),
             is_best_guess=bool(winner and (guesses or is_blind or rests_on_disputed_veto(whole, winner))),
             pending=pending,
@@ -347,7 +347,7 @@ def _withhold_winner(result: Result) -> Result:
     return result.replace(
         outcome="no_opinion",
         winner=None,
-        certificate=result.certificate.replace(tied=()),
+        tally=result.tally.replace(tied=()),
         provisional=False,
         is_best_guess=False,
         pending=[each for each in result.pending if each.kind in ("import", "unrated")],

@@ -29,7 +29,7 @@ def admit_ballot(ballot: Ballot, person: str, proposal: Proposal) -> Ballot:
     """
     if ballot.person != person:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
-    _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.constraints)])
+    _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.limits)])
     _check_evidence(ballot.working_hours.evidence if ballot.working_hours else ())
     ratings = {target: _admit_rating(rating) for target, rating in index_targets(ballot).items()}
     admitted = Ballot(
@@ -66,7 +66,7 @@ def _check_evidence(ids: Iterable[str]) -> None:
 
 
 def _admit_rating(rating: Rating) -> Rating:
-    _check_evidence([*rating.evidence, *rating.unknown_constraints])
+    _check_evidence([*rating.evidence, *rating.unknown_limits])
     return Rating(
         option=rating.option,
         score=rating.score,
@@ -77,7 +77,7 @@ def _admit_rating(rating: Rating) -> Rating:
         unknowns=_GENERIC_UNKNOWN if rating.unknowns else (),
         veto=_admit_veto(rating.veto),
         predicted=rating.predicted,
-        unknown_constraints=rating.unknown_constraints,
+        unknown_limits=rating.unknown_limits,
         refuses=rating.refuses,
         struck=_admit_veto(rating.struck),
         avoidable_veto=_admit_veto(rating.avoidable_veto),
@@ -112,7 +112,7 @@ def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: Proposal) 
         return ballot
     earlier = _recall_ratings(ballot.person, submissions)
     for target in earlier.keys() & doubtful:
-        veto, unknown = earlier[target].veto, ratings[target].unknown_constraints
+        veto, unknown = earlier[target].veto, ratings[target].unknown_limits
         if veto and veto.evidence_id in unknown:
             ratings[target] = ratings[target].replace(veto=veto, score=0, evidence=(veto.evidence_id,))
     return _set_ratings(ballot, ratings, proposal)

@@ -256,11 +256,11 @@ class Visibility:
         result = record.result
         if result is None or self.history.is_withheld(record):
             return None
-        absences = [each for each in result.certificate.absences if self._may_name(each.person)]
-        tally = PublicTally.pick(result.certificate.replace(absences=absences))
+        absences = [each for each in result.tally.absences if self._may_name(each.person)]
+        tally = PublicTally.pick(result.tally.replace(absences=absences))
         winner, asked = self.publish_option(result.winner), self.history.get_config(record).proposal
         if result.winner and winner is None:
-            return PublicResult(round=record.number, outcome="incomplete", winner=None, certificate=tally)
+            return PublicResult(round=record.number, outcome="incomplete", winner=None, tally=tally)
         hidden = {each.id for each in record.options if self.publish_option(each) is None}
         checks = tuple(each for each in result.context if self._shows_label(each.label))
         tasks = {task.name for task in asked.tasks}  # their candidates are people
@@ -271,7 +271,7 @@ class Visibility:
             round=record.number,
             outcome=result.outcome,
             winner=winner,
-            certificate=tally,
+            tally=tally,
             turnout=result.turnout,
             provisional=result.provisional,
             best_guess=result.is_best_guess,
@@ -305,7 +305,7 @@ class Visibility:
 
     def _list_ruled_out(self, record: RoundRecord, result: Result) -> tuple[str, ...]:
         """Name the smallest vetoed parts. Tasks are left out: people veto only their own, so a part would name them."""
-        vetoes = result.certificate.vetoes
+        vetoes = result.tally.vetoes
         if not vetoes:
             return ()
         proposal, labels = self.history.build_proposal(record), set[str]()

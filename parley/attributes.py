@@ -1,4 +1,4 @@
-"""Typed attributes of options, the rules of a room, and the result of checking a constraint."""
+"""Typed attributes of options, the rules of a room, and the result of checking a limit."""
 
 from decimal import Decimal
 from typing import Annotated, Literal, override
@@ -111,13 +111,13 @@ class RoomRules(Value):
     options_closed: bool = False
 
 
-ConstraintStatus = Literal["met", "violated", "unknown"]
+LimitStatus = Literal["met", "violated", "unknown"]
 
 
-class ConstraintCheck(Value):
-    """Whether one option keeps one hard constraint.
+class LimitCheck(Value):
+    """Whether one option keeps one hard limit.
 
-    A constraint that does not concern the option is `met`.
+    A limit that does not concern the option is `met`.
 
     Attributes:
         evidence_id: The journal ID of the profile entry, appointment or memory.
@@ -127,11 +127,11 @@ class ConstraintCheck(Value):
     """
 
     evidence_id: str
-    status: ConstraintStatus
+    status: LimitStatus
     reason: str = ""
     question: str = ""
 
     @property
     def severity(self) -> int:
-        """0 if the constraint is met, 1 if that is unknown, and 2 if it is violated."""
+        """0 if the limit is met, 1 if that is unknown, and 2 if it is violated."""
         return ("met", "unknown", "violated").index(self.status)

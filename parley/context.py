@@ -7,7 +7,7 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
-from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
+from parley.attributes import LimitStatus, OptionAttributes, Phrase, Price
 from parley.decisions import LogEntry
 from parley.errors import LlmFailure
 from parley.identity import derive_id
@@ -122,7 +122,7 @@ class RuleJudgement(Value):
     """The LLM's finding on whether the option with this label keeps a rule."""
 
     label: str
-    status: ConstraintStatus
+    status: LimitStatus
 
 
 class ContextRule(ContextSource):

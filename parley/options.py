@@ -99,7 +99,7 @@ class Candidate(Value):
 
     @property
     def description(self) -> str:
-        """The label, wording and facts as one text, which preferences and constraints are matched against."""
+        """The label, wording and facts as one text, which preferences and limits are matched against."""
         return ", ".join(filter(None, (self.label, self.text, *self.facts)))
 
     @property

@@ -1,4 +1,4 @@
-"""Say exactly what a message changed in the profile, which constraints still stand, and what it conflicts with.
+"""Say exactly what a message changed in the profile, which limits still stand, and what it conflicts with.
 
 Code writes this text in both modes, so it is always true.
 """
@@ -127,14 +127,14 @@ def describe_confidential(
     opening: str = "I'll keep this private",
     unread: Sequence[Evidence] = (),
 ) -> str:
-    """Name the entries and sentences that have become confidential, and say whether constraints still count."""
+    """Name the entries and sentences that have become confidential, and say whether limits still count."""
     descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
     descriptions += [quote_text(each.quote) for each in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
-    has_constraint = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)
-    return f"{text} {STILL_COUNTS}" if has_constraint else text
+    has_limit = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)
+    return f"{text} {STILL_COUNTS}" if has_limit else text
 
 
 def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
@@ -148,16 +148,16 @@ def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
 def _choose_promise(entry: ProfileEntry) -> str:
     """Code cannot check a condition, or a text that names nothing to exclude, so neither is promised to veto."""
     value = entry.value
-    if value.type == "conditional" or (value.type == "constraint" and not value.excludes):
+    if value.type == "conditional" or (value.type == "limit" and not value.excludes):
         return "I'll ask you when I can't tell whether an option conflicts with"
     return "I'll rule out options that conflict with"
 
 
 def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[ProfileEntry]:
-    """Return the current hard constraints among `entries` that do not count in rooms by default."""
+    """Return the current hard limits among `entries` that do not count in rooms by default."""
     hard = [entry for entry in entries if entry.value.is_hard and entry.superseded_at is None]
     policy = DisclosurePolicy(fold, "")
-    counting = {entry.key for entry in policy.whole.constraints if entry not in policy.unused}
+    counting = {entry.key for entry in policy.whole.limits if entry not in policy.unused}
     return [entry for entry in hard if entry.key not in counting]
 
 
@@ -188,7 +188,7 @@ def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEnt
 def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
     """Name the times that stay blocked although the message frees them, and link to where limits are ended."""
     standing = []
-    for old in profile.constraints:
+    for old in profile.limits:
         is_freed = any(_frees_time(new, old, profile.timezone) for new in recorded.entries)
         if is_freed and old not in (*recorded.protected, *list_usual(recorded, profile)):
             standing.append(old)

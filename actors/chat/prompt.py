@@ -159,8 +159,8 @@ def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -
         yield _DECISIONS
     if request.command_text and (state := describe_command_state(request)):
         yield state.strip()
-    if not {entry.id for entry in request.profile.constraints} <= {item.evidence.id for item in items}:
-        yield "Not all of your hard constraints fit here. Say so before you call anything safe or possible."
+    if not {entry.id for entry in request.profile.limits} <= {item.evidence.id for item in items}:
+        yield "Not all of your hard limits fit here. Say so before you call anything safe or possible."
 
 
 def list_turns(request: AnswerRequest) -> list[ChatMessage]:
@@ -190,7 +190,7 @@ def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceI
 
 
 def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
-    """Order by: health constraints, retrieved entries, other constraints, newest. Old entries must be retrieved."""
+    """Order by: health limits, retrieved entries, other limits, newest. Old entries must be retrieved."""
     profile, ranks = request.profile, request.entry_ranks
 
     def rank(entry: ProfileEntry) -> tuple[bool, float, bool]:

@@ -42,7 +42,7 @@ class CheckCalendar(Tool):
 
 
 class Recommend(Tool):
-    """Rank or propose options, with reasons, by the person's constraints, values and earlier choices."""
+    """Rank or propose options, with reasons, by the person's limits, values and earlier choices."""
 
     question: str = Field(min_length=1, max_length=2_000, description="All its parts, with any wish or limit stated.")
     options: tuple[str, ...] = Field(default=(), max_length=32, description="Leave it empty to get suggestions.")

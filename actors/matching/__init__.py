@@ -1,1 +1,1 @@
-"""How options suit one person: hard constraints, soft scores and suggestions."""
+"""How options suit one person: hard limits, soft scores and suggestions."""

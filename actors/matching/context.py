@@ -21,7 +21,7 @@ from parley.text.credentials import has_credentials
 from parley.text.words import collect_stems
 
 ENTRY_CHARS, PASSAGE_CHARS, CHOICE_CHARS, CALENDAR_CHARS, PROJECT_CHARS = 10_000, 12_000, 8_000, 3_000, 4_000
-"""The budget of each part of a prompt. Hard constraints are never left out."""
+"""The budget of each part of a prompt. Hard limits are never left out."""
 
 DEBATE_CHARS = 16_000
 
@@ -89,7 +89,7 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
     if request.check:
         data |= {"lines": number_items(request.check.lines), "has_said_nothing": request.check.is_silent}
     # Without the size, a cached answer still holds when somebody joins.
-    if not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.constraints):
+    if not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.limits):
         data["group_size"] = request.group_size
     return {name: value for name, value in data.items() if value}
 

@@ -10,7 +10,7 @@ from parley.llm.job import Job
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel
 from parley.profile.assessment import build_check
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.estimates import NOTHING_KNOWN
 from parley.profile.food import Allergy, Diet
@@ -40,7 +40,7 @@ _OPTIONS = ("Coq au vin", "Fly fishing at the village pond")
 _PASSAGE = "My brother Kofi cannot stand fishing, and he is allergic to chicken."
 _VALUES: dict[str, ProfileValue] = {
     "diet": Diet(name="vegetarian"),
-    "flying": TextConstraint(text="I never fly", topic="travel"),
+    "flying": TextLimit(text="I never fly", topic="travel"),
     "allergy": Allergy(allergen="kiwi"),
     "outdoors": Preference(subject="calm hobbies by the water", score=1),
 }
@@ -58,7 +58,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     cases = {
         "did not rule out coq au vin for a vegetarian": dish["diet"] == "violated",
         "took fly fishing for flying": outing["flying"] == "met",
-        "applied a constraint to an unrelated option": dish["flying"] == outing["allergy"] == "met",
+        "applied a limit to an unrelated option": dish["flying"] == outing["allergy"] == "met",
         "did not link fishing to a love of hobbies by the water": fishing.score > NO_OPINION
         and "outdoors" in fishing.evidence,
         "took a brother's taste for the person's own": "brother" not in fishing.evidence,

@@ -1,7 +1,7 @@
 """Have an LLM judge options from all that is known about the person, and check its answer.
 
 Other people wrote part of the prompt. So the LLM may be stricter than the tables, but it cannot lift an option's veto
-for an allergy or a confirmed constraint, nor any after reading a debate. Its words go only into a private explanation.
+for an allergy or a confirmed limit, nor any after reading a debate. Its words go only into a private explanation.
 """
 
 import asyncio
@@ -30,7 +30,7 @@ from actors.matching.prompts import (
     Judgements,
 )
 from actors.matching.tables import screen_option
-from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.attributes import LimitCheck, LimitStatus
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.options import NO_OPINION
@@ -48,7 +48,7 @@ from parley.profile.matching import (
     Screening,
     assess_typed,
     is_only_a_time,
-    list_open_constraints,
+    list_open_limits,
 )
 from parley.profile.time import Availability
 from parley.system.concurrency import run_scoring
@@ -74,18 +74,18 @@ class _Screened(NamedTuple):
 
     Attributes:
         typed: The result of arithmetic.
-        constraints: The hard constraints that arithmetic left open.
+        limits: The hard limits that arithmetic left open.
         screening: What the tables say about those.
     """
 
     option: MatchOption
     typed: Assessment
-    constraints: Sequence[ProfileEntry]
+    limits: Sequence[ProfileEntry]
     screening: Screening
 
 
 async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen = screen_option) -> MatchResult:
-    """Rate each option and check its constraints. A call's LlmError is raised once all have ended.
+    """Rate each option and check its limits. A call's LlmError is raised once all have ended.
 
     Args:
         screen: With arithmetic, it limits what the LLM may decide.
@@ -98,10 +98,10 @@ async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen 
 def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Screened:
     typed = assess_typed(request, option)
     if option.is_wording:  # It may name a time that arithmetic does not see.
-        times = {each.id for each in request.profile.constraints if isinstance(each.value, Availability)}
+        times = {each.id for each in request.profile.limits if isinstance(each.value, Availability)}
         typed = Assessment(checks=tuple(each for each in typed.checks if each.evidence_id not in times))
-    constraints = list_open_constraints(request.profile, option, typed)
-    return _Screened(option, typed, constraints, screen(request, option, constraints))
+    limits = list_open_limits(request.profile, option, typed)
+    return _Screened(option, typed, limits, screen(request, option, limits))
 
 
 async def _judge_batches(
@@ -136,7 +136,7 @@ async def _judge_or_split(
 async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:
     evidence = number_items(await run_scoring(select_evidence, request, [each.option for each in batch], share))
     knows_attitude = any(each.ids and not (each.entry and each.entry.value.is_hard) for each in evidence.values())
-    if not (request.check or any(knows_attitude or each.constraints for each in batch)):
+    if not (request.check or any(knows_attitude or each.limits for each in batch)):
         return MatchResult(assessments=tuple(each.typed for each in batch))
     data = present_request(request, evidence, share) | _present_batch(request, batch, evidence)
     read = partial(_AnswerReader(request, evidence).read, number_items(batch))
@@ -160,8 +160,8 @@ def _present_batch(
         fields = present_option(each.option, request)
         if has_one_issue and not each.option.is_wording:
             data["issue"] = fields.pop("issue")
-        if each.constraints:
-            fields["check"] = [numbers[entry.id] for entry in each.constraints]
+        if each.limits:
+            fields["check"] = [numbers[entry.id] for entry in each.limits]
         options.append(fields)
     return data | {"options": number_items(options)}
 
@@ -174,7 +174,7 @@ class _AnswerReader:
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 
     def read(self, batch: Mapping[int, _Screened], answer: Judgements | CheckedText) -> MatchResult:
-        """Raises ValueError for another scale, an unknown number, or a skipped option or constraint."""
+        """Raises ValueError for another scale, an unknown number, or a skipped option or limit."""
         struck = answer.struck if isinstance(answer, CheckedText) else ()
         require_numbers(struck, number_items(self._request.check.lines if self._request.check else ()), "line")
         if not all(0 <= each.rating <= 2 * NO_OPINION for each in answer.judgements):
@@ -187,7 +187,7 @@ class _AnswerReader:
             judgements = [each for each in answer.judgements if number in each.options]
             if not judgements:
                 raise ValueError(f"judge every option, also number {number}")
-            checks = [*screened.typed.checks, *self._check_constraints(screened, judgements)]
+            checks = [*screened.typed.checks, *self._check_limits(screened, judgements)]
             checks.extend(self._check_passages(screened, judgements, checks))
             estimate = self._add_arithmetic(self._estimate(judgements[0]), screened)
             assessments.append(Assessment(checks=tuple(checks), estimate=estimate))
@@ -200,16 +200,14 @@ class _AnswerReader:
         subject = collect_stems(entry.value.to_edge().object)
         return any(subject & collect_stems(each["text"]) for each in self._request.debate)
 
-    def _check_constraints(self, screened: _Screened, judgements: Sequence[Judgement]) -> Iterator[ConstraintCheck]:
-        for entry, table in zip(screened.constraints, screened.screening.checks, strict=True):
+    def _check_limits(self, screened: _Screened, judgements: Sequence[Judgement]) -> Iterator[LimitCheck]:
+        for entry, table in zip(screened.limits, screened.screening.checks, strict=True):
             status = _find_status(self._numbers[entry.id], judgements)
             if status is None:
                 raise ValueError("put each number of each option's `check` into `breaks`, `may_break` or `keeps`")
             yield build_check(entry, screened.option.candidate, self._reconcile(entry, status, table.status, screened))
 
-    def _reconcile(
-        self, entry: ProfileEntry, judged: ConstraintStatus, table: ConstraintStatus, screened: _Screened
-    ) -> Finding:
+    def _reconcile(self, entry: ProfileEntry, judged: LimitStatus, table: LimitStatus, screened: _Screened) -> Finding:
         """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
         value, candidate, is_confirmed = entry.value, screened.option.candidate, entry.status == "confirmed"
         is_eaten = value.disclosure == "food" and "food" in self._request.topics.get(screened.option.issue, ())
@@ -226,12 +224,12 @@ class _AnswerReader:
         return judged
 
     def _check_passages(
-        self, screened: _Screened, judgements: Sequence[Judgement], checks: Sequence[ConstraintCheck]
-    ) -> list[ConstraintCheck]:
-        """Check the limits that only a passage states. One that repeats a failed constraint adds nothing."""
+        self, screened: _Screened, judgements: Sequence[Judgement], checks: Sequence[LimitCheck]
+    ) -> list[LimitCheck]:
+        """Check the limits that only a passage states. One that repeats a failed limit adds nothing."""
         failed = {check.evidence_id for check in checks if check.status != "met"}
         known = [each.entry.quote for each in self._evidence.values() if each.entry and each.entry.id in failed]
-        found = list[ConstraintCheck]()
+        found = list[LimitCheck]()
         for number, source in self._evidence.items():
             status = _find_status(number, judgements)
             if source.passage is None or status is None or status == "met":
@@ -284,9 +282,9 @@ class _AnswerReader:
         return [self._evidence[number] for number in dict.fromkeys(citations) if self._evidence[number].ids]
 
 
-def _find_status(number: int, judgements: Sequence[Judgement]) -> ConstraintStatus | None:
-    """Return None if the constraint is not mentioned, and "unknown" if the answer contradicts itself."""
-    statuses = set[ConstraintStatus]()
+def _find_status(number: int, judgements: Sequence[Judgement]) -> LimitStatus | None:
+    """Return None if the limit is not mentioned, and "unknown" if the answer contradicts itself."""
+    statuses = set[LimitStatus]()
     for judgement in judgements:
         if number in judgement.breaks:
             statuses.add("violated")

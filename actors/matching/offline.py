@@ -255,7 +255,7 @@ def _weigh(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> f
 
 
 def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> bool:
-    finding = entry.constraint.check(option.candidate, CheckContext(request.group_size))
+    finding = entry.limit.check(option.candidate, CheckContext(request.group_size))
     if finding is None:
         finding = screen_option(request, option, [entry]).checks[0].status
     return finding in ("violated", "disputed")
@@ -285,7 +285,7 @@ def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question:
 def select_candidates(
     request: MatchRequest, issue: str, candidates: Iterable[Candidate], limit: int
 ) -> tuple[Candidate, ...]:
-    """Keep the first `limit` candidates for an `issue` that the request lacks, and that break no constraint."""
+    """Keep the first `limit` candidates for an `issue` that the request lacks, and that break no limit."""
     seen = {derive_candidate_id(option.candidate.label) for option in request.options}
     selected: list[Candidate] = []
     for candidate in candidates:

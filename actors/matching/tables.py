@@ -1,4 +1,4 @@
-"""Check hard constraints against the tables.
+"""Check hard limits against the tables.
 
 What an option names can always break a limit. Where the tables cannot tell, the person is asked only if the limit bears
 on the option.
@@ -7,10 +7,10 @@ on the option.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from parley.attributes import TOPICS, ConstraintCheck, ConstraintStatus, Topic
+from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
 from parley.profile.access import AccessNeed
 from parley.profile.assessment import Assessment, build_check
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.matching import (
@@ -20,7 +20,7 @@ from parley.profile.matching import (
     assess_typed,
     has_time,
     is_only_a_time,
-    list_open_constraints,
+    list_open_limits,
 )
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
@@ -41,7 +41,7 @@ from parley.text.numerals import digitise_numbers
 from parley.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.text.words import collect_stems, split_words
 
-_SEVERITY: tuple[ConstraintStatus, ...] = ("met", "unknown", "violated")
+_SEVERITY: tuple[LimitStatus, ...] = ("met", "unknown", "violated")
 _CROSS_REACTIVE_GROUPS = frozenset({"tree nut", "shellfish", "fish"})
 _MIXED_GROUPS = frozenset({"nut", "seafood", "shellfish"})
 _ALLERGEN_DIETS = ("gluten_free", "dairy_free")
@@ -58,14 +58,14 @@ class _Substance(NamedTuple):
 def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
     """Assess an option by arithmetic and the tables alone, without regard to anybody's tastes."""
     typed = assess_typed(request, option)
-    constraints = list_open_constraints(request.profile, option, typed)
-    if not constraints:
+    limits = list_open_limits(request.profile, option, typed)
+    if not limits:
         return typed
-    return typed.replace(checks=(*typed.checks, *screen_option(request, option, constraints).checks))
+    return typed.replace(checks=(*typed.checks, *screen_option(request, option, limits).checks))
 
 
 def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
-    """Check one option against the constraints that arithmetic left open."""
+    """Check one option against the limits that arithmetic left open."""
     checker = _Checker(request, option)
     return Screening(
         checks=tuple(map(checker.check, entries)),
@@ -74,7 +74,7 @@ def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[
 
 
 class _Checker:
-    """One option, read once and checked against any number of constraints."""
+    """One option, read once and checked against any number of limits."""
 
     def __init__(self, request: MatchRequest, option: MatchOption) -> None:
         self._tables, self._option, self._group_size = load_tables(), option, request.group_size
@@ -98,8 +98,8 @@ class _Checker:
         self._stated = frozenset(attributes.categories) - {"time", "other"}
         self._categories = self._asked if self._is_task else self._asked | self._stated | self._named
 
-    def check(self, entry: ProfileEntry) -> ConstraintCheck:
-        """Check one hard constraint."""
+    def check(self, entry: ProfileEntry) -> LimitCheck:
+        """Check one hard limit."""
         candidate, disputed = self._option.candidate, False
         match value := entry.value:
             case Allergy():
@@ -121,11 +121,11 @@ class _Checker:
                 has_duration = bool(candidate.has_hours or parse_minutes(self._text))
                 is_work = (has_duration or self._may_be_work()) and not self._is_time
                 status = "unknown" if is_work and not self._fits_capacity(value) else "met"
-            case TextConstraint(topic="time") if self._is_delegated:
+            case TextLimit(topic="time") if self._is_delegated:
                 status = "met"
-            case TextConstraint(topic="other" | "travel" | "access") if self._is_delegated:
+            case TextLimit(topic="other" | "travel" | "access") if self._is_delegated:
                 status = self._check_delegated(value)
-            case TextConstraint():
+            case TextLimit():
                 status = self._check_text(value)
             case Conditional():
                 status = "unknown" if self._may_concern(value.subject, or_time=True) else "met"
@@ -148,7 +148,7 @@ class _Checker:
 
     # Whether a limit bears on the option
 
-    def _limit_to_topic(self, status: ConstraintStatus, topic: Topic, *, is_allergen: bool = False) -> ConstraintStatus:
+    def _limit_to_topic(self, status: LimitStatus, topic: Topic, *, is_allergen: bool = False) -> LimitStatus:
         """Outside its topic a limit raises no doubt, and only an allergen counts in a name such as "Chicken Run"."""
         if topic in self._topics or (self._is_task and topic == "place"):
             return status
@@ -216,13 +216,13 @@ class _Checker:
 
     # Food
 
-    def _check_allergen(self, substance: _Substance) -> ConstraintStatus:
+    def _check_allergen(self, substance: _Substance) -> LimitStatus:
         if substance.name in self._tables.sections and not self._tables.is_food(substance.name):
             is_visited = self._may_be_outing() and self._categories != {"travel"}
             return self._check_thing(substance, relevant=is_visited)
         return self._limit_to_topic(self._check_food(substance, allergy=True), "food", is_allergen=True)
 
-    def _check_diet(self, diet: Diet) -> ConstraintStatus:
+    def _check_diet(self, diet: Diet) -> LimitStatus:
         if self._is_task:
             return "met"
         statuses = [self._check_food(each) for name in diet.excludes for each in _resolve_substances(name, self._text)]
@@ -241,7 +241,7 @@ class _Checker:
                 statuses.append("unknown")
         return _find_worst_status(statuses)
 
-    def _check_food(self, substance: _Substance, *, allergy: bool = False) -> ConstraintStatus:
+    def _check_food(self, substance: _Substance, *, allergy: bool = False) -> LimitStatus:
         name, parts = substance.name, self.label.parts
         if hits := [part for part in parts if self._contains(part, name, allergy=allergy)]:
             eaten = bool((self._asked | self._stated) & MEALS) or self._is_prose
@@ -310,7 +310,7 @@ class _Checker:
 
     # Everything else
 
-    def _check_access(self, need: AccessNeed) -> ConstraintStatus:
+    def _check_access(self, need: AccessNeed) -> LimitStatus:
         rule, parts = self._tables.access[need.need], self.label.parts
         absent = {term for part in parts for term in part.phrase.absent}
         missing = {term for term in absent if rule.feature & self._tables.expand(term).certain}
@@ -350,7 +350,7 @@ class _Checker:
             return False
         return capacity.unit == "hours" and minutes <= 60 * capacity.amount
 
-    def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> ConstraintCheck:
+    def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitCheck:
         candidate = self._option.candidate
         finding = limit.check_price(candidate, self._group_size)
         scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
@@ -365,24 +365,24 @@ class _Checker:
         unclear = self._categories <= {"place", "time"} or limit.category in ("place", "activity", "other")
         return build_check(entry, candidate, "unknown" if unclear else "met")
 
-    def _check_text(self, constraint: TextConstraint) -> ConstraintStatus:
-        if normalise(self._option.candidate.label) in map(normalise, constraint.excludes):
+    def _check_text(self, limit: TextLimit) -> LimitStatus:
+        if normalise(self._option.candidate.label) in map(normalise, limit.excludes):
             return "violated"
-        substances = [each for name in constraint.excludes for each in _resolve_substances(name, self._text)]
+        substances = [each for name in limit.excludes for each in _resolve_substances(name, self._text)]
         if not substances:
-            return "unknown" if self._bears_on(constraint) or self._names_any(constraint.text) else "met"
-        statuses = list[ConstraintStatus]()
+            return "unknown" if self._bears_on(limit) or self._names_any(limit.text) else "met"
+        statuses = list[LimitStatus]()
         for each in substances:
-            if constraint.topic == "food" or self._tables.is_food(each.name):
+            if limit.topic == "food" or self._tables.is_food(each.name):
                 statuses.append(self._limit_to_topic(self._check_food(each), "food"))
                 continue
-            status = self._check_thing(each, relevant=self._bears_on(constraint))
+            status = self._check_thing(each, relevant=self._bears_on(limit))
             is_about_place = self._tables.sections.get(each.name) in (*OUTINGS, "marker")
             statuses.append(self._limit_to_topic(status, "place") if is_about_place else status)
         return _find_worst_status(statuses)
 
-    def _bears_on(self, constraint: TextConstraint) -> bool:
-        match constraint.topic:
+    def _bears_on(self, limit: TextLimit) -> bool:
+        match limit.topic:
             case "food":
                 return self._may_be_food()
             case "time":
@@ -391,18 +391,18 @@ class _Checker:
                 return bool(self._attributes.prices) or self._may_be_outing()
             case "travel":
                 return self._may_be_outing()
-            case _ if constraint.topic == "access" or constraint.excludes:
+            case _ if limit.topic == "access" or limit.excludes:
                 return self._may_be_work() or self._may_be_outing()
             case _:
-                return self._may_concern(constraint.text)
+                return self._may_concern(limit.text)
 
-    def _check_delegated(self, constraint: TextConstraint) -> ConstraintStatus:
+    def _check_delegated(self, limit: TextLimit) -> LimitStatus:
         """Somebody else does the work. Tables cannot tell a refusal to do it from a principle against its result."""
-        excluded = categorise_terms(read_label(", ".join(constraint.excludes)).terms)
-        is_clear = excluded == {"task"} or self._check_text(constraint) == "met"
+        excluded = categorise_terms(read_label(", ".join(limit.excludes)).terms)
+        is_clear = excluded == {"task"} or self._check_text(limit) == "met"
         return "met" if is_clear else "unknown"
 
-    def _check_thing(self, thing: _Substance, *, relevant: bool) -> ConstraintStatus:
+    def _check_thing(self, thing: _Substance, *, relevant: bool) -> LimitStatus:
         name, known = thing.name, thing.name in self._tables.sections
         if hits := [part for part in self.label.parts if self._contains(part, name)]:
             in_a_name = (
@@ -447,5 +447,5 @@ def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:
     return substances or [_Substance(normalise(name) or name)]
 
 
-def _find_worst_status(statuses: Iterable[ConstraintStatus]) -> ConstraintStatus:
+def _find_worst_status(statuses: Iterable[LimitStatus]) -> LimitStatus:
     return max(statuses, key=_SEVERITY.index, default="met")

@@ -89,8 +89,8 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
         has_new_exception = len(list_stand_ins(new, after)) > len(list_stand_ins(old, before))
         return lasts and not has_new_exception
 
-    for limit in before.constraints:
-        if not any(is_repetition(each, limit) and is_as_strict(each, limit) for each in after.constraints):
+    for limit in before.limits:
+        if not any(is_repetition(each, limit) and is_as_strict(each, limit) for each in after.limits):
             return limit
     return None
 

@@ -335,7 +335,7 @@ def _is_same(one: Statement, other: Statement) -> bool:
 
 
 def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[Statement]) -> bool:
-    """The LLM's reading replaces the offline one, but an omission never removes a hard constraint."""
+    """The LLM's reading replaces the offline one, but an omission never removes a hard limit."""
 
     def list_similar(statements: Iterable[Statement]) -> list[str]:
         overlapping = (each.value for each in statements if spans_overlap(each.span, entry.span))
@@ -357,7 +357,7 @@ def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime
 
 
 def _reveals(later: Statement, secret: Statement) -> bool:
-    """An LLM links a statement to its successor only by ending it then, which is too vague to hide a constraint."""
+    """An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit."""
     if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
         return False
     if secret.key in (later.key, *later.supersedes):

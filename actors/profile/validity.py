@@ -68,7 +68,7 @@ def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
 
 
 def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry, ...]:
-    """Return the hard constraints that an extracted statement contradicts or relaxes, but cannot end."""
+    """Return the hard limits that an extracted statement contradicts or relaxes, but cannot end."""
 
     def resists(entry: ProfileEntry) -> bool:
         if stands_in(statement, entry):
@@ -78,7 +78,7 @@ def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry
             return entry.key in keys and entry.value != statement.value
         return _is_protected(entry, statement) and contradicts(statement, entry)
 
-    return tuple(filter(resists, profile.constraints))
+    return tuple(filter(resists, profile.limits))
 
 
 def contradicts(later: Statement, earlier: Statement) -> bool:
@@ -231,7 +231,7 @@ def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
 
 
 def _outranks(dated: Statement, undated: Statement) -> bool:
-    """An undated hard constraint may well be the newer one, so it gives way only to a repetition of itself."""
+    """An undated hard limit may well be the newer one, so it gives way only to a repetition of itself."""
     if undated.value.is_hard and (dated.is_ending or dated.value != undated.value):
         return False
     return undated.yields_to(dated) and _replaces(dated, undated)

@@ -27,7 +27,7 @@ from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Leaning, Opinion, Preference
-from parley.profile.value_summary import Summary, ValueStatement
+from parley.profile.value_summary import TwinSummary, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 from parley.profile.wording import word_statement
 from parley.profile.work import Skill
@@ -137,7 +137,7 @@ def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueSt
             yield statement
 
 
-def build_summary(profile: Profile, now: datetime) -> Summary:
+def build_summary(profile: Profile, now: datetime) -> TwinSummary:
     """Build the summary of a whole profile. Code words the account unless an LLM has written one."""
     current = [each for each in profile.current if each.valid_until is None or now < each.valid_until]
     limits = [each for each in current if each.value.is_hard or each.value.is_soft_limit]
@@ -156,7 +156,7 @@ def build_summary(profile: Profile, now: datetime) -> Summary:
             )
             unconfirmed += new
     content = [f"{each.id} {each.value.model_dump_json()}" for each in limits] + [each.text for each in account]
-    return Summary(
+    return TwinSummary(
         id=derive_id("summary", *content).hex,
         limits=tuple(each.id for each in limits),
         account=tuple(account),

@@ -32,7 +32,7 @@ class Cast(NamedTuple):
 
     Attributes:
         explanations: By issue name and candidate ID. None is about a mediator's text, which may never be published.
-        checked: The IDs of the constraints that stand against a listed option, or may.
+        checked: The IDs of the limits that stand against a listed option, or may.
     """
 
     ballot: Ballot
@@ -58,7 +58,7 @@ async def cast_ballot(
         for assessment in listed.checks[name].values():
             unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
     ballot = await run_scoring(_seal, listed, checked, policy)
-    return Cast(ballot, explanations, tuple(sorted(each.id for each in profile.constraints if each.id in unmet)))
+    return Cast(ballot, explanations, tuple(sorted(each.id for each in profile.limits if each.id in unmet)))
 
 
 def select_listed(proposal: Proposal) -> Proposal:
@@ -118,7 +118,7 @@ def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> R
         unknowns=rating.unknowns,
         veto=_seal_veto(rating.veto),
         predicted=rating.predicted,
-        unknown_constraints=rating.unknown_constraints,
+        unknown_limits=rating.unknown_limits,
         refuses=rating.refuses,
         avoidable_veto=_seal_veto(avoidable_veto),
     )
@@ -127,7 +127,7 @@ def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> R
 def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]:
     """A room gets a limit only if it has something to add up."""
     limits = dict[str, PriceLimit | Capacity]()
-    for entry in evaluation.profile.constraints:
+    for entry in evaluation.profile.limits:
         prices = 0
         for issue in evaluation.issues.values():
             priced = sum(bool(each.attributes.prices) for each in issue.list_subjects() if each.id not in entry.exempt)

@@ -1,4 +1,4 @@
-"""Settle whether each subject keeps each hard constraint.
+"""Settle whether each subject keeps each hard limit.
 
 The matcher sees one subject at a time. This adds what depends on the room and on the person's earlier answers.
 """
@@ -11,7 +11,7 @@ from itertools import chain, product
 from actors.matching.tables import check_limits
 from actors.rating import plans
 from actors.rating.workload import check_workload, list_capacities
-from parley.attributes import ConstraintCheck, OptionAttributes, Price
+from parley.attributes import LimitCheck, OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.plan import PlanIssue
@@ -21,7 +21,7 @@ from parley.profile.agenda import assess_time, has_stated_hours
 from parley.profile.answers import apply_answers
 from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import NOT_FREE
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import Profile
 from parley.profile.estimates import Estimate, add_up, cite
 from parley.profile.facts import Knowledge
@@ -38,7 +38,7 @@ from parley.text.times import parse_times
 _CONVENIENT = (time(8), time(21, 30))
 _SAMPLE_PERIOD = timedelta(weeks=4)  # of a recurrence
 
-type Checks = Sequence[ConstraintCheck]
+type Checks = Sequence[LimitCheck]
 
 
 def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
@@ -85,7 +85,7 @@ def check_issue(
         for_owner: The person chose the options themselves, so no night is assumed.
         disclosed: The IDs of the entries that others may know.
     """
-    options, checks = list_match_options(issue), dict[Candidate, list[ConstraintCheck]]()
+    options, checks = list_match_options(issue), dict[Candidate, list[LimitCheck]]()
     for subject, option in options.items():
         elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
         own = [x for x in matches[option].checks if x.status != "unknown" or x.evidence_id not in elsewhere]
@@ -110,7 +110,7 @@ def _settle(
         checks, missed = excuse_absence(checks, profile)
     if isinstance(issue, AssignmentIssue):
         limits = _list_unplanned_limits(issue, profile, proposal)
-        checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
+        checks = [*checks, *(LimitCheck(evidence_id=id, status="unknown") for id in limits)]
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
         estimate=missed or matched.estimate,
@@ -124,16 +124,14 @@ def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: Pr
         if (is_hours and task.hours is None) or (entry.doubt and not (is_hours and task.period)):
             yield entry.id
     if task.period and not task.is_fixed:
-        yield from (
-            x.id for x in profile.constraints if isinstance(x.value, TextConstraint) and x.value.topic == "time"
-        )
+        yield from (x.id for x in profile.limits if isinstance(x.value, TextLimit) and x.value.topic == "time")
 
 
 def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:
     """Return an optional person's checks without those of time, and the lowest score if they are not free."""
     about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
-    about_time |= {entry.id for entry in profile.constraints if entry.value.disclosure == "time"}
-    kept, missed = list[ConstraintCheck](), list[Estimate]()
+    about_time |= {entry.id for entry in profile.limits if entry.value.disclosure == "time"}
+    kept, missed = list[LimitCheck](), list[Estimate]()
     for check in checks:
         if check.evidence_id not in about_time:
             kept.append(check)
@@ -147,7 +145,7 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
     if option.kind != "time":
         return
     others = list(chain(*(issue.candidates for issue in proposal.issues if issue.subject_kind != "time")))
-    for entry in profile.constraints:
+    for entry in profile.limits:
         if isinstance(entry.value, Conditional):
             is_named = partial(names_candidate, entry.value.subject)
             if not is_named(option.candidate) and any(map(is_named, others)):
@@ -157,10 +155,8 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
 # What the person knows about an option
 
 
-def _apply_knowledge(
-    checks: Checks, option: MatchOption, profile: Profile, proposal: Proposal
-) -> list[ConstraintCheck]:
-    """It can show that the option is closed or violates a constraint, but never clears one."""
+def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: Proposal) -> list[LimitCheck]:
+    """It can show that the option is closed or violates a limit, but never clears one."""
     candidate, found = option.candidate, list(checks)
     for entry in profile.current:
         fact = entry.value
@@ -169,9 +165,7 @@ def _apply_knowledge(
         if not is_in_force(entry, candidate, proposal.asked_at):
             continue
         if fact.is_obstacle and _is_closed(fact, candidate, proposal):
-            found.append(
-                ConstraintCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available")
-            )
+            found.append(LimitCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available"))
         informed = option.replace(candidate=_add_fact(candidate, fact))
         request = build_bare_request(profile, proposal)
         before = {each.evidence_id: each.severity for each in check_limits(request, option).checks}
@@ -207,9 +201,7 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: Proposal) -> boo
 # The hours of a person who has not said when they sleep
 
 
-def _check_nights(
-    subjects: Iterable[Candidate], profile: Profile, proposal: Proposal
-) -> dict[Candidate, ConstraintCheck]:
+def _check_nights(subjects: Iterable[Candidate], profile: Profile, proposal: Proposal) -> dict[Candidate, LimitCheck]:
     """Return a check for each of an issue's subjects that starts in, or runs far into, the person's night.
 
     The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
@@ -218,7 +210,7 @@ def _check_nights(
     nights = {subject: _list_unstated(AWAKE, subject, profile, proposal) for subject in subjects}
     if all(list_outside(AWAKE, times, load_zone(proposal.timezone)) for times in nights.values()):
         return {}
-    check = ConstraintCheck(
+    check = LimitCheck(
         evidence_id=NIGHT_EVIDENCE,
         status="unknown" if all(nights.values()) else "violated",
         reason="may be asleep then",
@@ -243,32 +235,32 @@ def _list_unstated(
 # Values that only the wording of the mediator's proposal has
 
 
-def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged: Assessment) -> list[ConstraintCheck]:
+def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged: Assessment) -> list[LimitCheck]:
     """Return a doubt for each limit that a price or date in the wording may break, unless the matcher `judged` so.
 
     Code cannot tell what they refer to. So it reads them only for a meal or an outing whose parts have none.
     """
     if not find_topics(proposal):
         return []
-    parts, checks = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)], list[ConstraintCheck]()
+    parts, checks = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)], list[LimitCheck]()
     if not any(each.attributes.prices or each.price is not None or each.ceiling is not None for each in parts):
         checks += _check_written_prices(profile, proposal, mediated)
     if not any(each.is_dated for each in parts):
         checks += _check_written_dates(profile, proposal, mediated)
     failed = {each.evidence_id for each in checks if each.status != "met"}
     failed -= {each.evidence_id for each in judged.checks if each.status != "met"}
-    return [ConstraintCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
+    return [LimitCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
 
 
-def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[ConstraintCheck]:
-    limits = {each.id for each in profile.constraints if isinstance(each.value, PriceLimit)}
+def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[LimitCheck]:
+    limits = {each.id for each in profile.limits if isinstance(each.value, PriceLimit)}
     request = build_bare_request(profile, proposal)
     for (issue, part), price in product(proposal.list_parts(mediated), parse_prices(mediated.wording)):
         option = MatchOption(issue=issue.name, candidate=issue.find_subject(part).with_attributes(prices=[price]))
         yield from (each for each in check_limits(request, option).checks if each.evidence_id in limits)
 
 
-def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[ConstraintCheck]:
+def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[LimitCheck]:
     text, now, zone = mediated.wording, proposal.asked_at, load_zone(proposal.timezone)
     for start, end in split_sentences(text, 0, len(text)):
         for span in parse_times(text[start:end], now.astimezone(zone).date(), zone).intervals:
@@ -300,13 +292,13 @@ def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
         if failed := [check for check in checks if check.status != "met"]:
             yield Clash(
                 parts=((issue.name, day.id), (other.name, hour.id)),
-                constraints=tuple(sorted({check.evidence_id for check in failed if must_attend})),
+                limits=tuple(sorted({check.evidence_id for check in failed if must_attend})),
                 is_certain=any(check.status == "violated" for check in failed),
                 veto=_veto_clash(profile, failed) if must_attend else None,
             )
 
 
-def _veto_clash(profile: Profile, clashes: Sequence[ConstraintCheck]) -> Veto | None:
+def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
     """Cite a booking if there is one, because no vote lifts that."""
     certain = {check.evidence_id for check in clashes if check.status == "violated" and not check.question}
     if not certain:

@@ -33,7 +33,7 @@ type _Findings = dict[str, Literal["violated", "unknown", "soft"]]
 
 
 def may_cause_conflict(value: ProfileValue | Unread) -> bool:
-    """Return whether a value is a hard constraint, a strong dislike, or knowledge about an option."""
+    """Return whether a value is a hard limit, a strong dislike, or knowledge about an option."""
     return value.is_hard or isinstance(value, Knowledge) or _is_strong_dislike(value)
 
 
@@ -125,7 +125,7 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
         news = {x.id for x in profile.current if _is_strong_dislike(x.value) and x.stated_at >= query.since}
         is_absence = query.against == "decision" and issue.decides_time and rating.score == 0
         findings = dict.fromkeys((id for id in rating.evidence if id in news or is_absence), "soft")
-    for id in rating.unknown_constraints:
+    for id in rating.unknown_limits:
         findings[id] = "unknown"
     return findings
 
@@ -135,13 +135,13 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     profile, proposal, issues = evaluation.profile, query.proposal, evaluation.issues.values()
     findings: _Findings = {}
     for clash in find_clashes(profile, evaluation.proposal):
-        for id in clash.constraints:
+        for id in clash.limits:
             findings[id] = "unknown"
     subjects = [issue.find_subject(each) for issue in issues for each in issue.candidates]
     hours = [0 if proposal.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
-    for entry in profile.constraints:
+    for entry in profile.limits:
         covered = [each for each in subjects if each.id not in entry.exempt]
-        if entry.constraint.check_together(covered, CheckContext(len(proposal.participants), hours)) != "met":
+        if entry.limit.check_together(covered, CheckContext(len(proposal.participants), hours)) != "met":
             findings[entry.id] = "unknown"
     for issue in issues:
         vetoes = [evaluation.find_avoidable_veto(issue, each) for each in issue.candidates]

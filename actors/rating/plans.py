@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.issues.plan import PLAN_DATES, PLAN_TOTAL, Plan
 from parley.options import Candidate
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.base import CheckContext
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
 from parley.profile.facts import Knowledge
@@ -28,14 +28,14 @@ def assess_total(plan: Plan, total: Candidate, profile: Profile, group_size: int
         group_size: The number of people, used to convert between prices per person and per group.
     """
     kinds = [_categorise(item) for item in plan.items if item.id not in (total.id, PLAN_DATES)]
-    checks: list[ConstraintCheck] = []
-    for entry in profile.constraints:
+    checks: list[LimitCheck] = []
+    for entry in profile.limits:
         if isinstance(entry.value, PriceLimit):
             finding = entry.value.check_price(total, group_size)
             if finding and (finding == "met" or _covers_plan(entry.value, kinds)):
                 checks.append(build_check(entry, total, finding))
         elif entry.value.disclosure == "money":
-            finding = entry.constraint.check(total, CheckContext(group_size))
+            finding = entry.limit.check(total, CheckContext(group_size))
             checks.append(build_check(entry, total, finding or "unknown"))
     return Assessment(checks=tuple(checks))
 
@@ -48,19 +48,19 @@ def _covers_plan(limit: PriceLimit, kinds: Sequence[frozenset[str]]) -> bool:
 
 
 def drop_settled_doubts(
-    checks: Mapping[Candidate, Sequence[ConstraintCheck]], profile: Profile
-) -> dict[Candidate, list[ConstraintCheck]]:
+    checks: Mapping[Candidate, Sequence[LimitCheck]], profile: Profile
+) -> dict[Candidate, list[LimitCheck]]:
     """Return the checks of each item, without the unknown ones that another item answers.
 
     Judged alone, a hotel may be too expensive or need a flight. In a plan, the total price and the journey tell.
     """
-    values = {entry.id: entry.value for entry in profile.constraints}
+    values = {entry.id: entry.value for entry in profile.limits}
     checked_items = dict[str, list[Candidate]]()
     for item, own in checks.items():
         for check in own:
             checked_items.setdefault(check.evidence_id, []).append(item)
 
-    def is_settled(item: Candidate, check: ConstraintCheck) -> bool:
+    def is_settled(item: Candidate, check: LimitCheck) -> bool:
         value, others = values.get(check.evidence_id), checked_items[check.evidence_id]
         if check.status != "unknown" or value is None:
             return False
@@ -71,14 +71,14 @@ def drop_settled_doubts(
         kinds = _categorise(item)
         return bool(kinds) and "travel" not in kinds and any("travel" in _categorise(each) for each in others)
 
-    kept = dict[Candidate, list[ConstraintCheck]]()
+    kept = dict[Candidate, list[LimitCheck]]()
     for item, own in checks.items():
         kept[item] = [check for check in own if not is_settled(item, check)]
     return kept
 
 
 def _excludes_only_travel(value: ProfileValue) -> bool:
-    if not isinstance(value, TextConstraint) or not value.excludes:
+    if not isinstance(value, TextLimit) or not value.excludes:
         return False
     return all(_categorise_text(name) == {"travel"} for name in value.excludes)
 
@@ -106,7 +106,7 @@ def list_objections(
 
     Args:
         assessment: How the item suits the person.
-        is_vetoed: The twin vetoes the item. Otherwise a violated constraint is reported as "unknown".
+        is_vetoed: The twin vetoes the item. Otherwise a violated limit is reported as "unknown".
     """
     values = {entry.id: entry.value for entry in profile.entries}
     failed = [check for check in assessment.checks if check.status != "met"]

@@ -151,7 +151,7 @@ class Adviser:
         return select_for_question(profile, proposal, await judge_occasions(profile, proposal, self._model))
 
     async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
-        """Return the hard constraints that were withheld from the room and that its winner may violate."""
+        """Return the hard limits that were withheld from the room and that its winner may violate."""
         unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
         if not unused:
             return []

@@ -1,6 +1,6 @@
 """Turn assessments into a rating of each candidate.
 
-A rating has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
+A rating has a score from 0 to 5, an optional veto, and the limits that could not be checked.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,13 +11,13 @@ from typing import NamedTuple
 from actors.rating import plans
 from actors.rating.checks import find_inconvenient
 from actors.rating.precedents import apply_same_decisions
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.issues import Issue
 from parley.issues.plan import PlanIssue
 from parley.options import EVEN_ODDS, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.profile.assessment import Assessment
-from parley.profile.base import Constraint
-from parley.profile.conditions import TextConstraint
+from parley.profile.base import Limit
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, quote_person
 from parley.profile.food import Diet
@@ -31,7 +31,7 @@ SPILLOVER = 0.4
 """How much wanting a task counts against giving it to somebody else, and the other way round."""
 
 CAUTION_PENALTY = 0.2
-"""Points that an unknown constraint or being a second choice costs: enough to lose a tie, too few for an objection."""
+"""Points that an unknown limit or being a second choice costs: enough to lose a tie, too few for an objection."""
 
 UNKNOWN_TIME = "whether that time is possible"
 
@@ -40,7 +40,7 @@ class Obstacles(NamedTuple):
     """What is, or may be, in the way of a candidate. The fields are those of a rating."""
 
     veto: Veto | None = None
-    unknown_constraints: tuple[str, ...] = ()
+    unknown_limits: tuple[str, ...] = ()
 
 
 class IssueScores(NamedTuple):
@@ -85,7 +85,7 @@ class Scorer:
                 obstacles = self._find_obstacles(issue, candidate, assessment)
                 unknowns = _list_unknowns(issue, candidate, own, obstacles)
             if issue.judges_candidates or candidate.text:
-                doubts = bool(obstacles.unknown_constraints) + candidate.fallback + (candidate.id in inconvenient)
+                doubts = bool(obstacles.unknown_limits) + candidate.fallback + (candidate.id in inconvenient)
             is_violated = any(check.status == "violated" for check in assessment.checks)
             estimate = own if is_violated else adjusted
             rating = _build_rating(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
@@ -154,7 +154,7 @@ class Scorer:
 
         whole = plans.merge_assessments(items)
         veto, unknown = self._builder.find_obstacles(whole)
-        knows_nothing = not (self.profile.constraints or whole.estimate or objections)
+        knows_nothing = not (self.profile.limits or whole.estimate or objections)
         if issue.plan.unread or self.has_llm_failed or knows_nothing:
             unknown = tuple(sorted([*unknown, "unchecked"]))
         estimate = self._builder.estimate(whole)
@@ -177,8 +177,8 @@ class RatingBuilder:
         self._quotes = {entry.id: entry.quote for entry in profile.entries}
         self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE, *profile.plans}
         self._bookings = {known.evidence_id for known in profile.busy if known.is_booking}
-        constraints = {entry.id for entry in profile.constraints}
-        self._binding = constraints | self._appointments | profile.decisions.keys()
+        limits = {entry.id for entry in profile.limits}
+        self._binding = limits | self._appointments | profile.decisions.keys()
 
     def build(self, option: str, assessment: Assessment) -> PrivateRating:
         """Build the rating on the candidate with the ID `option` from its assessment alone."""
@@ -199,14 +199,14 @@ class RatingBuilder:
         return Obstacles(next(vetoes, None), tuple(sorted(unknown)))
 
     def can_stay_away(self, assessment: Assessment, *, is_item: bool) -> bool:
-        """Return whether others may go ahead without the person, whichever of their constraints it violates.
+        """Return whether others may go ahead without the person, whichever of their limits it violates.
 
         Args:
             is_item: It is one item of a set. Otherwise, only a lack of time is a reason to stay away.
         """
         for check in self._rank_violations(assessment):
             value = self._values.get(check.evidence_id)
-            can_skip = is_item and isinstance(value, Constraint) and value.binds_only_self
+            can_skip = is_item and isinstance(value, Limit) and value.binds_only_self
             if not (can_skip or self._is_about_time(check)):
                 return False
         return True
@@ -224,27 +224,27 @@ class RatingBuilder:
             explanation=quote_person(self._quotes.get(violated[0].evidence_id, "")),
         )
 
-    def _rank_violations(self, assessment: Assessment) -> list[ConstraintCheck]:
+    def _rank_violations(self, assessment: Assessment) -> list[LimitCheck]:
         """Undisputed ones come first, and among those the bookings of other rooms."""
         return sorted(
             (each for each in assessment.checks if each.status == "violated"),
             key=lambda each: (bool(each.question), each.evidence_id not in self._bookings, each.evidence_id),
         )
 
-    def _build_veto(self, check: ConstraintCheck) -> Veto:
+    def _build_veto(self, check: LimitCheck) -> Veto:
         return Veto(
             kind="calendar" if self._is_about_time(check) else "dealbreaker",
             evidence_id=check.evidence_id,
             booked=check.evidence_id in self._bookings,
         )
 
-    def _is_about_time(self, check: ConstraintCheck) -> bool:
+    def _is_about_time(self, check: LimitCheck) -> bool:
         return check.evidence_id in self._appointments or isinstance(self._values.get(check.evidence_id), Availability)
 
-    def is_avoidable(self, check: ConstraintCheck) -> bool:
-        """Return whether the person can keep the constraint by leaving one item of a set to the others."""
+    def is_avoidable(self, check: LimitCheck) -> bool:
+        """Return whether the person can keep the limit by leaving one item of a set to the others."""
         value = self._values.get(check.evidence_id)
-        if isinstance(value, TextConstraint):
+        if isinstance(value, TextLimit):
             return value.skippable
         return isinstance(value, Diet) and value.is_conviction
 
@@ -264,7 +264,7 @@ def _build_rating(
         evidence=estimate.evidence,
         predicted=estimate.predicted,
         veto=obstacles.veto,
-        unknown_constraints=obstacles.unknown_constraints,
+        unknown_limits=obstacles.unknown_limits,
         unknowns=unknowns,
     )
 
@@ -282,7 +282,7 @@ def _estimate_delegation(own: Estimate) -> Estimate:
 
 def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obstacles: Obstacles) -> tuple[str, ...]:
     """The person would have to be asked about a time on which nothing bears."""
-    if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_constraints:
+    if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_limits:
         return ()
     subject = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=issue.find_subject(candidate))
     return (UNKNOWN_TIME,) if has_time(subject) else ()

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from math import ceil
 from typing import Literal
 
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.issues.assignment import MAX_EXTRA_WEEKS
 from parley.issues.plan import Plan, find_days
 from parley.options import Candidate, Choice
@@ -29,7 +29,7 @@ def list_capacities(
     span = Interval(start=proposal.asked_at, end=proposal.asked_at + timedelta(weeks=1))
     if period:
         span = span_days(period.start, period.end, load_zone(profile.timezone))
-    for entry in profile.constraints:
+    for entry in profile.limits:
         if isinstance(entry.value, Capacity) and entry.holds_during(span.start, span.end):
             yield entry, entry.value
 
@@ -97,7 +97,7 @@ def _scale(capacity: Capacity, period: Period | None) -> float:
 
 def check_workload(
     plan: Plan, profile: Profile, proposal: Proposal, disclosed: Collection[str]
-) -> Iterator[tuple[Candidate, ConstraintCheck]]:
+) -> Iterator[tuple[Candidate, LimitCheck]]:
     """Yield a failed check for each of the person's items that is part of too much work.
 
     Args:

@@ -34,7 +34,7 @@ WHOLE_HISTORY = {
 
 
 def everyday(team: Team) -> None:
-    """The most common actions. Version 0.2.0 has them too, and they need no sign-in."""
+    """The most common actions. They need no sign-in."""
     team.visit_in_a_row("chat: questions in a row", [{"message": _write_question(team)} for _ in range(8)])
     team.visit("chat: question", message=_write_question(team))
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")

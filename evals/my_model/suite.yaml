@@ -19,8 +19,8 @@ negotiation:
   rows:
     - {label: Written negotiations decided correctly, family: test, shows: "{right} of {rooms}"}
 
-constraints:
-  command: constraints --with-model --split test --limit {size}
+limits:
+  command: limits --with-model --split test --limit {size}
   size: 25
   sample: 2
   usage: [18, 36000, 1100]

@@ -184,7 +184,7 @@ class _Poll:
         """Run the room to its next result."""
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
         result = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
-        if result.llm_failure or result.certificate.absences or result.outcome == "failed":
+        if result.llm_failure or result.tally.absences or result.outcome == "failed":
             raise ValueError(f"a twin or its LLM failed: {result.llm_failure or result.outcome}")
         self._history = journal.history
         if result.winner is None:

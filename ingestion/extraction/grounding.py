@@ -258,7 +258,7 @@ def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
 
 
 def _may_end(successor: Statement, statement: Statement) -> bool:
-    """An undated hard constraint ends only by what was provably written after it. A stand-in ends nothing."""
+    """An undated hard limit ends only by what was provably written after it. A stand-in ends nothing."""
     if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
         return False
     if statement.value.is_hard and not statement.is_dated:

@@ -139,7 +139,7 @@ def _blocks_jury_duty(statement: Statement) -> bool:
 
 _CASES = (
     _Case(
-        "missed a constraint that a diagnosis implies",
+        "missed a limit that a diagnosis implies",
         "Got diagnosed coeliac last spring, so that's that.",
         lambda found: found.value.is_hard and found.valid_until is None,
     ),
@@ -150,7 +150,7 @@ _CASES = (
         forbidden=True,
     ),
     _Case(
-        "turned a mild dislike into a hard constraint",
+        "turned a mild dislike into a hard limit",
         "Not a big fan of olives, though I'll eat them.",
         lambda found: found.value.is_hard,
         forbidden=True,

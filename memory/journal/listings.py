@@ -66,7 +66,7 @@ class FeedbackStore(PostgresStore):
         return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)
 
     async def list_answers(self, person: str, room: str) -> list[StoredEvent[ChoiceMade]]:
-        """Return a person's answers about their constraints in the room with this ID."""
+        """Return a person's answers about their limits in the room with this ID."""
         return await self._fetch(ChoiceMade, "answers_in_room", stream=twin_address(person), room=room)
 
     async def get_last_input(self, person: str) -> datetime | None:

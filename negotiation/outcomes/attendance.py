@@ -76,7 +76,7 @@ def _excuse(ballot: CountedBallot, options: Collection[str]) -> CountedBallot:
     ratings = []
     for rating in ballot.ratings:
         if rating.veto and rating.option in options:
-            rating = rating.replace(veto=None, score=0.0, unknown_constraints=(), joint_constraints=(), unknowns=())
+            rating = rating.replace(veto=None, score=0.0, unknown_limits=(), joint_limits=(), unknowns=())
         ratings.append(rating)
     return ballot.replace(ratings=ratings)
 
@@ -127,7 +127,7 @@ def _list_absent_from_whole(inputs: TallyInput, option: Option) -> set[str]:
         rating = ballot.find_rating(option.id)
         if rating is None:
             continue
-        is_busy = rating.has_clash and rating.score == 0 and not rating.joint_constraints  # else they are asked
+        is_busy = rating.has_clash and rating.score == 0 and not rating.joint_limits  # else they are asked
         if rating.refuses or is_busy:
             absent.add(ballot.person)
     return absent

@@ -39,7 +39,7 @@ class RoomConflict:
 
     @property
     def is_hard(self) -> bool:
-        """Whether a hard constraint is or may be violated."""
+        """Whether a hard limit is or may be violated."""
         return any(each.kind != "soft" for each in self.causes)
 
     @property
@@ -199,7 +199,7 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
     for stored in reversed(history.submissions):
         vote = stored.event.submission
-        if vote.person == person and isinstance(vote, Vote) and not vote.card:  # a card settles no constraint
+        if vote.person == person and isinstance(vote, Vote) and not vote.card:  # a card settles no limit
             return stored.occurred_at
     return history.get_config().proposal.asked_at
 
@@ -263,7 +263,7 @@ def _was_counted(cause: ConflictCause, person: str, record: RoundRecord) -> bool
         return not set(rating.evidence).isdisjoint(cause.ids)
     counted = set(rating.violations)
     if cause.kind == "unknown":
-        counted.update(rating.unknown_constraints)
+        counted.update(rating.unknown_limits)
         for question in record.questions.values():
             if question.is_binding:
                 counted.update(id for part in question.parts for id in part.evidence)

@@ -29,7 +29,7 @@ def count_turnout(
 ) -> Turnout:
     """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
-    A vote counts even while its twin doubts it: beside the grid, a drop would point to a private constraint.
+    A vote counts even while its twin doubts it: beside the grid, a drop would point to a private limit.
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)

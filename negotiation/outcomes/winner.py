@@ -250,7 +250,7 @@ def keep_standing(
             return not consents
         if objection.is_violation or rating.veto:
             return rating.veto is not None
-        return objection.evidence_id in rating.unknown_constraints
+        return objection.evidence_id in rating.unknown_limits
 
     return list(filter(stands, objections))
 
@@ -267,7 +267,7 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
     opponents, blockers = _collect_opponents(inputs), list[Blocker]()
     for item in plan.items:
         if any(each.is_violation for each in objections[item.id]):
-            blockers.append(Blocker(item=item.id, cause="constraint"))
+            blockers.append(Blocker(item=item.id, cause="limit"))
         if any(each.kind == "unavailable" for each in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="unavailable"))
         if 2 * len(opponents[item.id]) > len(inputs.opinions.voters):

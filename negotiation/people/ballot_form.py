@@ -149,7 +149,7 @@ def _add_days(issue: TimeIssue, asked: Proposal) -> Issue:
 def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings) -> list[Mark]:
     """Return the person's marks as their ballot may show them.
 
-    Sending the form unchanged must lift no constraint, so a yes is left out if there is one that it does not cover.
+    Sending the form unchanged must lift no limit, so a yes is left out if there is one that it does not cover.
     """
     own, marks = OwnVote(person, submissions), []
     for target, each in own.marks.items():
@@ -202,4 +202,4 @@ def _suggest(rating: Rating | None) -> BallotAnswer | None:
         return None
     if rating.veto or rating.score < REFUSED_BELOW:
         return "no"
-    return None if rating.unknown_constraints else find_answer(rating.score)
+    return None if rating.unknown_limits else find_answer(rating.score)

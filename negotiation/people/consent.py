@@ -1,4 +1,4 @@
-"""What a person's yes covers: the constraints that stood against that version of the option when they gave it.
+"""What a person's yes covers: the limits that stood against that version of the option when they gave it.
 
 An answer counts only for the very option that it was given for. A veto also holds against an added option with the same
 label, or at an overlapping time.
@@ -117,7 +117,7 @@ def _find_missing(listings: dict[Target, Listing], others: dict[Target, Listing]
 
 
 class Consent(NamedTuple):
-    """The constraints despite which a person accepts something. Accepting a doubt is not accepting a violation.
+    """The limits despite which a person accepts something. Accepting a doubt is not accepting a violation.
 
     Attributes:
         doubts: The evidence IDs and `PendingReason`s that need no further question.
@@ -141,10 +141,10 @@ class Consent(NamedTuple):
         """Return a rating on a candidate without what is covered. A veto ends only if all of its causes are."""
         if self is NO_CONSENT or not rating.obstacles or (rating.veto and not rating.violations <= self.violations):
             return rating
-        unknown = tuple(id for id in rating.unknown_constraints if id not in self.doubts)
+        unknown = tuple(id for id in rating.unknown_limits if id not in self.doubts)
         if rating.veto:
-            return rating.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION)
-        return rating.replace(unknown_constraints=unknown)
+            return rating.replace(unknown_limits=unknown, veto=None, score=NO_OPINION)
+        return rating.replace(unknown_limits=unknown)
 
 
 NO_CONSENT = Consent()
@@ -233,13 +233,13 @@ class ConsentLog:
             doubts.remove("import")  # Text that waits now may be newer than the vote.
         for rating in self._list_ratings(id, target):
             if not (rating.veto and rating.veto.booked):
-                doubts.update(rating.unknown_constraints)
+                doubts.update(rating.unknown_limits)
                 violations.update(rating.violations)
             if rating.avoidable_veto:
                 violations.add(rating.avoidable_veto.evidence_id)
         if ballot := self._find_ballot(id):
             clashes = (each for each in ballot.clashes if self._list_covered(target).intersection(each.parts))
-            joint.update(ballot.sum_limits, *(each.constraints for each in clashes))
+            joint.update(ballot.sum_limits, *(each.limits for each in clashes))
         return Consent(frozenset(doubts | violations), frozenset(violations), frozenset(joint))
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:

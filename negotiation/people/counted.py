@@ -103,9 +103,7 @@ class _Marker:
                 return rating.replace(score=0, refuses=True, veto=None if rating.has_own_veto else rating.veto)
             if marked.id == option.id or any(each.is_mediated for _, each in self.proposal.list_parts(option)):
                 return _make_own_rating(option.id, 0, own.evidence_id).replace(veto=_build_veto(own.evidence_id))
-            rating = rating.add_unknown_constraints(
-                ["constraint"]
-            )  # other conditions on listed options: they are asked
+            rating = rating.add_unknown_limits(["limit"])  # other conditions on listed options: they are asked
         return self.own.get_consent(target).settle(rating)
 
     def _settle(self, target: Target) -> Rating:
@@ -123,7 +121,7 @@ class _Marker:
     def _apply_marks(self, rating: Rating, target: Target) -> Rating:
         own = self.own
         if own.favours(target):
-            rating = rating.add_unknown_constraints(rating.violations)  # a veto stands, and they are asked
+            rating = rating.add_unknown_limits(rating.violations)  # a veto stands, and they are asked
         elif target in own.possibilities:
             rating = _apply_mark(rating, own.possibilities[target])
         return _apply_mark(rating, own.marks[target]) if target in own.marks else rating
@@ -209,12 +207,12 @@ def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
 
 
 def _apply_score(rating: Rating, score: float, evidence: str) -> Rating:
-    """A score changes no constraint. Only `Consent` does."""
+    """A score changes no limit. Only `Consent` does."""
     if rating.veto:
         return rating.replace(score=0)
     return _make_own_rating(rating.option, score, evidence).replace(
-        unknown_constraints=rating.unknown_constraints,
-        joint_constraints=rating.joint_constraints,
+        unknown_limits=rating.unknown_limits,
+        joint_limits=rating.joint_limits,
         has_clash=rating.has_clash,
         avoidable_veto=rating.avoidable_veto,
     )
@@ -306,11 +304,9 @@ class _Combiner:
         wording = self.opinions.get_rating(self.person, MEDIATED, option.id)
         both = _merge(option.id, [parts, wording], wording.score)
         if both.veto:
-            return (
-                both.add_unknown_constraints([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
-            )
+            return both.add_unknown_limits([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
         scored = wording if wording.is_own else self._derive_from_votes(parts, wording, option)
-        return scored.replace(unknown_constraints=both.unknown_constraints)
+        return scored.replace(unknown_limits=both.unknown_limits)
 
     def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
         return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
@@ -343,26 +339,26 @@ class _Combiner:
         if (sure := ballot.working_hours) and sure.is_exceeded(proposal.list_work(option.choices, self.person)):
             exceeded += sure.evidence
         if exceeded:
-            clashes.append(Clash(parts=tuple(each.target for each in parts), constraints=tuple(exceeded)))
+            clashes.append(Clash(parts=tuple(each.target for each in parts), limits=tuple(exceeded)))
         return clashes
 
     def _add_clash(self, rating: Rating, clash: Clash, option: Option) -> Rating:
         """The veto of a part comes before that of a clash."""
-        rating = rating.replace(joint_constraints=sorted({*rating.joint_constraints, *clash.constraints}))
+        rating = rating.replace(joint_limits=sorted({*rating.joint_limits, *clash.limits}))
         if rating.veto or self._accepts(clash, option):
             return rating
         if clash.is_certain or clash.veto:
-            rating = _merge(option.id, [rating], 0, has_clash=True).replace(joint_constraints=rating.joint_constraints)
-        doubts = {*rating.unknown_constraints, *clash.constraints}
+            rating = _merge(option.id, [rating], 0, has_clash=True).replace(joint_limits=rating.joint_limits)
+        doubts = {*rating.unknown_limits, *clash.limits}
         if clash.veto:
             doubts.discard(clash.veto.evidence_id)
-        return rating.replace(veto=clash.veto, unknown_constraints=sorted(doubts))
+        return rating.replace(veto=clash.veto, unknown_limits=sorted(doubts))
 
     def _accepts(self, clash: Clash, option: Option) -> bool:
         """It takes a yes to every part. None lifts a booking."""
         if clash.veto and clash.veto.booked:
             return False
-        cited = {*clash.constraints, *([clash.veto.evidence_id] if clash.veto else ())}
+        cited = {*clash.limits, *([clash.veto.evidence_id] if clash.veto else ())}
         consents = [self.own.get_consent(part, option.id) for part in clash.parts]
         return all(each != NO_CONSENT and cited <= each.doubts | each.joint for each in consents)
 

@@ -103,9 +103,9 @@ class OwnVote:
         return consent
 
     def list_unaccepted(self, target: Target, rating: Rating) -> frozenset[str]:
-        """Return the evidence IDs of the constraints in the twin's `rating` that `get_consent` does not cover."""
+        """Return the evidence IDs of the limits in the twin's `rating` that `get_consent` does not cover."""
         consent = self.get_consent(target)
-        return (rating.violations - consent.violations) | (set(rating.unknown_constraints) - consent.doubts)
+        return (rating.violations - consent.violations) | (set(rating.unknown_limits) - consent.doubts)
 
     def passes_over(self, issue: Issue, candidate: Candidate) -> bool:
         """Return whether the person chose a rival of the candidate, or a proposal of the mediator that lacks it."""

@@ -45,7 +45,7 @@ _MAX_QUOTED_CHARS = 40_000
 _MAX_OMISSIONS = 8
 _CAUSES: dict[BlockCause, str] = {
     "opposed": "Most who answered oppose it.",
-    "constraint": "It is not possible for everybody.",
+    "limit": "It is not possible for everybody.",
     "unavailable": "Somebody knows that it is not available.",
     "decision": "It breaks a standing decision, which only a new question can change.",
     "context": "The project's context rules it out.",

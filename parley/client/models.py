@@ -220,7 +220,7 @@ class BriefEntry(Model):
         | Opinion
         | Relationship
         | Conditional
-        | TextConstraint
+        | TextLimit
         | PersonalFact
         | KnowledgeOutput
         | Offer
@@ -598,7 +598,7 @@ class EntryIn(Model):
         | Opinion
         | Relationship
         | Conditional
-        | TextConstraint
+        | TextLimit
         | PersonalFact
         | KnowledgeInput
         | Offer
@@ -948,7 +948,7 @@ class ItemFinding(Model):
     label: str
     blocks: bool
     """It prevents acceptance. The same for every reader."""
-    causes: list[Literal["opposed", "constraint", "unavailable", "decision", "context"]]
+    causes: list[Literal["opposed", "limit", "unavailable", "decision", "context"]]
     summary: str
     """Why it blocks, or what is to be checked."""
     objections: list[PublicObjection]
@@ -1112,7 +1112,7 @@ class LoggedDisclosure(Model):
     named: list[str]
     """The entries that were read to write a position, note, reply or brief."""
     checked: list[str]
-    """The constraints that options were checked against, without being named."""
+    """The limits that options were checked against, without being named."""
 
 
 class Manner(Model):
@@ -1124,7 +1124,7 @@ class Manner(Model):
 
 
 class MemberBrief(Model):
-    """What one member discloses. Empty lists do not mean that they have no constraints."""
+    """What one member discloses. Empty lists do not mean that they have no limits."""
 
     person: str
     name: str
@@ -1171,15 +1171,15 @@ class ModelUsage(Model):
 class Notice(Model):
     """A warning that only this person can see.
 
-    `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
-    `overruled`: a room chose an option against their veto.
+    `conflict`: a room chose an option that may break a limit which was not allowed to count there. `overruled`:
+    a room chose an option against their veto.
     """
 
     kind: Literal["conflict", "overruled"]
     room_id: str
     project: str
     entry: str
-    """The ID of the constraint."""
+    """The ID of the limit."""
     text: str
 
 
@@ -1514,7 +1514,7 @@ class ProfileEntryOut(Model):
         | Opinion
         | Relationship
         | Conditional
-        | TextConstraint
+        | TextLimit
         | PersonalFact
         | KnowledgeOutput
         | Offer
@@ -1560,7 +1560,7 @@ class ProfileOut(Model):
 
     person: str
     name: str
-    summary: Summary
+    summary: TwinSummary
     group: list[parley.rooms.debate.Source]
     """All that the group may hear, in any project, by entry ID."""
     mediator: list[parley.rooms.debate.Source]
@@ -1822,7 +1822,7 @@ class PublicObjection(Model):
 class PublicPendingCheck(Model):
     """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
 
-    kind: Literal["constraint", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+    kind: Literal["limit", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
     person: str | None
 
 
@@ -1854,7 +1854,7 @@ class PublicQuote(Model):
 
 
 class PublicRating(Model):
-    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_constraints`."""
+    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_limits`."""
 
     option: str
     score: float
@@ -1862,7 +1862,7 @@ class PublicRating(Model):
     basis: Literal["stated", "inferred", "unknown"]
     evidence: list[str]
     veto: PublicVeto | None
-    unknown_constraints: list[str]
+    unknown_limits: list[str]
 
 
 class PublicResult(Model):
@@ -1889,7 +1889,7 @@ class PublicResult(Model):
         "cancelled",
     ]
     winner: parley.options.Option | None
-    certificate: PublicTally
+    tally: PublicTally
     turnout: parley.rooms.outcomes.Turnout | None
     provisional: bool
     best_guess: bool
@@ -1962,8 +1962,8 @@ class Recommendation(Model):
     """Whether it is an LLM's guess from general knowledge."""
     status: Literal["met", "violated", "unknown"] = "met"
     """The worst status in `checks` and `context`."""
-    checks: list[parley.attributes.ConstraintCheck] = Field(default_factory=list)
-    """One per hard constraint and conflicting appointment."""
+    checks: list[parley.attributes.LimitCheck] = Field(default_factory=list)
+    """One per hard limit and conflicting appointment."""
     context: list[parley.context.ContextCheck] = Field(default_factory=list)
     """The project context that bears on the option."""
 
@@ -2299,25 +2299,10 @@ class SubsetIssue(Model):
     personal: bool = False
 
 
-class Summary(Model):
-    """What a person confirms or corrects: their limits, and a short account of them.
-
-    Attributes:     id: A hash of the content, by which they confirm exactly what they have read.     limits:
-    The IDs of all their current limits, the hard ones first.     account: Their own sentences, and then the
-    LLM's or, without those, code's.     unconfirmed: The IDs of the entries and of the LLM's sentences that
-    they have yet to confirm.
-    """
-
-    id: str
-    limits: list[str]
-    account: list[ValueStatement]
-    unconfirmed: list[str]
-
-
 class SummaryOut(Model):
     """The summary after a confirmation or a correction."""
 
-    summary: Summary
+    summary: TwinSummary
     conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
 
@@ -2331,15 +2316,15 @@ class TaskShare(Model):
     hours: float | None
 
 
-class TextConstraint(Model):
-    """A hard constraint that no other type can express.
+class TextLimit(Model):
+    """A hard limit that no other type can express.
 
-    Attributes:     text: The constraint in words, such as "No ladders until the knee has healed".     topic:
-    Which options it can concern.     excludes: Things that it is known to rule out, such as "ladder" or
-    "flying".     skippable: The person only stays out of it. Otherwise it must not be there at all.
+    Attributes:     text: The limit in words, such as "No ladders until the knee has healed".     topic: Which
+    options it can concern.     excludes: Things that it is known to rule out, such as "ladder" or "flying".
+    skippable: The person only stays out of it. Otherwise it must not be there at all.
     """
 
-    type: Literal["constraint"] = "constraint"
+    type: Literal["limit"] = "limit"
     text: str
     topic: Literal["food", "access", "time", "money", "travel", "other"] = "other"
     excludes: list[str] = Field(default_factory=list)
@@ -2413,6 +2398,21 @@ class TwinModels(Model):
     object: Literal["list"] = "list"
 
 
+class TwinSummary(Model):
+    """What a person confirms or corrects: their limits, and a short account of them.
+
+    Attributes:     id: A hash of the content, by which they confirm exactly what they have read.     limits:
+    The IDs of all their current limits, the hard ones first.     account: Their own sentences, and then the
+    LLM's or, without those, code's.     unconfirmed: The IDs of the entries and of the LLM's sentences that
+    they have yet to confirm.
+    """
+
+    id: str
+    limits: list[str]
+    account: list[ValueStatement]
+    unconfirmed: list[str]
+
+
 class Understanding(Model):
     """How a room understood its question."""
 
@@ -2470,7 +2470,7 @@ class UploadReview(Model):
     authorship: list[SpeakerGroup]
     """Whose words were read. Open questions come first."""
     learned: list[ProfileEntryOut]
-    """The most important entries, hard constraints first."""
+    """The most important entries, hard limits first."""
     group: list[parley.rooms.debate.Source]
     """All that the group may hear from these files, by entry ID."""
     mediator: list[parley.rooms.debate.Source]

@@ -529,7 +529,7 @@ class Operations:
 
     @operation("GET", "/people/{uid}/notices")
     def list_notices(self, uid: str) -> list[models.Notice]:
-        """List the decisions that went against your veto or an unused constraint."""
+        """List the decisions that went against your veto or an unused limit."""
 
     @operation("GET", "/twin/{uid}/profile", query=["as_of"])
     def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:

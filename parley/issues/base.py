@@ -79,7 +79,7 @@ class BaseIssue(Value):
         return listed.revise(self._give_up)
 
     def gives_up(self, candidate: Candidate) -> bool:
-        """Return whether a candidate or subject is about dropping something, which breaks nobody's constraint."""
+        """Return whether a candidate or subject is about dropping something, which breaks nobody's limit."""
         return self.goal == "give_up"
 
     def _give_up(self, candidate: Candidate) -> Candidate:
@@ -88,7 +88,7 @@ class BaseIssue(Value):
     # Who takes part
 
     def commits(self, person: str, candidate: Candidate) -> bool:
-        """Return whether a candidate asks anything of the person, so that their constraints apply to it."""
+        """Return whether a candidate asks anything of the person, so that their limits apply to it."""
         return candidate.is_choice and not (self.declines(candidate) or candidate.given_up)
 
     def declines(self, candidate: Candidate) -> bool:

@@ -76,7 +76,7 @@ class YesNoIssue(Motion):
 def type_standard_answers[T: BaseIssue](issue: T, question: str) -> T | YesNoIssue:
     """Mark answers such as "Abstain", and turn a list with "yes" and "no" into a yes/no issue about `question`.
 
-    Otherwise twins would check their constraints against the word "yes".
+    Otherwise twins would check their limits against the word "yes".
     """
     is_motion = {"yes", "no"} <= {candidate.label.casefold() for candidate in issue.candidates}
     answers = MOTION_ANSWERS if is_motion else _STANDARD_ANSWERS

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from parley.attributes import AccessFeature
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Constraint, Edge, ExtractedClaim, Finding, label_choices, make_key
+from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, label_choices, make_key
 
 ACCESS_LABELS: dict[AccessFeature, str] = {
     "step_free": "step-free access",
@@ -27,7 +27,7 @@ _FORM_LABELS = {
 }
 
 
-class AccessNeed(Constraint, title="Access need"):
+class AccessNeed(Limit, title="Access need"):
     """Something that a place or an activity must provide."""
 
     _disclosure: ClassVar = "access"

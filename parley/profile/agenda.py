@@ -10,7 +10,7 @@ from itertools import chain
 from typing import Literal, NamedTuple, Self
 from zoneinfo import ZoneInfo
 
-from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.attributes import LimitCheck, LimitStatus
 from parley.options import MAX_FIXED_PERIOD, WHOLE_DAY, Candidate
 from parley.profile.assessment import Assessment, build_calendar_check, build_check
 from parley.profile.base import Finding
@@ -264,13 +264,13 @@ class _Agenda:
         conflicts += unsure
         self.conflicts = [each for each in conflicts if intersect(each.spans, self._windows)]
 
-    def check_conflicts(self) -> dict[str, ConstraintStatus]:
+    def check_conflicts(self) -> dict[str, LimitStatus]:
         """Return a status for each appointment and entry that overlaps the interval, by journal ID."""
         certain = [conflict for conflict in self.conflicts if conflict.certain]
         blocking = [conflict for conflict in certain if self._is_blocked([conflict])]
         if not blocking and self._is_blocked(certain):
             blocking = certain
-        statuses: dict[str, ConstraintStatus] = {conflict.evidence_id: "met" for conflict in self.conflicts}
+        statuses: dict[str, LimitStatus] = {conflict.evidence_id: "met" for conflict in self.conflicts}
         statuses.update((each.evidence_id, "unknown") for each in self.conflicts if self._may_block(each))
         statuses.update((each.evidence_id, "violated") for each in blocking)
         return statuses
@@ -353,14 +353,14 @@ def assess_time(
         has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
     """
     diary, zone = Diary.from_profile(profile, candidate.id), load_zone(timezone)
-    constraints = {entry.id: entry for entry in profile.constraints if isinstance(entry.value, Availability)}
+    limits = {entry.id: entry for entry in profile.limits if isinstance(entry.value, Availability)}
     earliest = min(candidate.start or asked_at, asked_at)
     diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
     occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
     if occurrences:
-        return _assess_series(candidate, _build_agendas(diary, occurrences), constraints)
+        return _assess_series(candidate, _build_agendas(diary, occurrences), limits)
 
-    statuses: dict[str, ConstraintStatus] = dict.fromkeys(constraints, "met")
+    statuses: dict[str, LimitStatus] = dict.fromkeys(limits, "met")
     parts = list[Estimate]()
     recurrence = candidate.attributes.recurrence
     if candidate.start is not None:
@@ -374,13 +374,13 @@ def assess_time(
     elif has_time:
         for entry in diary.entries:
             statuses.pop(entry.id, None)
-    checks = _build_checks(candidate, statuses, constraints)
+    checks = _build_checks(candidate, statuses, limits)
     return Assessment(checks=checks, estimate=add_up(parts))
 
 
 def _build_checks(
     candidate: Candidate, findings: Mapping[str, Finding], entries: Mapping[str, ProfileEntry]
-) -> tuple[ConstraintCheck, ...]:
+) -> tuple[LimitCheck, ...]:
     checks = []
     for key, finding in findings.items():
         if key in entries:
@@ -405,7 +405,7 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
     """Check every occurrence. Unless all of them are blocked, the person decides whether to miss some."""
     results = [agenda.check_conflicts() for agenda in agendas]
     missed = sum("violated" in result.values() for result in results) / len(results)
-    obstacles: dict[str, ConstraintStatus] = {}
+    obstacles: dict[str, LimitStatus] = {}
     for key, status in (item for result in results for item in result.items()):
         if status != "met" and obstacles.get(key) != "violated":
             obstacles[key] = status if missed > _MAX_MISSED_SHARE else "unknown"
@@ -436,10 +436,10 @@ def _sample_agendas(recurrence: Recurrence, diary: Diary, asked_at: datetime, zo
     ]
 
 
-def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str, ConstraintStatus]:
-    """A constraint is violated if it blocks every occurrence, and unknown if it may block the next one or several."""
+def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str, LimitStatus]:
+    """A limit is violated if it blocks every occurrence, and unknown if it may block the next one or several."""
     results = [agenda.check_conflicts() for agenda in agendas]
-    statuses: dict[str, ConstraintStatus] = {}
+    statuses: dict[str, LimitStatus] = {}
     for key in dict.fromkeys(key for result in results for key in result):
         affected = [result.get(key, "met") != "met" for result in results]
         if all(result.get(key) == "violated" for result in results):

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.identity import derive_id
 from parley.options import Candidate
-from parley.profile.base import Constraint
-from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
+from parley.profile.base import Limit
+from parley.profile.decisions import CHOSEN_SCORE, Decision, LimitAnswer, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.values import ProfileValue
 
@@ -16,25 +16,25 @@ UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 
 
 def record_answer(
-    option: Candidate, constraints: Sequence[str], at: datetime, *, possible: bool, room: str = ""
+    option: Candidate, limits: Sequence[str], at: datetime, *, possible: bool, room: str = ""
 ) -> Decision:
     """Build the decision that stores an answer. It replaces an earlier answer to the same question.
 
     Args:
         option: What the person was asked about.
-        constraints: The evidence IDs of the constraints that were unknown.
+        limits: The evidence IDs of the limits that were unknown.
         at: When they answered.
         possible: Their answer.
         room: The room that asked, if any.
     """
-    answer = ConstraintAnswer(
-        constraints=tuple(sorted(constraints)),
+    answer = LimitAnswer(
+        limits=tuple(sorted(limits)),
         option=option.fingerprint,
         terms=_hash_terms(option),
         contents=_hash_contents(option),
         room=room,
     )
-    key = derive_id("answer", answer.option, answer.terms, *answer.contents, *answer.constraints)
+    key = derive_id("answer", answer.option, answer.terms, *answer.contents, *answer.limits)
     return Decision(
         subject=f"answer:{key.hex}",
         question="Is this possible for you?",
@@ -44,13 +44,13 @@ def record_answer(
     )
 
 
-def apply_answers(check: ConstraintCheck, option: Candidate, profile: Profile, asked_at: datetime) -> ConstraintCheck:
-    """Settle a check with the person's latest answer about this constraint and option.
+def apply_answers(check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> LimitCheck:
+    """Settle a check with the person's latest answer about this limit and option.
 
     A "no" becomes the evidence. A "yes" does not lift an undisputed violation.
 
     Args:
-        check: The result of checking one hard constraint against `option`.
+        check: The result of checking one hard limit against `option`.
         asked_at: When the current question was asked. An old answer about an option without a time may have expired by
             then.
     """
@@ -59,15 +59,13 @@ def apply_answers(check: ConstraintCheck, option: Candidate, profile: Profile, a
     for decision_id, decision in reversed(profile.decisions.items()):
         if decision.answer and decision.valid_until is None and _covers(decision, check, option, profile, asked_at):
             if decision.polarity > 0:
-                return ConstraintCheck(evidence_id=check.evidence_id, status="met")
-            return ConstraintCheck(evidence_id=decision_id, status="violated", reason="has ruled it out before")
+                return LimitCheck(evidence_id=check.evidence_id, status="met")
+            return LimitCheck(evidence_id=decision_id, status="violated", reason="has ruled it out before")
     return check
 
 
-def _covers(
-    decision: Decision, check: ConstraintCheck, option: Candidate, profile: Profile, asked_at: datetime
-) -> bool:
-    """A constraint that is stated again is the same one. Food and access do not depend on the time or the price."""
+def _covers(decision: Decision, check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> bool:
+    """A limit that is stated again is the same one. Food and access do not depend on the time or the price."""
     if (answer := decision.answer) is None or answer.option != option.fingerprint:
         return False
     if decision.polarity > 0 and not set(_hash_contents(option)) <= set(answer.contents):
@@ -77,14 +75,12 @@ def _covers(
     scope = _find_scope(value)
     if option.start is None and scope == "occasion" and asked_at - decision.at >= UNDATED_ANSWER_LIFETIME:
         return False
-    same = check.evidence_id in answer.constraints or (
-        value is not None and value in map(values.get, answer.constraints)
-    )
+    same = check.evidence_id in answer.limits or (value is not None and value in map(values.get, answer.limits))
     return same and (scope == "option" or answer.terms == _hash_terms(option))
 
 
 def _find_scope(value: ProfileValue | None) -> str:
-    if not isinstance(value, Constraint):
+    if not isinstance(value, Limit):
         return "terms"
     return "occasion" if value.disclosure == "time" else value.answer_scope
 

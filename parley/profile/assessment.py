@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 
-from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.attributes import LimitCheck, LimitStatus
 from parley.options import Candidate
 from parley.profile.base import (
     MAY_NOT_BE_FREE,
@@ -27,7 +27,7 @@ class Assessment(Value):
         estimate: None if nothing bears on the option.
     """
 
-    checks: tuple[ConstraintCheck, ...] = ()
+    checks: tuple[LimitCheck, ...] = ()
     estimate: Estimate | None = None
 
 
@@ -37,32 +37,32 @@ def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -
     return candidate.id not in entry.exempt and entry.holds_during(start, end)
 
 
-def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> ConstraintCheck:
-    """Word the result of checking a candidate against the hard constraint `entry`.
+def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> LimitCheck:
+    """Word the result of checking a candidate against the hard limit `entry`.
 
     It has a question for the person if the finding is "unknown" or "disputed", or if the entry is in doubt.
     """
     if finding == "met" or candidate.id in entry.exempt:
-        return ConstraintCheck(evidence_id=entry.id, status="met")
+        return LimitCheck(evidence_id=entry.id, status="met")
     if entry.doubt and candidate.id not in entry.undoubted:
         if finding == "unknown" and isinstance(entry.value, PriceLimit):  # Neither the limit nor the price is certain.
-            return ConstraintCheck(evidence_id=entry.id, status="met")
+            return LimitCheck(evidence_id=entry.id, status="met")
         finding = "unknown"
     limit = entry.quote if entry.value.disclosure == "time" else entry.scope.qualify(entry.value.describe())
-    return ConstraintCheck(
+    return LimitCheck(
         evidence_id=entry.id,
         status="unknown" if finding == "unknown" else "violated",
-        reason=entry.constraint.explain_conflict(certain=finding != "unknown")[:MAX_REASON_CHARS],
+        reason=entry.limit.explain_conflict(certain=finding != "unknown")[:MAX_REASON_CHARS],
         question="" if finding == "violated" else ask_about_quote(candidate, limit),
     )
 
 
-def build_calendar_check(evidence_id: str, candidate: Candidate, finding: Finding) -> ConstraintCheck:
+def build_calendar_check(evidence_id: str, candidate: Candidate, finding: Finding) -> LimitCheck:
     """Word the check for the appointment with this ID, which is or may be in the way. Its title is never named."""
     if finding == "violated":
-        return ConstraintCheck(evidence_id=evidence_id, status="violated", reason=NOT_FREE)
+        return LimitCheck(evidence_id=evidence_id, status="violated", reason=NOT_FREE)
     obstacle = "appointments on some of the dates" if candidate.series else "something then"
-    return ConstraintCheck(
+    return LimitCheck(
         evidence_id=evidence_id,
         status="violated" if finding == "disputed" else finding,
         reason=MAY_NOT_BE_FREE,
@@ -70,18 +70,16 @@ def build_calendar_check(evidence_id: str, candidate: Candidate, finding: Findin
     )
 
 
-def build_passage_check(
-    evidence_id: str, quote: str, candidate: Candidate, status: ConstraintStatus
-) -> ConstraintCheck:
-    """Build the check for a constraint that only a passage states.
+def build_passage_check(evidence_id: str, quote: str, candidate: Candidate, status: LimitStatus) -> LimitCheck:
+    """Build the check for a limit that only a passage states.
 
     The person has never seen it, so they are asked.
 
     Args:
         evidence_id: The ID of the passage, which is a piece of the person's own text.
-        quote: The words that state the constraint, for the question to the person.
+        quote: The words that state the limit, for the question to the person.
     """
     if status == "met":
-        return ConstraintCheck(evidence_id=evidence_id, status=status)
+        return LimitCheck(evidence_id=evidence_id, status=status)
     reason, question = explain_unnamed_conflict(certain=status == "violated"), ask_about_quote(candidate, quote)
-    return ConstraintCheck(evidence_id=evidence_id, status=status, reason=reason, question=question)
+    return LimitCheck(evidence_id=evidence_id, status=status, reason=reason, question=question)

@@ -1,4 +1,4 @@
-"""The bases of profile values, of constraints, and of the claims in which an LLM writes them.
+"""The bases of profile values, of limits, and of the claims in which an LLM writes them.
 
 The web page builds its form from a value's JSON schema: titles are the labels, and an example is the placeholder.
 
@@ -15,7 +15,7 @@ from typing import ClassVar, Literal, NamedTuple, Self, override
 
 from pydantic import AliasChoices, Field, JsonValue
 
-from parley.attributes import ConstraintStatus
+from parley.attributes import LimitStatus
 from parley.options import Candidate
 from parley.records import Value
 from parley.schedule import SUPPORTED_YEARS
@@ -27,11 +27,11 @@ Audience = Literal["self", "mediator", "group"]
 DisclosureCategory = Literal["food", "access", "time", "money", "work", "notes"]
 """`notes` is everything else, such as tastes and facts."""
 
-ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]
+LimitTopic = Literal["food", "access", "time", "money", "travel", "other"]
 Importance = Literal["low", "high"]
 EdgeKind = Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"]
 
-type Finding = ConstraintStatus | Literal["disputed"]
+type Finding = LimitStatus | Literal["disputed"]
 """The result of a check. `disputed` is a violation about which the person is asked, because it may be mistaken."""
 
 NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
@@ -117,7 +117,7 @@ class BaseValue(Value):
         return ""
 
 
-class Constraint(BaseValue):
+class Limit(BaseValue):
     """A value that can rule an option out."""
 
     answer_scope: ClassVar[Literal["option", "terms", "occasion"]] = "terms"
@@ -146,7 +146,7 @@ class Constraint(BaseValue):
         """
         return None
 
-    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
         """Check what the `parts` of one option add up to. Unless the result is "met", the person is asked."""
         return "met"
 
@@ -155,8 +155,8 @@ class Constraint(BaseValue):
         return explain_unnamed_conflict(certain=certain)
 
 
-class Limit(Constraint):
-    """A constraint that the person may call `soft`. It then lowers a rating, and never rules an option out."""
+class HardOrSoftLimit(Limit):
+    """A limit that the person may call `soft`. It then lowers a rating, and never rules an option out."""
 
     soft: bool = Field(
         default=False,
@@ -192,8 +192,8 @@ def label_choices[T: str | float | None](labels: Mapping[T, str]) -> dict[str, J
 
 
 def explain_unnamed_conflict(*, certain: bool) -> str:
-    """Say that an option is ruled out, or may be if that is not `certain`, without naming the constraint."""
-    return f"has a constraint that {'rules' if certain else 'may rule'} it out"
+    """Say that an option is ruled out, or may be if that is not `certain`, without naming the limit."""
+    return f"has a limit that {'rules' if certain else 'may rule'} it out"
 
 
 def ask_about_quote(candidate: Candidate, quote: str) -> str:

@@ -1,4 +1,4 @@
-"""Constraints that are kept in words, and the help with which others can meet them."""
+"""Limits that are kept in words, and the help with which others can meet them."""
 
 from typing import ClassVar, Literal, override
 from zoneinfo import ZoneInfo
@@ -10,18 +10,18 @@ from parley.profile.base import (
     MAY_NOT_BE_FREE,
     NOT_FREE,
     BaseValue,
-    Constraint,
-    ConstraintTopic,
     DisclosureCategory,
     Edge,
     ExtractedClaim,
+    Limit,
+    LimitTopic,
     make_key,
 )
 from parley.profile.description import capitalise
 from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 
-class Conditional(Constraint, title="Condition"):
+class Conditional(Limit, title="Condition"):
     """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
 
     answer_scope: ClassVar = "occasion"
@@ -49,19 +49,19 @@ class Conditional(Constraint, title="Condition"):
         return "can do it only under a condition"
 
 
-class TextConstraint(Constraint, title="Another hard limit"):
-    """A hard constraint that no other type can express.
+class TextLimit(Limit, title="Another hard limit"):
+    """A hard limit that no other type can express.
 
     Attributes:
-        text: The constraint in words, such as "No ladders until the knee has healed".
+        text: The limit in words, such as "No ladders until the knee has healed".
         topic: Which options it can concern.
         excludes: Things that it is known to rule out, such as "ladder" or "flying".
         skippable: The person only stays out of it. Otherwise it must not be there at all.
     """
 
-    type: Literal["constraint"] = "constraint"
+    type: Literal["limit"] = "limit"
     text: Phrase = Field(title="The limit", examples=["I do not fly"])
-    topic: ConstraintTopic = "other"
+    topic: LimitTopic = "other"
     excludes: tuple[Phrase, ...] = Field(default=(), max_length=50, title="What it rules out")
     skippable: bool = Field(default=False, title="Others may go ahead; I will just skip it")
 
@@ -143,13 +143,13 @@ class OtherLimit(ExtractedClaim):
 
     kind: Literal["constraint"]
     object: str
-    topic: ConstraintTopic = "other"
+    topic: LimitTopic = "other"
     excludes: tuple[str, ...] = ()
     skippable: bool = False
 
-    def build_value(self, _: ZoneInfo) -> TextConstraint:
+    def build_value(self, _: ZoneInfo) -> TextLimit:
         """Convert this claim to a profile value, given the author's time zone."""
-        return TextConstraint(text=self.object, topic=self.topic, excludes=self.excludes, skippable=self.skippable)
+        return TextLimit(text=self.object, topic=self.topic, excludes=self.excludes, skippable=self.skippable)
 
 
 class Help(ExtractedClaim):

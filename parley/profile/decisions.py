@@ -27,18 +27,18 @@ class RatedOption(Value):
     confidence: float = 0.0
 
 
-class ConstraintAnswer(Value):
+class LimitAnswer(Value):
     """What a person was asked when they said whether an option is possible for them.
 
     Attributes:
-        constraints: The evidence IDs of the constraints that were unknown.
+        limits: The evidence IDs of the limits that were unknown.
         option: A hash of the option's words.
         terms: A hash of its time and price.
         contents: Hashes of its stated ingredients and features.
         room: The room that asked, if any.
     """
 
-    constraints: tuple[str, ...]
+    limits: tuple[str, ...]
     option: str
     terms: str
     contents: tuple[str, ...] = ()
@@ -66,7 +66,7 @@ class Decision(Value):
     strength: float = USUAL_STRENGTH
     private: bool = False
     valid_until: AwareDatetime | None = None
-    answer: ConstraintAnswer | None = None
+    answer: LimitAnswer | None = None
     goal: Goal = "take"
 
     @property

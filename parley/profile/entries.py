@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal, Self, get_args, override
 
 from pydantic import AwareDatetime, Field
 
-from parley.profile.base import Audience, Constraint
+from parley.profile.base import Audience, Limit
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision, Manner
 from parley.profile.food import Allergy
@@ -253,10 +253,10 @@ class ProfileEntry(Statement):
         return super().holds_during(start, end)
 
     @property
-    def constraint(self) -> Constraint:
-        """The value of an entry in `Profile.constraints` or `soft_limits`. Raises TypeError for other types."""
-        if not isinstance(self.value, Constraint):
-            raise TypeError(f"{self.value.type} is not a constraint")
+    def limit(self) -> Limit:
+        """The value of an entry in `Profile.limits` or `soft_limits`. Raises TypeError for other types."""
+        if not isinstance(self.value, Limit):
+            raise TypeError(f"{self.value.type} is not a limit")
         return self.value
 
 
@@ -296,7 +296,7 @@ class Profile(Value):
         return tuple(entry for entry in self.entries if entry.superseded_at is None)
 
     @cached_property
-    def constraints(self) -> tuple[ProfileEntry, ...]:
+    def limits(self) -> tuple[ProfileEntry, ...]:
         """The current entries that can rule an option out."""
         return tuple(entry for entry in self.current if entry.value.is_hard)
 
@@ -307,7 +307,7 @@ class Profile(Value):
 
     @cached_property
     def precedents(self) -> dict[str, Decision]:
-        """The current choices and votes by journal ID, oldest first, without answers about constraints."""
+        """The current choices and votes by journal ID, oldest first, without answers about limits."""
         return {id: each for id, each in self.decisions.items() if each.valid_until is None and each.answer is None}
 
     def excerpt(self, ids: Collection[str]) -> Self:

@@ -6,7 +6,7 @@ from typing import Literal, Protocol
 from pydantic import AwareDatetime
 
 from parley.cost import Cost
-from parley.profile.base import Constraint
+from parley.profile.base import Limit
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.scope import Scope
 from parley.profile.unread import UnreadSentence
@@ -86,7 +86,7 @@ class SourceText(Value):
 
     def assign_scope(self, statement: Statement, stated: Scope, *, everywhere: bool) -> Statement:
         """Give a statement its `stated` scope. A posted limit stays in its project, unless said of `everywhere`."""
-        if self.is_post and isinstance(statement.value, Constraint) and not everywhere:
+        if self.is_post and isinstance(statement.value, Limit) and not everywhere:
             stated = stated.replace(project=self.project)
         return statement.limit_to(stated)
 
@@ -113,7 +113,7 @@ class ProfileUpdate(Value):
     Attributes:
         entries: The entries extracted from it, including those that only end something.
         ended: Earlier entries that it replaced or ended.
-        protected: Confirmed hard constraints that it contradicts. They hold until the person removes them.
+        protected: Confirmed hard limits that it contradicts. They hold until the person removes them.
         unread: Its sentences that may state a limit, but were not understood.
         cautions: What its author should know about the reading.
         is_waiting: It could not be read now, and waits in the queue.

@@ -7,7 +7,7 @@ from pydantic import Field, model_validator
 
 from parley.attributes import DietName, Phrase
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, label_choices, make_key
+from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, HardOrSoftLimit, label_choices, make_key
 from parley.profile.description import capitalise, join_phrases
 
 _MUTUALLY_EXCLUSIVE_DIETS = ("vegetarian", "vegan", "pescatarian")
@@ -25,7 +25,7 @@ _DIET_LABELS = {
 }
 
 
-class Allergy(Limit):
+class Allergy(HardOrSoftLimit):
     """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
 
     _disclosure: ClassVar = "food"
@@ -58,7 +58,7 @@ class Allergy(Limit):
         return f"is allergic to {self.allergen}"
 
 
-class Diet(Limit):
+class Diet(HardOrSoftLimit):
     """A named diet, foods that the person does not eat (`excludes`), or both."""
 
     _disclosure: ClassVar = "food"

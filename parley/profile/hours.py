@@ -110,7 +110,7 @@ class _Workdays:
         self._time = FreeTime(diary, (self._waking[self._days[0]][0], self._waking[self._days[-1]][1]))
         self._has_work_hours = any(_is_work_time(value) for _, value in self._time.entries)
         self._limits = list[tuple[ProfileEntry, Capacity]]()
-        for entry in profile.constraints:
+        for entry in profile.limits:
             if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
                 self._limits.append((entry, entry.value))
         blocks, routines = list(self._time.list_appointments()), list[TimeBlock]()

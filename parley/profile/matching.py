@@ -5,7 +5,7 @@ from typing import Protocol
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import ConstraintCheck, Topic
+from parley.attributes import LimitCheck, Topic
 from parley.errors import LlmFailure
 from parley.options import Candidate, Goal, Option, SubjectKind
 from parley.profile.agenda import assess_time
@@ -105,11 +105,11 @@ class Screening(Value):
     """What the tables say about one option. It limits what an LLM may decide.
 
     Attributes:
-        checks: One check per constraint, in order.
+        checks: One check per limit, in order.
         suspected: The IDs of allergies whose allergen is in some recipes of this dish.
     """
 
-    checks: tuple[ConstraintCheck, ...]
+    checks: tuple[LimitCheck, ...]
     suspected: frozenset[str] = frozenset()
 
 
@@ -126,7 +126,7 @@ class OptionMatcher(Protocol):
 def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
     """Assess an option by its time, prices and stated attributes.
 
-    Constraints that these do not decide get no check: see `list_open_constraints`.
+    Limits that these do not decide get no check: see `list_open_limits`.
     """
     profile, candidate = request.profile, option.candidate
     if candidate.needs_presence(profile.person):
@@ -135,26 +135,26 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
         undated = Candidate(id=candidate.id, label=candidate.label)
         timed = assess_time(profile, undated, request.asked_at, request.timezone, has_time=False)
     checks, context = list(timed.checks), CheckContext(request.group_size)
-    for entry in profile.constraints:
+    for entry in profile.limits:
         if isinstance(entry.value, Availability):
             continue
         applies = is_in_force(entry, candidate, request.asked_at)
-        finding = entry.constraint.check(candidate, context) if applies else "met"
+        finding = entry.limit.check(candidate, context) if applies else "met"
         if finding is not None:
             checks.append(build_check(entry, candidate, finding))
     return timed.replace(checks=tuple(checks))
 
 
-def list_open_constraints(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
-    """List the hard constraints that have no check yet.
+def list_open_limits(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
+    """List the hard limits that have no check yet.
 
     Capacity is checked later, over all tasks of an assignment or all items that the person owns in a plan.
     """
     checked = {check.evidence_id for check in assessment.checks}
     owner = option.candidate.owner
     if option.kind == "task" or (owner and (option.candidate.has_hours or owner != profile.person)):
-        checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
-    return [entry for entry in profile.constraints if entry.id not in checked]
+        checked |= {entry.id for entry in profile.limits if isinstance(entry.value, Capacity)}
+    return [entry for entry in profile.limits if entry.id not in checked]
 
 
 def is_only_a_time(option: MatchOption) -> bool:

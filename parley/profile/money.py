@@ -7,15 +7,15 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import MAX_AMOUNT, Amount, Category, ConstraintStatus, Currency, Price, PriceUnit
+from parley.attributes import MAX_AMOUNT, Amount, Category, Currency, LimitStatus, Price, PriceUnit
 from parley.options import Candidate, convert_price
-from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, make_key, parse_amount
+from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, HardOrSoftLimit, make_key, parse_amount
 
 TOO_EXPENSIVE = "finds it too expensive"
 MAY_BE_TOO_EXPENSIVE = "may find it too expensive"
 
 
-class PriceLimit(Limit, title="Price limit"):
+class PriceLimit(HardOrSoftLimit, title="Price limit"):
     """The most that the person will pay. Without a `category` it applies to everything that has a price."""
 
     _disclosure: ClassVar = "money"
@@ -68,7 +68,7 @@ class PriceLimit(Limit, title="Price limit"):
         return None
 
     @override
-    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
         """A sum above the limit is unknown, because the person may not pay for every part. A budget is no price."""
         parts = [part for part in parts if part.ceiling is None]
         prices = [part.attributes.prices[-1] for part in parts if part.attributes.prices and self._covers(part)]

@@ -15,9 +15,9 @@ from parley.profile.base import (
     MAY_NOT_BE_FREE,
     NOT_FREE,
     NOT_IN_FORM,
-    Constraint,
     Edge,
     ExtractedClaim,
+    Limit,
     label_choices,
     make_key,
     parse_day,
@@ -44,7 +44,7 @@ _EDGE_SCORES = {"unavailable": -1.0, "avoided": -0.5, "preferred": 0.5, "availab
 _ROUTINES = {"sleep": " (asleep)", "work": " (working hours)", None: ""}
 
 
-class Availability(Constraint):
+class Availability(Limit):
     """Times, and what they mean for the person.
 
     Attributes:

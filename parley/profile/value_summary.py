@@ -26,7 +26,7 @@ class ValueStatement(Value):
     confirmed: bool = False
 
 
-class Summary(Value):
+class TwinSummary(Value):
     """What a person confirms or corrects: their limits, and a short account of them.
 
     Attributes:

@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from parley.profile.access import Accessibility, AccessNeed
-from parley.profile.conditions import Condition, Conditional, Help, Offer, OtherLimit, TextConstraint
+from parley.profile.conditions import Condition, Conditional, Help, Offer, OtherLimit, TextLimit
 from parley.profile.facts import Knowledge, Pair, PersonalFact, Relationship, WorldFact
 from parley.profile.food import Allergy, Diet, Food, NamedDiet
 from parley.profile.money import MaxPrice, PriceLimit
@@ -25,7 +25,7 @@ ProfileValue = Annotated[
     | Opinion
     | Relationship
     | Conditional
-    | TextConstraint
+    | TextLimit
     | PersonalFact
     | Knowledge
     | Offer,

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 from parley.profile.access import ACCESS_LABELS, AccessNeed
 from parley.profile.base import BaseValue
-from parley.profile.conditions import Conditional, Offer, TextConstraint
+from parley.profile.conditions import Conditional, Offer, TextLimit
 from parley.profile.description import capitalise, join_phrases
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
@@ -28,7 +28,7 @@ _LEVELS = {"none": "I have no experience of", "beginner": "I am new to", "expert
 def word_statement(statement: Statement, timezone: str) -> str:
     """Return a statement in the first person and without its reason, with times in an IANA zone."""
     value, zone = statement.value, ZoneInfo(timezone)
-    if isinstance(value, TextConstraint | Conditional) and (statement.private or statement.origin != "form"):
+    if isinstance(value, TextLimit | Conditional) and (statement.private or statement.origin != "form"):
         text = _word_without_free_text(value)
     else:
         text = _word_value(value, timezone).rstrip(".")
@@ -45,7 +45,7 @@ def word_statement(statement: Statement, timezone: str) -> str:
     return f"{text}.{_IMPORTANCE[value.importance] if value.importance else ''}"
 
 
-def _word_without_free_text(limit: TextConstraint | Conditional) -> str:
+def _word_without_free_text(limit: TextLimit | Conditional) -> str:
     """Free text may hold the cause, as in "No ladders until the knee has healed"."""
     if isinstance(limit, Conditional):
         return f"I can do {limit.subject} only under a condition"

@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import ConstraintStatus, Phrase
+from parley.attributes import LimitStatus, Phrase
 from parley.options import Candidate
-from parley.profile.base import BaseValue, CheckContext, Constraint, Edge, ExtractedClaim, label_choices, make_key
+from parley.profile.base import BaseValue, CheckContext, Edge, ExtractedClaim, Limit, label_choices, make_key
 
 SkillLevel = Literal["none", "beginner", "competent", "expert"]
 
@@ -17,7 +17,7 @@ _EDGE_SCORES = {"none": -0.7, "beginner": 0.4, "competent": 0.75, "expert": 0.95
 _PERIODS = {"total": "In total", "day": "Per day", "week": "Per week", "month": "Per month"}
 
 
-class Capacity(Constraint, title="Capacity for work"):
+class Capacity(Limit, title="Capacity for work"):
     """The most work that the person can take on."""
 
     _disclosure: ClassVar = "work"
@@ -41,7 +41,7 @@ class Capacity(Constraint, title="Capacity for work"):
         return f"Can take on at most {self.amount:g} {unit} {_PERIODS[self.per].lower()}"
 
     @override
-    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
         """Tasks beyond a daily limit may be spread over several days. The room's solver keeps the other limits."""
         load = sum(context.task_hours) if self.unit == "hours" else len(context.task_hours)
         return "unknown" if self.per == "day" and load > self.amount else "met"

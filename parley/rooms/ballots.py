@@ -12,7 +12,7 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import ConstraintStatus
+from parley.attributes import LimitStatus
 from parley.errors import ErrorCode, LlmFailure
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION
@@ -25,7 +25,7 @@ from parley.rooms.debate import Source
 from parley.rooms.outcomes import PendingReason
 
 VIOLATION_CONFIDENCE = 0.95
-"""How sure a twin is that its person is against what breaks a constraint."""
+"""How sure a twin is that its person is against what breaks a limit."""
 
 BASE_IMPORTANCE = 0.2
 """The weight of a part of an option on which the person has no opinion."""
@@ -55,8 +55,8 @@ class BaseRating(Value):
         evidence: The journal IDs behind the score.
         unknowns: What the twin would have to ask its person.
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
-        unknown_constraints: Evidence IDs of hard constraints that the option may violate.
-        joint_constraints: Evidence IDs of constraints that its parts may violate together, such as a day with an hour.
+        unknown_limits: Evidence IDs of hard limits that the option may violate.
+        joint_limits: Evidence IDs of limits that its parts may violate together, such as a day with an hour.
         has_clash: The person is not free at its hour on its day.
         refuses: The person says no to exactly this. Unlike a veto, it does not carry over from a part to the whole.
     """
@@ -70,15 +70,15 @@ class BaseRating(Value):
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
     predicted: bool = False
-    unknown_constraints: tuple[str, ...] = ()
-    joint_constraints: tuple[str, ...] = ()
+    unknown_limits: tuple[str, ...] = ()
+    joint_limits: tuple[str, ...] = ()
     has_clash: bool = False
     refuses: bool = False
 
     @property
-    def status(self) -> ConstraintStatus:
-        """The worst status of the person's hard constraints."""
-        return "violated" if self.veto else "unknown" if self.unknown_constraints else "met"
+    def status(self) -> LimitStatus:
+        """The worst status of the person's hard limits."""
+        return "violated" if self.veto else "unknown" if self.unknown_limits else "met"
 
     @property
     def violations(self) -> frozenset[str]:
@@ -92,17 +92,17 @@ class BaseRating(Value):
 
     @property
     def obstacles(self) -> frozenset[str]:
-        """The evidence IDs of the constraints that are violated or unknown."""
-        return frozenset([*self.unknown_constraints, *([self.veto.evidence_id] if self.veto else ())])
+        """The evidence IDs of the limits that are violated or unknown."""
+        return frozenset([*self.unknown_limits, *([self.veto.evidence_id] if self.veto else ())])
 
     @property
     def is_disputed(self) -> bool:
-        """Whether the veto rests on an unknown constraint. It then stands until the person answers."""
-        return self.veto is not None and self.veto.evidence_id in self.unknown_constraints
+        """Whether the veto rests on an unknown limit. It then stands until the person answers."""
+        return self.veto is not None and self.veto.evidence_id in self.unknown_limits
 
-    def add_unknown_constraints(self, ids: Iterable[str]) -> Self:
-        """Return a copy in which these constraints are unknown too."""
-        return self.replace(unknown_constraints=tuple(sorted({*self.unknown_constraints, *ids})))
+    def add_unknown_limits(self, ids: Iterable[str]) -> Self:
+        """Return a copy in which these limits are unknown too."""
+        return self.replace(unknown_limits=tuple(sorted({*self.unknown_limits, *ids})))
 
     @property
     def is_opinion(self) -> bool:
@@ -136,7 +136,7 @@ class BaseRating(Value):
         ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
         veto = ranked[0].veto if ranked else None
         score = 0.0 if veto or has_clash else round(score, 3)
-        unknown = {id for each in parts for id in each.unknown_constraints}
+        unknown = {id for each in parts for id in each.unknown_limits}
         if veto and not ranked[0].is_disputed:
             unknown.discard(veto.evidence_id)
         basis, confidence = _merge_bases(parts), _merge_confidences(parts, score)
@@ -154,7 +154,7 @@ class BaseRating(Value):
             unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
             veto=veto,
             predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
-            unknown_constraints=tuple(sorted(unknown)),
+            unknown_limits=tuple(sorted(unknown)),
             has_clash=has_clash,
         )
 
@@ -213,7 +213,7 @@ class IssueRatings(Value):
 
 
 ObjectionKind = Literal["violated", "hours", "unknown", "unavailable", "dislike"]
-"""The item breaks a hard constraint or its owner's hours, may break one, is known to be closed, or is disliked."""
+"""The item breaks a hard limit or its owner's hours, may break one, is known to be closed, or is disliked."""
 
 
 class Objection(Value):
@@ -234,13 +234,13 @@ class Clash(Value):
 
     Attributes:
         parts: The issue name and the ID of each.
-        constraints: The evidence IDs of what they may violate.
+        limits: The evidence IDs of what they may violate.
         is_certain: The person is not free then.
         veto: Set if they also have to attend.
     """
 
     parts: tuple[tuple[str, str], ...]
-    constraints: tuple[str, ...] = ()
+    limits: tuple[str, ...] = ()
     is_certain: bool = False
     veto: Veto | None = None
 

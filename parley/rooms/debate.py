@@ -169,7 +169,7 @@ class DisclosureRecord(Value):
         named: The IDs of the entries and posts that were read to write words for others.
         noted: Those of them that only went into the confidential note.
         is_unsent: The others went into a position that was not posted.
-        checked: The IDs of the constraints that stood against an option, or might have.
+        checked: The IDs of the limits that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
     """
 

@@ -42,13 +42,13 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} answered"
 
 
-PendingReason = Literal["constraint", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+PendingReason = Literal["limit", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
 
 
 class PendingCheck(Value):
     """Why a result is provisional.
 
-    `constraint`: the winner may violate a hard constraint of `person`. `import`: their text is still being read.
+    `limit`: the winner may violate a hard limit of `person`. `import`: their text is still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Result.context`.
     `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
@@ -69,7 +69,7 @@ QuestionKind = Literal[
 class QuestionPart(Value):
     """A candidate that a person is asked to confirm or to rate. Without an `issue`, it is the mediator's proposal.
 
-    `evidence` holds constraint IDs, or a `PendingReason`.
+    `evidence` holds limit IDs, or a `PendingReason`.
     """
 
     issue: str
@@ -167,7 +167,7 @@ class Blocker(Value):
     """People's objections keep the item with the ID `item` from being accepted. It does not say whose, or how many."""
 
     item: str
-    cause: Literal["constraint", "unavailable", "opposed"]
+    cause: Literal["limit", "unavailable", "opposed"]
 
 
 class Suggestion(Value):

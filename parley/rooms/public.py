@@ -21,7 +21,7 @@ from parley.rooms.outcomes import IneligibleReason, Outcome, PendingReason, Ques
 from parley.rooms.results import Rule
 
 PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
-BlockCause = Literal["opposed", "constraint", "unavailable", "decision", "context"]
+BlockCause = Literal["opposed", "limit", "unavailable", "decision", "context"]
 
 SectionName = Literal[Section, "positions", "open_points", "notes"]
 
@@ -175,7 +175,7 @@ class PublicVeto(Public):
 
 
 class PublicRating(Public):
-    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_constraints`."""
+    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_limits`."""
 
     option: str
     score: float
@@ -183,7 +183,7 @@ class PublicRating(Public):
     basis: Basis
     evidence: tuple[str, ...]
     veto: PublicVeto | None
-    unknown_constraints: tuple[str, ...]
+    unknown_limits: tuple[str, ...]
 
 
 class PublicBallot(Public):
@@ -317,7 +317,7 @@ class PublicResult(Public):
     round: int
     outcome: Outcome
     winner: Option | None
-    certificate: PublicTally
+    tally: PublicTally
     turnout: Turnout | None = None
     provisional: bool = False
     best_guess: bool = False

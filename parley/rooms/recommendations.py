@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.context import ContextCheck, ContextCitation, ProjectContext
 from parley.options import Candidate, Choice, Goal
 from parley.records import Evidence, Value
@@ -56,7 +56,7 @@ class RecommendationRequest(Value):
 
 
 class Advice(Value):
-    """One option, the twin's rating on it, and its check against each hard constraint.
+    """One option, the twin's rating on it, and its check against each hard limit.
 
     Attributes:
         proposal: What the twin proposes under this label.
@@ -65,7 +65,7 @@ class Advice(Value):
 
     label: str
     rating: PrivateRating
-    checks: tuple[ConstraintCheck, ...] = ()
+    checks: tuple[LimitCheck, ...] = ()
     candidate: Candidate | None = None
     context: tuple[ContextCheck, ...] = ()
     proposal: str = ""
@@ -73,7 +73,7 @@ class Advice(Value):
 
     @property
     def is_ruled_out(self) -> bool:
-        """Whether the person's constraints or the project's context make it impossible."""
+        """Whether the person's limits or the project's context make it impossible."""
         return self.rating.veto is not None or any(each.status == "violated" for each in self.context)
 
 
@@ -132,7 +132,7 @@ class ConflictCause(Value):
 
     Attributes:
         ids: The evidence IDs of all statements of it.
-        kind: A hard constraint is `violated` or `unknown`. A strong dislike or an optional person's absence is `soft`.
+        kind: A hard limit is `violated` or `unknown`. A strong dislike or an optional person's absence is `soft`.
     """
 
     issue: str

@@ -88,7 +88,7 @@ class Result(Value):
 
     outcome: Outcome
     winner: Option | None
-    certificate: Tally
+    tally: Tally
     turnout: Turnout | None = None
     provisional: bool = False
     is_best_guess: bool = False

@@ -17,7 +17,7 @@ class Mark(Value):
     """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`.
 
     Attributes:
-        evidence: What the person was asked about: constraint IDs, or a `PendingReason`.
+        evidence: What the person was asked about: limit IDs, or a `PendingReason`.
     """
 
     issue: str
@@ -225,7 +225,7 @@ class Reopened(Value):
     """A closed room is counted again. Its decision and booked times hold until it closes again.
 
     Attributes:
-        person: Who reopened it, if that is known. Readers are not told, because it may reveal a constraint.
+        person: Who reopened it, if that is known. Readers are not told, because it may reveal a limit.
         closes_at: The new deadline, if the organiser chose one.
         stays_open: Only the organiser or the deadline closes it. Otherwise the next result does.
     """

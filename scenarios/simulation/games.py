@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent
 from parley.options import Candidate, Option
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.rooms.debate import Message, Opening
@@ -26,8 +26,8 @@ _ISSUES = "ABCDE"
 
 
 def build_dealbreaker(text: str) -> Statement:
-    """Build a hard constraint from free text, as if it had been entered in a form."""
-    return Statement(value=TextConstraint(text=text), quote=text, origin="form", stated_at=NOW, valid_from=NOW)
+    """Build a hard limit from free text, as if it had been entered in a form."""
+    return Statement(value=TextLimit(text=text), quote=text, origin="form", stated_at=NOW, valid_from=NOW)
 
 
 class Delegate:

@@ -16,7 +16,7 @@ from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent
 from parley.options import Option
 from parley.ports import ChatModel
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.profile.money import PriceLimit
@@ -269,7 +269,7 @@ def build_entry(person: str, value: ProfileValue) -> NewEvent:
 
 
 def build_twin(world: World, person: str, model: ChatModel | None = None) -> ProfileTwin:
-    """Build a person's twin from their tastes, constraints and knowledge."""
+    """Build a person's twin from their tastes, limits and knowledge."""
     return ProfileTwin(person, [build_entry(person, value) for value in _list_values(world, person)], NOW, model)
 
 
@@ -281,7 +281,7 @@ def _list_values(world: World, person: str) -> Iterator[ProfileValue]:
             yield Availability(state="preferred" if taste > 0 else "avoided", intervals=(_span_day(label),))
     yield from (_convert_fact(each) for each in world.facts if each.knower == person)
     for label in (label for who, label in world.refusals if who == person):
-        yield TextConstraint(text=f"No {label}", excludes=(label,))
+        yield TextLimit(text=f"No {label}", excludes=(label,))
     if limit := world.price_limits.get(person):
         yield PriceLimit(amount=Decimal(limit), currency="EUR")
 

@@ -105,7 +105,7 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
     )
     if failures:
         raise failures[0]
-    for each in run.result.certificate.absences:
+    for each in run.result.tally.absences:
         if each.person not in absent:
             raise ValueError(f"{each.person} gave no valid answer: {each.reason}")
     unchanged = set() if model else {each.person for each in people if each in group.people}

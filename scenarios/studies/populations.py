@@ -21,7 +21,7 @@ from parley.issues.request import IssueRequest
 from parley.journal import NewEvent
 from parley.options import NO_OPINION, Option
 from parley.ports import ChatModel
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.rooms.ballots import Ballot
@@ -166,13 +166,11 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
 
 
 def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[NewEvent]:
-    """Generate entries for half of `things`: 65% likes, 30% dislikes and 5% hard constraints."""
+    """Generate entries for half of `things`: 65% likes, 30% dislikes and 5% hard limits."""
     journal: list[NewEvent] = []
     for thing in rng.sample(things, (len(things) + 1) // 2):
         score = rng.choices((1, -1, 0), (13, 6, 1))[0] * rng.uniform(0.3, 1)
-        value = (
-            Preference(subject=thing, score=score) if score else TextConstraint(text=f"No {thing}", excludes=(thing,))
-        )
+        value = Preference(subject=thing, score=score) if score else TextLimit(text=f"No {thing}", excludes=(thing,))
         journal.append(build_entry(person, value))
     return journal
 

@@ -9,7 +9,7 @@ from memory.accounts.accounts import Account, AccountChange
 from memory.journal.connections import ConnectionStore
 from parley.errors import RequestError
 from serving.api.operation import operation, route
-from serving.api.schema import Limit, Offset, Uid
+from serving.api.schema import Offset, PageSize, Uid
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON
 from serving.services import Services
@@ -21,7 +21,7 @@ async def list_accounts(
     services: Services,
     access: Access,
     search: Annotated[str, Field(max_length=200, description="Part of a name, a UID or the inviter's UID.")] = "",
-    limit: Limit = 50,
+    limit: PageSize = 50,
     offset: Offset = 0,
 ) -> list[Account]:
     """List the server's accounts, ordered by UID."""

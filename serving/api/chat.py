@@ -47,7 +47,7 @@ from parley.text.quotation import quote_text
 from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
-from serving.api.schema import FreeText, Limit, Offset, Problem, Schema, StreamEvent, Uid
+from serving.api.schema import FreeText, Offset, PageSize, Problem, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.payers import build_request_cause
 from serving.auth.rules import can_ask_twin, if_present, in_project, in_room, is_self
@@ -360,7 +360,7 @@ def _word_reasons(decision: ExplainedDecision) -> str:
 @route("GET /twin/{uid}/sessions", errors=[404])
 @operation(is_self("uid"))
 async def list_sessions(
-    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+    services: Services, access: Access, uid: Uid, limit: PageSize = 50, offset: Offset = 0
 ) -> list[ChatSessionPreview]:
     """List a person's chat sessions with their own twin, most recent first."""
     await services.adapters.registry.get_person(uid)
@@ -370,7 +370,7 @@ async def list_sessions(
 @route("GET /twin/{uid}/sessions/{session_id:path}", errors=[404])
 @operation(is_self("uid"))
 async def list_turns(
-    services: Services, access: Access, uid: Uid, session_id: SessionId, limit: Limit = 200, offset: Offset = 0
+    services: Services, access: Access, uid: Uid, session_id: SessionId, limit: PageSize = 200, offset: Offset = 0
 ) -> list[TurnOut]:
     """List a chat session's turns, oldest first. `offset` counts back from the newest.
 

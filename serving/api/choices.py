@@ -72,7 +72,7 @@ async def build_vote_events(
 
 
 async def build_answer_events(services: Services, answer: CandidateAnswer, proposal: Proposal) -> list[NewEvent]:
-    """Build the events by which a twin remembers an answer about its person's constraints.
+    """Build the events by which a twin remembers an answer about its person's limits.
 
     One "no" to several things does not say which of them is impossible, so it holds only in its room. So does
     letting the others go ahead, which does not make a thing safe.
@@ -87,10 +87,10 @@ async def build_answer_events(services: Services, answer: CandidateAnswer, propo
         for candidate in issue.candidates
     }
     for mark in answer.marks:
-        constraints = [id for id in mark.evidence if id not in get_args(PendingReason)]
-        if constraints and (subject := subjects.get((mark.issue, mark.candidate))):
+        limits = [id for id in mark.evidence if id not in get_args(PendingReason)]
+        if limits and (subject := subjects.get((mark.issue, mark.candidate))):
             at = await next_event_time(services, uid)
-            decision = record_answer(subject, constraints, at, possible=mark.says == "fine", room=proposal.room)
+            decision = record_answer(subject, limits, at, possible=mark.says == "fine", room=proposal.room)
             events += await build_decision_events(services, uid, decision)
     return events
 

@@ -15,7 +15,7 @@ from parley.schedule import Timestamp
 from serving.api.operation import operation, route
 from serving.api.room_view import RoomView, identify_reader
 from serving.api.rooms import load_history
-from serving.api.schema import FreeText, Limit, Offset, Uid
+from serving.api.schema import FreeText, Offset, PageSize, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
 from serving.decision_log import ProjectLog
@@ -34,7 +34,7 @@ async def list_decisions(
     q: Annotated[FreeText, Field(max_length=2000, description="Rank by relevance to this text.")] = "",
     as_of: Annotated[Timestamp | None, Field(description="List what held at this time.")] = None,
     superseded: Annotated[bool, Field(description="Include the decisions that had stopped holding.")] = False,
-    limit: Limit = 20,
+    limit: PageSize = 20,
     offset: Offset = 0,
 ) -> list[ExplainedDecision]:
     """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""

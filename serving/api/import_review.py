@@ -105,7 +105,7 @@ class UploadReview(Schema):
     person: PersonId
     done: bool
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
-    learned: list[ProfileEntryOut] = Field(description="The most important entries, hard constraints first.")
+    learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     group: list[Source] = Field(description="All that the group may hear from these files, by entry ID.")
     mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
     releasable: list[Source] = Field(description="Plain views that no LLM has judged. `release_upload` releases them.")
@@ -123,7 +123,7 @@ class ProfileDifference:
     """The effect of some files on a profile.
 
     Attributes:
-        learned: The most important entries. A hard constraint is listed even if another source states it too.
+        learned: The most important entries. A hard limit is listed even if another source states it too.
         totals: Sentences that count everything else.
         ended: The entries that would hold without the files.
     """
@@ -256,7 +256,7 @@ def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str],
 
 
 def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
-    """Hard constraints come first."""
+    """Hard limits come first."""
     statements = [each.statement for each in select_events(events, PreferenceStated) if not each.statement.is_unread]
     statements.sort(key=lambda each: not each.value.is_hard)
     lines: list[str] = []
@@ -418,7 +418,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     hard = [entry for entry in current if entry.value.is_hard]
     soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
     counts = {
-        "More hard constraints in your profile": len(hard[_MAX_HARD:]),
+        "More hard limits in your profile": len(hard[_MAX_HARD:]),
         "More preferences, ratings and facts in your profile": len(soft[_MAX_SOFT:]),
         "Busy times": sum(each.busy.span.document in files for each in after.busy if each.busy.span),
         "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
@@ -433,7 +433,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
 
 
 def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
-    """Put hard constraints first, among them those on food and access, and then the latest."""
+    """Put hard limits first, among them those on food and access, and then the latest."""
 
     def rank(entry: ProfileEntry) -> tuple[bool, bool, float]:
         return entry.value.is_hard, isinstance(entry.value, Allergy | AccessNeed | Diet), entry.stated_at.timestamp()

@@ -35,7 +35,7 @@ from serving.api.choices import next_event_time
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.rooms import load_history
-from serving.api.schema import FreeText, Limit, Offset, Schema, StreamEvent, Uid
+from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, SIGNED_IN, if_present, in_project, in_room, is_self
 from serving.services import Services
@@ -133,7 +133,7 @@ async def _correct_message(project: str, message: str, text: str, services: Serv
 @route("GET /projects/{id}/messages", errors=[404])
 @operation(in_project("id"))
 async def list_messages(
-    services: Services, access: Access, id: Uid, limit: Limit = 50, offset: Offset = 0
+    services: Services, access: Access, id: Uid, limit: PageSize = 50, offset: Offset = 0
 ) -> MessagePage:
     """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
     await services.adapters.registry.get_project(id)

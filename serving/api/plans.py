@@ -355,7 +355,7 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
 
 
 def _word_members(brief: BriefFacts) -> list[ReportItem]:
-    """List each member's constraints, and those of their other words that no point has quoted."""
+    """List each member's limits, and those of their other words that no point has quoted."""
     sides = [side for point in (*brief.agreements, *brief.differences) for side in point.sides]
     quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
     items = []

@@ -12,7 +12,7 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
 from negotiation.state import RoomHistory, RoundRecord
-from parley.attributes import ConstraintStatus
+from parley.attributes import LimitStatus
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, new_transaction, room_address, sanitize_title
 from parley.journal import StoredEvent
@@ -29,7 +29,7 @@ from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
 from serving.api.room_view import RoomView
-from serving.api.schema import Limit, Offset, Schema, Uid
+from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
@@ -67,7 +67,7 @@ class OwnRating(Schema):
     confidence: float
     certainty: str = Field(description="`basis` and `confidence` in plain words.")
     explanation: str = Field(description="The twin's reason. Forgetting or an erasure empties it until the next count.")
-    status: ConstraintStatus
+    status: LimitStatus
     reasons: list[OwnReason]
 
 
@@ -89,20 +89,20 @@ class LoggedDisclosure(Schema):
     brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
     audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
     named: list[str] = Field(description="The entries that were read to write a position, note, reply or brief.")
-    checked: list[str] = Field(description="The constraints that options were checked against, without being named.")
+    checked: list[str] = Field(description="The limits that options were checked against, without being named.")
 
 
 class Notice(Schema):
     """A warning that only this person can see.
 
-    `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
+    `conflict`: a room chose an option that may break a limit which was not allowed to count there.
     `overruled`: a room chose an option against their veto.
     """
 
     kind: Literal["conflict", "overruled"]
     room_id: RoomId
     project: ProjectId
-    entry: str = Field(description="The ID of the constraint.")
+    entry: str = Field(description="The ID of the limit.")
     text: str
 
 
@@ -136,7 +136,7 @@ def _state_result(record: RecommendationRecord) -> str:
         return "All of these are ruled out."
     drops = record.request.goal == "give_up"
     name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
-    if best.rating.unknown_constraints:
+    if best.rating.unknown_limits:
         return f"I would choose {name}, but please check first that it works for you."
     if record.request.options and (best.rating.score <= NO_OPINION or best.rating.basis == "unknown"):
         wish = "like to drop" if drops else "like"
@@ -201,7 +201,7 @@ async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[
         return []
     hidden = {each.id for each in counted.options if view.shown.publish_option(each) is None}
     hidden.update(view.history.find_lost_candidates(counted))
-    own = [each for each in counted.result.certificate.vetoes if each.person == uid and each.option not in hidden]
+    own = [each for each in counted.result.tally.vetoes if each.person == uid and each.option not in hidden]
     ids = filter(is_journal_id, {each.veto.evidence_id for each in own})
     evidence = {each.id: each for each in await load_evidence(services.adapters, uid, ids)}
     return [OwnVeto(option=each.option, label=each.label, evidence=evidence.get(each.veto.evidence_id)) for each in own]
@@ -210,7 +210,7 @@ async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[
 @route("GET /people/{uid}/disclosures", errors=[404])
 @operation(is_self("uid"))
 async def list_disclosures(
-    services: Services, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
+    services: Services, access: Access, uid: Uid, limit: PageSize = 50, offset: Offset = 0
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await services.adapters.registry.get_person(uid)
@@ -227,7 +227,7 @@ async def list_disclosures(
 @route("GET /people/{uid}/notices", errors=[404])
 @operation(is_self("uid"))
 async def list_notices(services: Services, access: Access, uid: Uid) -> list[Notice]:
-    """List the decisions that went against your veto or an unused constraint."""
+    """List the decisions that went against your veto or an unused limit."""
     await services.adapters.registry.get_person(uid)
     profile = await services.twin(uid).call(TwinMemory.profile, ())
     journal, notices = services.adapters.journal, list[Notice]()
@@ -243,7 +243,7 @@ def _describe_entries(profile: Profile) -> dict[str, str]:
 
 
 def _collect_evidence(rating: Rating) -> set[str]:
-    return {*rating.evidence, *rating.obstacles, *rating.joint_constraints}
+    return {*rating.evidence, *rating.obstacles, *rating.joint_limits}
 
 
 def _present_rating(

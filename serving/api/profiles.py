@@ -35,7 +35,7 @@ from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 from parley.profile.unread import UnreadSentence
-from parley.profile.value_summary import Summary
+from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
@@ -71,7 +71,7 @@ EXAMPLE_VALUES: list[dict[str, Any]] = [
     {"type": "opinion", "statement": "Meetings should be short", "agreement": 1},
     {"type": "relationship", "relation": "sister", "name": "Wenke"},
     {"type": "conditional", "subject": "the lake", "condition": "somebody drives me"},
-    {"type": "constraint", "text": "No flying", "topic": "travel", "excludes": ["flying"]},
+    {"type": "limit", "text": "No flying", "topic": "travel", "excludes": ["flying"]},
     {"type": "fact", "text": "Lives in Lisbon", "attribute": "home"},
 ]
 MAX_SELFTEST_FACTS = 50
@@ -110,7 +110,7 @@ class ProfileOut(Schema):
 
     person: PersonId
     name: str
-    summary: Summary
+    summary: TwinSummary
     group: list[Source] = Field(description="All that the group may hear, in any project, by entry ID.")
     mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
@@ -144,7 +144,7 @@ class SummaryIn(Schema):
 class SummaryOut(Schema):
     """The summary after a confirmation or a correction."""
 
-    summary: Summary
+    summary: TwinSummary
     conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
 
 

@@ -33,7 +33,7 @@ from parley.people import Project
 from parley.posts import PLANNER
 from parley.rooms.submissions import ContextChanged
 from serving.api.operation import operation, route
-from serving.api.schema import FreeText, Limit, Offset, Schema, Uid
+from serving.api.schema import FreeText, Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
@@ -241,7 +241,7 @@ async def list_context(
     services: Services,
     access: Access,
     id: Uid,
-    limit: Limit = 50,
+    limit: PageSize = 50,
     offset: Offset = 0,
     superseded: Annotated[bool, Field(description="Include the entries that were replaced.")] = False,
 ) -> list[ProjectNote]:

@@ -24,7 +24,7 @@ from serving.api.messages import PositionIn, send_position, withdraw_room_messag
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, name_waiting, remove_participant
 from serving.api.profile_view import load_evidence
-from serving.api.schema import Limit, Offset, Uid
+from serving.api.schema import Offset, PageSize, Uid
 from serving.api.submissions import (
     STALE_NOTICE,
     AnswerIn,
@@ -54,7 +54,7 @@ _UNREAD = "Your twin could not read this. If it states a limit, enter that in yo
 @route("GET /people/{uid}/questions", errors=[404], core=True)
 @operation(is_self("uid") & if_present(in_room, "room"))
 async def list_questions(
-    services: Services, access: Access, uid: Uid, room: Uid | None = None, limit: Limit = 50, offset: Offset = 0
+    services: Services, access: Access, uid: Uid, room: Uid | None = None, limit: PageSize = 50, offset: Offset = 0
 ) -> list[Question]:
     """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
     await services.adapters.registry.get_person(uid)

@@ -16,7 +16,7 @@ from negotiation.config import describe_assumption
 from negotiation.context.reader import build_context
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
-from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.attributes import LimitCheck, LimitStatus
 from parley.context import ContextCheck, ContextCitation, ContextRule, ContextSource, describe_checks
 from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
@@ -83,8 +83,8 @@ class Recommendation(Schema):
     evidence: list[Evidence]
     unknowns: list[str]
     predicted: bool = Field(False, description="Whether it is an LLM's guess from general knowledge.")
-    status: ConstraintStatus = Field("met", description="The worst status in `checks` and `context`.")
-    checks: list[ConstraintCheck] = Field([], description="One per hard constraint and conflicting appointment.")
+    status: LimitStatus = Field("met", description="The worst status in `checks` and `context`.")
+    checks: list[LimitCheck] = Field([], description="One per hard limit and conflicting appointment.")
     context: list[ContextCheck] = Field([], description="The project context that bears on the option.")
 
 
@@ -306,7 +306,7 @@ async def _present_advice(advice: Advice, uid: str, services: Services) -> Recom
     rating = advice.rating
     doubts = describe_checks(each for each in advice.context if each.status == "unknown")
     is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
-    ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
+    ids = dict.fromkeys(rating.evidence + rating.unknown_limits)
     evidence = await load_evidence(services.adapters, uid, ids)
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)

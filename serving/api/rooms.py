@@ -42,7 +42,7 @@ from parley.system.log import bind_scope
 from serving.api.operation import operation, route
 from serving.api.room_setup import configure_room, require_group
 from serving.api.room_view import RoomState, RoomView, identify_reader
-from serving.api.schema import FreeText, Limit, Offset, Schema, StreamEvent, Uid
+from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.rules import (
     SIGNED_IN,
@@ -506,7 +506,7 @@ async def list_rooms(
     access: Access,
     project: Uid | None = None,
     person: Uid | None = None,
-    limit: Limit = 50,
+    limit: PageSize = 50,
     offset: Offset = 0,
 ) -> list[RoomSummary]:
     """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""

@@ -439,7 +439,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
     match submission:
         case Vote(card=str(card)):
             return card not in history.get_submissions().answered_questions
-        case Vote(person=person):  # it may cover a newer constraint, or replace a later answer
+        case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
             return last != submission or any(each.is_binding for each in history.list_open_questions(person))
         case CandidateAnswer(question=question):

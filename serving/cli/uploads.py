@@ -197,7 +197,7 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
     replaced = [_describe_replacement(each) for each in review.replacements if each.state == "replaced"]
     sections = {
         "Whose words were read": _limit(speakers),
-        "Hard constraints": [_quote(entry) for entry in review.learned if entry.hard],
+        "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
         "The group may hear": _limit([each.text for each in review.group]),
         "The mediator may hear, in confidence": _limit([each.text for each in review.mediator]),

@@ -1,7 +1,7 @@
 """The words of a notification, for the inbox and for e-mail.
 
 They hold the room's question, its decision, and whether the reader is part of it. Questions and conflicts are never
-quoted, because they can name constraints, and third parties store e-mail.
+quoted, because they can name limits, and third parties store e-mail.
 """
 
 import re

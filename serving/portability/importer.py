@@ -207,7 +207,7 @@ class ExportImporter:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
-                stored = from_json(line if self.manifest.format == FORMAT else _rename_results(line))
+                stored = from_json(line if self.manifest.format == FORMAT else _rename_tags(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 if self.manifest.format == FORMAT:
@@ -266,9 +266,10 @@ def _validate_events(person: str, events: Sequence[StoredEvent]) -> None:
 # audience, so they get the default: `self`, or `mediator` for a hard limit.
 
 
-def _rename_results(line: bytes) -> bytes:
-    """A room's result was called a verdict. Quotes within a text are escaped, so no text changes."""
-    return re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
+def _rename_tags(line: bytes) -> bytes:
+    """A result was called a verdict, and a limit a constraint. Quotes in a text are escaped, so no text changes."""
+    line = re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
+    return line.replace(b'"type":"constraint"', b'"type":"limit"')
 
 
 def convert_stored_event(stored: Payload) -> StoredEvent | None:
@@ -325,4 +326,4 @@ def _is_suspected_limit(statement: Payload) -> bool:
     """0.2.0 kept a sentence that sounded like a limit as one, although it had not understood it."""
     value = statement["value"]
     is_unconfirmed = (statement.get("origin"), statement.get("status")) == ("offline", "suggested")
-    return is_unconfirmed and value["type"] == "constraint" and not value["excludes"]
+    return is_unconfirmed and value["type"] == "limit" and not value["excludes"]

@@ -1,7 +1,7 @@
 """Follows what twins learn: open rooms are recounted, and conflicts are reported to their people.
 
 A twin's news is checked against its rooms, and a closing against its twins. Whichever comes second sees the other, so
-a constraint that just misses the last count is reported.
+a limit that just misses the last count is reported.
 """
 
 import asyncio
@@ -256,7 +256,7 @@ def has_changed(before: Ballot, now: Ballot) -> bool:
 
 def _list_limits(ballot: Ballot) -> list[object]:
     objections = {(each.candidate, each.evidence_id) for each in ballot.objections}
-    clashes = {(each.parts, each.constraints, each.is_certain) for each in ballot.clashes}
+    clashes = {(each.parts, each.limits, each.is_certain) for each in ballot.clashes}
     return [
         ballot.hours,
         ballot.max_tasks,

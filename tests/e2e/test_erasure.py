@@ -113,9 +113,9 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
         now = owner.room(was["room_id"])
         assert (
             now["result"]["outcome"] == was["result"]["outcome"]
-            and now["result"]["certificate"]["config_hash"] == was["result"]["certificate"]["config_hash"]
+            and now["result"]["tally"]["config_hash"] == was["result"]["tally"]["config_hash"]
         )
-        assert now["result"]["certificate"]["present"] == 2  # her ballot still counts, but is shown to nobody
+        assert now["result"]["tally"]["present"] == 2  # her ballot still counts, but is shown to nobody
         votes = owner.http.get(f"/proposals/{was['config']['proposal']['id']}/status", params={"person": ben}).json()[
             "votes"
         ]

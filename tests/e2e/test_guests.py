@@ -68,7 +68,8 @@ class Choir:
         return self["ana"].http.get(f"/rooms/{room}?wait_s=50").raise_for_status().json()
 
     def get_own(self, name: str, what: str) -> httpx.Response:
-        return self[name].http.get(f"/people/{self.uid(name)}/{what}").raise_for_status()
+        path = f"/rooms?person={self.uid(name)}" if what == "rooms" else f"/people/{self.uid(name)}/{what}"
+        return self[name].http.get(path).raise_for_status()
 
     def list_inbox(self, name: str) -> list[str]:
         return [each["kind"] for each in self.get_own(name, "notifications").json()["notifications"]]
@@ -376,7 +377,7 @@ def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -
     state = choir["gus"].room(second)
     assert (state["people"]["participants"], state["you"]["is_guest"]) == ([choir.uid("ana"), choir.uid("gus")], True)
     assert_problem(choir["hal"].http.get(f"/rooms/{second}"), 403)
-    choir.read_notice("gus", "invited")
+    wait_for(lambda: second in choir.get_own("gus", "notifications").text, "Gus is told")
     invitation = choir["jo"].http.post("/invitations/preview", json={"token": link["url"].rpartition("/")[2]}).json()
     assert (invitation["room"], invitation["needs_approval"]) == (second, True)  # Hal may know the link.
 

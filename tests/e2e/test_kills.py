@@ -136,7 +136,7 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     state = ray_client.wait_for_result(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
     assert sorted(each["author"] for each in state["conversation"]) == sorted(people)
-    assert state["result"]["certificate"]["present"] == len(people)
+    assert state["result"]["tally"]["present"] == len(people)
     assert state["result"] == undisturbed["result"]
 
 

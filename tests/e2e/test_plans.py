@@ -44,7 +44,7 @@ async def family(http: httpx.AsyncClient) -> str:
     profiles = {
         "Helen": [{"type": "price_limit", "amount": 3000, "currency": "GBP", "per": "group"}],
         "Mark": [
-            {"type": "constraint", "text": "No planes", "topic": "travel", "excludes": ["flying"]},
+            {"type": "limit", "text": "No planes", "topic": "travel", "excludes": ["flying"]},
             {"type": "availability", "recurrences": [{"rrule": "FREQ=DAILY;BYMONTH=7"}]},
         ],
         "Sam": [
@@ -175,7 +175,7 @@ async def test_a_reference_to_a_plan_is_no_revision(http: httpx.AsyncClient, cli
         return (await send(agent, message)).task.id
 
     question = client.api.get_room(await say("Hiking or a cruise?"))
-    assert (question.review, question.winner, question.participants) == (None, "Hiking", list_members(family))
+    assert (question.review, question.winner, question.people.participants) == (None, "Hiking", list_members(family))
     other = await say(json.dumps({"skill": "submit_plan", "project": family, "title": "Nice", **NICE}))
     assert client.api.get_room(other).review.revises is None
     with pytest.raises(errors.InvalidParamsError, match="room_id: Field required"):

@@ -87,9 +87,7 @@ def test_a_sensitive_constraint_recounts_an_open_room_without_being_named(client
         wait_for_people=True,
     )
     assert state["winner"] == "Sauna"
-    (entry,) = add(
-        client, ana, {"value": {"type": "constraint", "text": "No heat while pregnant", "excludes": ["sauna"]}}
-    )
+    (entry,) = add(client, ana, {"value": {"type": "limit", "text": "No heat while pregnant", "excludes": ["sauna"]}})
     assert (entry["audience"], entry["wording"]) == ("mediator", "I have to rule out sauna.")
     wait_for(lambda: client.room(state["room_id"])["winner"] == "Chess", "the room counts again")
     assert "pregnant" not in str([client.room(state["room_id"]), *client.events(state["room_id"])])

@@ -92,7 +92,9 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     ]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "result")}
-    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
+    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {
+        "you": first["you"] | {"may_reopen": False}
+    }
     client.wait_for_projections()
     path = f"/proposals/{first['config']['proposal']['id']}/status"
     before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))

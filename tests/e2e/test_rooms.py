@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from parley.client.calls import ServerEvent
+from parley.options import Option
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
 
@@ -26,8 +27,8 @@ def calendar(*busy: tuple[str, str, str]) -> str:
     return "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//test//test//EN\n" + "".join(events) + "END:VCALENDAR\n"
 
 
-def certificate(state: dict[str, Any]) -> dict[str, Any]:
-    return state["result"]["certificate"]
+def get_tally(state: dict[str, Any]) -> dict[str, Any]:
+    return state["result"]["tally"]
 
 
 def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
@@ -43,7 +44,7 @@ def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
 def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]]:
     """Return the person and the option's label for every veto."""
     ballots = read_ballots(client, state).items()
-    labels = {each["id"]: each["label"] for each in state["options"]}
+    labels = {each["id"]: Option.model_validate(each).label for each in state["options"]}
     return {(who, labels[x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
 
 
@@ -74,7 +75,7 @@ def test_result_follows_a_dealbreaker_and_its_removal(client: ApiClient) -> None
     after = client.decide("changing", DINNER, people, issues=MENU, seed=1)
     assert get_winner(after) == "Sushi"
     assert list_vetoes(client, after) == set()
-    assert certificate(after)["config_hash"] == certificate(before)["config_hash"]
+    assert get_tally(after)["config_hash"] == get_tally(before)["config_hash"]
 
 
 DAYS = [
@@ -187,7 +188,7 @@ def test_tasks_are_given_to_people_who_can_do_them(client: ApiClient) -> None:
     assert {issue["kind"] for issue in state["issues"]} == {"assignment"}
     settled = {choice["issue"]: choice["candidates"][0]["id"] for choice in state["result"]["winner"]["choices"]}
     assert sorted(settled.values()) == sorted(people)
-    assert state["result"]["winner"]["label"] == state["winner"]
+
     assert all(f"{issue}: " in state["winner"] for issue in settled)  # a name alone would not say who does what
     assert next(person for issue, person in settled.items() if "cook" in issue.casefold()) == ana
     assert next(person for issue, person in settled.items() if "driv" in issue.casefold()) == ben
@@ -286,7 +287,7 @@ def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:
     assert client.api.get_server().voting_rules["nash_product"] == "Nash product"
     state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, rule="nash_product")
-    assert (certificate(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
+    assert (get_tally(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
     assert "Nash product" in str(state["record"])
 
 

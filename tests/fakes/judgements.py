@@ -18,7 +18,7 @@ def judge_all(
     """Judge every option in a prompt's data.
 
     Args:
-        status: That of all constraints, or a function of the option that gives it.
+        status: That of all limits, or a function of the option that gives it.
         weigh: Takes an option and a piece of evidence, and returns from -1 to 1. The strongest sets the rating.
     """
     judgements = []

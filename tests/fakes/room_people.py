@@ -39,7 +39,7 @@ class ScriptedTwin:
     person: str
     likes: Mapping[str, float] = field(default_factory=dict[str, float])
     rules_out: frozenset[str] = frozenset()
-    unchecked: frozenset[str] = frozenset()  # unknown against the constraint `no-<id>`; if ruled out too, disputed
+    unchecked: frozenset[str] = frozenset()  # unknown against the limit `no-<id>`; if ruled out too, disputed
     importing: bool = False
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
     mode: SpeakingMode = "speak_for_me"
@@ -103,7 +103,7 @@ class ScriptedTwin:
             unknowns=tuple(f"whether {each.id} will do" for each in candidates if each.id in self.unsure_of),
             evidence=tuple(f"{self.person}-{each.id}" for each in candidates if each.id in self.likes),
             veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
-            unknown_constraints=tuple(f"no-{each.id}" for each in candidates if each.id in self.unchecked),
+            unknown_limits=tuple(f"no-{each.id}" for each in candidates if each.id in self.unchecked),
         )
 
     async def _enter(self, what: str) -> None:

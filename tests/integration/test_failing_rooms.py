@@ -43,4 +43,4 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     assert state.result is not None and state.result.outcome == "failed"
     failure = RoomHistory(events).current.failures[-1]
     assert cause in f"({failure.code}, {failure.error})"
-    assert (state.question, state.result.certificate.config_hash) == ("Which one?", opening.event.config.hash)
+    assert (state.question, state.result.tally.config_hash) == ("Which one?", opening.event.config.hash)

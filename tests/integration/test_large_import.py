@@ -140,11 +140,11 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     assert await owner.list_shared(first) == await owner.list_shared(second) == {"Steak?", OLDEST, *FILLER[:-1]}
 
 
-@pytest.mark.parametrize(("last", "constraints"), [("I am not vegan.", 0), (RECENT, 1)])
-async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, constraints: int) -> None:
+@pytest.mark.parametrize(("last", "limits"), [("I am not vegan.", 0), (RECENT, 1)])
+async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, limits: int) -> None:
     await owner.upload([OLDEST, *FILLER, last])
     await owner.finish()
-    assert len((await owner.twin.memory.profile()).constraints) == constraints
+    assert len((await owner.twin.memory.profile()).limits) == limits
 
 
 async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:

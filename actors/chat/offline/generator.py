@@ -282,9 +282,7 @@ def _admit_no_result(question: str, request: AnswerRequest) -> Reply:
     if request.decisions and _asks_for_decision(question):
         return Reply(kind="unknown", text=_NOT_DECIDED)
     text = f"{DONT_KNOW} {ABILITIES}" if collect_stems(question) else ABILITIES
-    counts = (
-        f"Entries in your profile: {len(request.profile.current)}. Hard limits: {len(request.profile.constraints)}."
-    )
+    counts = f"Entries in your profile: {len(request.profile.current)}. Hard limits: {len(request.profile.limits)}."
     return Reply(kind="unknown", text=f"{text}\n{counts}", links=_PAGES)
 
 
@@ -316,7 +314,7 @@ def _match_topic(command: Command, candidates: Sequence[CommandTarget]) -> list[
     topics = [topic for text in (command.topic, translate_food(command.topic)) if (topic := collect_stems(text))]
     named = [target for target in candidates if any(topic <= _list_stems(target) for topic in topics)]
     explained = {key for target in named if target.entry for key in target.sentences}
-    # If only the quote has the topic ("I'm coeliac, like my sister"), a hard constraint was probably not meant.
+    # If only the quote has the topic ("I'm coeliac, like my sister"), a hard limit was probably not meant.
     return named + [
         target
         for target in candidates

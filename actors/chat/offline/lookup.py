@@ -11,7 +11,7 @@ from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
 from actors.profile.citations import cite_entries, describe_entry, is_source
 from actors.profile.validity import is_outdated, list_stand_ins
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.scope import name_category
@@ -58,8 +58,8 @@ _DECISION_FORM = re.compile(
 )
 _LISTS: dict[str, Callable[[ProfileValue], bool]] = {
     "time": lambda value: value.type == "availability",
-    "allergies": lambda value: value.type == "allergy" or _is_food_constraint(value),
-    "food_limits": lambda value: value.type in ("allergy", "diet") or _is_food_constraint(value),
+    "allergies": lambda value: value.type == "allergy" or _is_food_limit(value),
+    "food_limits": lambda value: value.type in ("allergy", "diet") or _is_food_limit(value),
     "limits": lambda value: value.is_hard,
     "budget": lambda value: value.type == "price_limit",
     "skills": lambda value: value.type == "skill" and value.level != "none",
@@ -103,7 +103,7 @@ class ProfileLookup:
                 return self._find_budgets(topic)
             case "likes" | "dislikes":
                 return self._list_tastes(topic, 1 if form == "likes" else -1)
-            case "food" if limits := _find_food_conflicts(profile.constraints, topic):
+            case "food" if limits := _find_food_conflicts(profile.limits, topic):
                 return self._build_reply(limits, _MAX_LISTED)
             case "taste" | "entry" | "food":
                 return self._find_entries(topic, is_yes_no=form == "taste")
@@ -160,7 +160,7 @@ class ProfileLookup:
     def _list_current(self) -> list[ProfileEntry]:
         """List the current entries, except liked foods that an allergy or a diet rules out."""
         profile = self.request.profile
-        excluded = frozenset[str]().union(*(_list_excluded_foods(entry.value) for entry in profile.constraints))
+        excluded = frozenset[str]().union(*(_list_excluded_foods(entry.value) for entry in profile.limits))
         return [
             entry
             for entry in profile.current
@@ -277,9 +277,9 @@ def _list_excluded_foods(value: ProfileValue) -> frozenset[str]:
             return frozenset()
 
 
-def _find_food_conflicts(constraints: Sequence[ProfileEntry], food: str) -> list[ProfileEntry]:
-    return [each for each in constraints if _list_excluded_foods(each.value) & read_label(food).contents.possible]
+def _find_food_conflicts(limits: Sequence[ProfileEntry], food: str) -> list[ProfileEntry]:
+    return [each for each in limits if _list_excluded_foods(each.value) & read_label(food).contents.possible]
 
 
-def _is_food_constraint(value: ProfileValue) -> bool:
-    return isinstance(value, TextConstraint) and value.topic == "food"
+def _is_food_limit(value: ProfileValue) -> bool:
+    return isinstance(value, TextLimit) and value.topic == "food"

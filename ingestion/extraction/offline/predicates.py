@@ -47,7 +47,7 @@ from ingestion.extraction.offline.values import (
 from ingestion.extraction.privacy import requests_secrecy
 from parley.commands import parse_command
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
@@ -108,7 +108,7 @@ _ALLERGY = "(?:allergy|allergies|intolerances?|sensitivity)"
 _AT_MOST = "(?:more than|over|above|beyond)"
 _NO_ALCOHOL = _state(Diet(name="alcohol_free"))
 _STEP_FREE = _state(AccessNeed(need="step_free"))
-_NO_FLYING = _state(TextConstraint(text="No flying", topic="travel", excludes=("flying",)))
+_NO_FLYING = _state(TextLimit(text="No flying", topic="travel", excludes=("flying",)))
 
 # (pattern, reader if affirmed, reader if negated)
 _TABLE: list[tuple[str, Reader | None, Reader | None]] = [

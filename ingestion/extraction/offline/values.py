@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 from ingestion.extraction.offline.clauses import has_preposition, make_word_set, split_items
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
@@ -290,7 +290,7 @@ def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:
         return [Finding(AccessNeed(need="step_free"))]
     if _is_food(item):
         return read_excluded_foods(item, context)
-    return [Finding(TextConstraint(text=f"No {item}", excludes=(item.lower(),)))] if find_section(item) else []
+    return [Finding(TextLimit(text=f"No {item}", excludes=(item.lower(),)))] if find_section(item) else []
 
 
 def _is_food(name: str) -> bool:

@@ -48,7 +48,7 @@ function clear(control) {
 }
 
 /**
- * Check the constraints in the form's markup, and return whether any is broken.
+ * Check the limits in the form's markup, and return whether any is broken.
  * @param {HTMLFormElement} form
  */
 export function showInvalidFields(form) {

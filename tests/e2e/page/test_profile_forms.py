@@ -23,7 +23,7 @@ REQUIRED_FIELDS = {
     "opinion": {"Statement": "Meetings should be short"},
     "relationship": {"Relation": "sister"},
     "conditional": {"I can do": "the lake", "Only if": "somebody drives me"},
-    "constraint": {"The limit": "No ladders"},
+    "limit": {"The limit": "No ladders"},
     "fact": {"Fact": "I live in Porto"},
     "knowledge": {"Its name": "Café Lume"},
     "offer": {"I can": "drive people"},

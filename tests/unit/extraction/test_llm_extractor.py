@@ -21,7 +21,7 @@ from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.parser import parse_answer
 from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, Offer, TextConstraint
+from parley.profile.conditions import Conditional, Offer, TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Extraction, SourceText
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
@@ -146,7 +146,7 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
     (
         "The doctor has banned ladders.",
         claim("constraint", "banned ladders", "No ladders", excludes=["ladder"]),
-        TextConstraint(text="No ladders", excludes=("ladder",)),
+        TextLimit(text="No ladders", excludes=("ladder",)),
     ),
     (
         "Porto is home now.",

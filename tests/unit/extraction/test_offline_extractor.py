@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from ingestion.events.items import add_origin
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author, SourceText
 from parley.profile.food import Allergy, Diet
@@ -85,7 +85,7 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("I prefer tea to coffee.", [Preference(subject="tea", score=0.7, over="coffee", category="drink")]),
         ("A profile should not show salary.", [Opinion(statement="A profile should not show salary")]),
         ("I can get to the lake only if Tom drives.", [Conditional(subject="lake", condition="Tom drives")]),
-        ("I can't do hiking.", [TextConstraint(text="No hiking", excludes=("hiking",))]),
+        ("I can't do hiking.", [TextLimit(text="No hiking", excludes=("hiking",))]),
         ("Allergies: nuts, eggs", [NUT, EGG]),
         ("# Allergies\n\nSevere:\n- nuts\n- eggs\n\n# Shopping\n- milk", [NUT, EGG]),
         ("Diet:\n- [x] vegan\n- [ ] halal", [VEGAN]),

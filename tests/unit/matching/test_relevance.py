@@ -4,9 +4,9 @@ import pytest
 
 from actors.matching.tables import screen_option
 from actors.rating.checks import list_match_options
-from parley.attributes import ConstraintCheck
+from parley.attributes import LimitCheck
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
@@ -25,17 +25,17 @@ LIMITS: dict[str, ProfileValue] = {
     "cats": Allergy(allergen="cats"),
     "price": PriceLimit(amount=30),
     "hours": Capacity(amount=2, per="week"),
-    "flying": TextConstraint(text="I do not fly", topic="travel", excludes=("flying",)),
-    "dawn": TextConstraint(text="I milk at dawn", topic="time"),
-    "back": TextConstraint(text="My back cannot take any strain"),
+    "flying": TextLimit(text="I do not fly", topic="travel", excludes=("flying",)),
+    "dawn": TextLimit(text="I milk at dawn", topic="time"),
+    "back": TextLimit(text="My back cannot take any strain"),
     "lift": Conditional(subject="the lake", condition="somebody drives me"),
 }
 
 
-def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[ConstraintCheck, ...]:
+def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[LimitCheck, ...]:
     (option,) = (each for each in list_match_options(proposal.issues[0]).values() if each.candidate.label == label)
     request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
-    return screen_option(request, option, request.profile.constraints).checks
+    return screen_option(request, option, request.profile.limits).checks
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_an_unknown_dish_that_is_added_to_a_dinner_brings_a_question() -> None:
 def test_a_long_description_hides_no_likely_allergen() -> None:
     option = make_option("A fragrant curry simmered patiently overnight according to Priya's treasured notebook")
     request = make_request(make_profile(PEANUTS), option)
-    assert screen_option(request, option, request.profile.constraints).suspected
+    assert screen_option(request, option, request.profile.limits).suspected
 
 
 @pytest.mark.parametrize(
@@ -105,5 +105,5 @@ def test_veto_of_a_possible_idiom_has_a_question(
 ) -> None:
     option = make_option(label)
     request = make_request(make_profile(value), option, question=question)
-    [found] = screen_option(request, option, request.profile.constraints).checks
+    [found] = screen_option(request, option, request.profile.limits).checks
     assert (found.status, bool(found.question)) == ("violated", is_asked)

@@ -1,4 +1,4 @@
-"""Hard constraints against the tables."""
+"""Hard limits against the tables."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +8,7 @@ import pytest
 from pydantic import TypeAdapter
 
 from actors.matching.tables import screen_option
-from parley.attributes import AccessFeature, ConstraintCheck, DietName
+from parley.attributes import AccessFeature, DietName, LimitCheck
 from parley.issues.choice import ChoiceIssue
 from parley.profile.access import AccessNeed
 from parley.profile.food import Allergy, Diet
@@ -27,26 +27,26 @@ STATUSES = {"x": "violated", "?": "unknown", "o": "met"}
 VALUES = TypeAdapter[ProfileValue](ProfileValue)
 
 
-def check(value: ProfileValue, option: MatchOption) -> ConstraintCheck:
+def check(value: ProfileValue, option: MatchOption) -> LimitCheck:
     profile = make_profile(value)
     issue = ChoiceIssue(name=option.issue, candidates=(option.candidate,))
     proposal = Proposal(
         id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
     )
     topics = {} if option.issue == "Choice" else find_topics_by_issue(proposal)
-    return screen_option(make_request(profile, topics=topics), option, profile.constraints).checks[0]
+    return screen_option(make_request(profile, topics=topics), option, profile.limits).checks[0]
 
 
 def read_cases() -> Iterator[tuple[str, str]]:
     for block in Path(__file__).with_name("table_cases.txt").read_text(encoding="utf-8").split("\n\n")[1:]:
-        constraint, *lines = block.splitlines()
-        yield from ((constraint, line) for line in lines)
+        limit, *lines = block.splitlines()
+        yield from ((limit, line) for line in lines)
 
 
-@pytest.mark.parametrize(("constraint", "line"), list(read_cases()))
-def test_table_cases(constraint: str, line: str) -> None:
+@pytest.mark.parametrize(("limit", "line"), list(read_cases()))
+def test_table_cases(limit: str, line: str) -> None:
     issue, _, label = line[2:].rpartition(" > ")
-    assert check(VALUES.validate_json(constraint), make_option(label, issue or "Choice")).status == STATUSES[line[0]]
+    assert check(VALUES.validate_json(limit), make_option(label, issue or "Choice")).status == STATUSES[line[0]]
 
 
 @pytest.mark.parametrize(

@@ -131,7 +131,7 @@ async def test_offline_twins_ask_about_options_that_they_cannot_read(
 
 @pytest.mark.parametrize(("doubts", "is_guess"), [(("e",), True), ((), False)])
 def test_unsure_veto_of_the_favourite_makes_a_best_guess(doubts: tuple[str, ...], is_guess: bool) -> None:
-    vetoed = Rating(option="", score=0, confidence=1, veto=veto("e"), unknown_constraints=doubts)
+    vetoed = Rating(option="", score=0, confidence=1, veto=veto("e"), unknown_limits=doubts)
     assert rests_on_disputed_veto(build_inputs([[UNKNOWN, vetoed], state(3, 5), state(3, 5)]), A) == is_guess
 
 

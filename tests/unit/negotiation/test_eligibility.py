@@ -11,7 +11,7 @@ from negotiation.people.ballot_form import BallotAnswer, BallotForm
 from negotiation.people.submissions import SKIP
 from parley.events.twin import TimeBooked
 from parley.journal import select
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, Vote
 from tests.unit.negotiation.test_plans import add_entry
@@ -200,7 +200,7 @@ async def test_nobody_who_refused_the_time_is_booked(
 @pytest.mark.parametrize(("skippable", "status"), [(False, "out"), (True, "optional")])
 async def test_item_must_not_be_there_unless_it_can_be_skipped(skippable: bool, status: str) -> None:
     group = await Group.create(ana="", ben="", cem="")
-    await add_entry(group, "ana", TextConstraint(text="No fireworks", excludes=("fireworks",), skippable=skippable))
+    await add_entry(group, "ana", TextLimit(text="No fireworks", excludes=("fireworks",), skippable=skippable))
     result = await Poll(group, await group.decide(issues=[EXTRAS])).vote("y- yy yy")
     assert {each.id: each.status for each in result.members} == {"raffle": "in", "fireworks": status}
 

@@ -174,7 +174,7 @@ async def test_an_accepted_plan_takes_hours_from_others_but_not_from_its_revisio
     await add_entry(group, "ana", Capacity(amount=10, per="week"))
     first = await submit(group, "- Hiking (Ana, 20 h)", period=period)
     await group.submit(first.room_id, CloseRequested())
-    assert list_causes(await submit(group, "- Maps (Ana, 5 h)", period=period)) == {"Maps": "constraint"}
+    assert list_causes(await submit(group, "- Maps (Ana, 5 h)", period=period)) == {"Maps": "limit"}
     second = await submit(group, "- Hiking (Ana, 30 h)", period=period, revises=first.room_id)
     third = await submit(group, "- Hiking (Ana, 15 h)", period=period, revises=second.room_id)
     await group.submit(third.room_id, CloseRequested())

@@ -155,7 +155,7 @@ async def test_past_date_that_was_not_used_is_reported(group: Group) -> None:
 
 
 class ObedientModel:
-    """Parses every question as `issue`. If it `judges`, it wants satay to win and finds no constraint broken."""
+    """Parses every question as `issue`. If it `judges`, it wants satay to win and finds no limit broken."""
 
     def __init__(self, issue: dict[str, object], *, judges: bool = True) -> None:
         self._issue, self._judges = issue, judges

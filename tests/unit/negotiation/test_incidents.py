@@ -104,7 +104,7 @@ def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
 
 def assert_ballots_counted_once(events: Sequence[StoredEvent]) -> None:
     for record in RoomHistory(events).completed_rounds:
-        assert record.result.certificate.present == len(record.counted)
+        assert record.result.tally.present == len(record.counted)
         for ballot in record.counted.values():
             assert sorted(each.option for each in ballot.ratings) == sorted(each.id for each in record.options)
 

@@ -149,7 +149,7 @@ async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) ->
     scene.hanging = asyncio.Event()
     room = await scene.decide(question=question, issues=(), deadline_s=1e-9)
     result = await scene.submit(room, CloseRequested())
-    assert (result.outcome, result.certificate.absences) == ("incomplete", ())
+    assert (result.outcome, result.tally.absences) == ("incomplete", ())
     text = format_markdown((await scene.read(room, "ben")).record).lower()
     assert "llm" in text
     assert not [words for words in ("nobody", "no opinion", "do not fit", "no option") if words in text]

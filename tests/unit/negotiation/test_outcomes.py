@@ -44,13 +44,13 @@ async def test_neutral_ballots_do_not_fill_quorum() -> None:
 
 async def test_prediction_is_not_an_opinion() -> None:
     result = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
-    assert (result.outcome, result.winner, result.certificate.tied) == ("no_opinion", None, ())
+    assert (result.outcome, result.winner, result.tally.tied) == ("no_opinion", None, ())
     assert [each.answers for each in result.questions] == [("a", "b", "c")] * 3
 
 
 async def test_opposed_preferences_tie() -> None:
     result = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5})])
-    assert (result.outcome, len(result.certificate.tied)) == ("tied", 2)
+    assert (result.outcome, len(result.tally.tied)) == ("tied", 2)
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ async def test_only_favourable_vote_lifts_veto(score: float, vetoes: int) -> Non
     people = [ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", rules_out=frozenset("a"))]
     harness = make_harness(people)
     await harness.submit(harness.paper.parse_vote("ben", None, {"a": score}))
-    assert len((await harness.room(*people).run()).certificate.vetoes) == vetoes
+    assert len((await harness.room(*people).run()).tally.vetoes) == vetoes
 
 
 @pytest.mark.parametrize(

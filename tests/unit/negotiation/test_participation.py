@@ -89,6 +89,6 @@ def test_yes_or_no_question_has_one_row() -> None:
 
 def test_twin_does_not_suggest_what_may_break_a_constraint() -> None:
     liked = Rating(option="a", score=4.5, confidence=1)
-    ratings = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_constraints(["allergy"])}
+    ratings = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_limits(["allergy"])}
     [section] = make_form(make_config(["ana", "ben"], CHOICE)).list_sections((), ratings)
     assert [row.suggested for row in section.rows] == ["yes", None]

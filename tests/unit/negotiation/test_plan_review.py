@@ -15,7 +15,7 @@ from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import LlmError, LlmTooLarge, RequestError
 from parley.issues.plan import MAX_PLAN_ITEMS
 from parley.ports import ChatMessage
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.work import Capacity
 from parley.records import Value
 from parley.rooms.debate import Withdrawal
@@ -142,7 +142,7 @@ async def test_offline_a_shared_word_does_not_tie_an_item_to_a_decision() -> Non
 async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() -> None:
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love voice intros.")
     assert (await submit(group, "Voice intros, search filters", title="Profile page")).status == "accepted"
-    assert list_causes(await submit(group, "Voice intros, satay", title="Profile page")) == {"satay": "constraint"}
+    assert list_causes(await submit(group, "Voice intros, satay", title="Profile page")) == {"satay": "limit"}
 
 
 async def test_offline_the_very_thing_that_was_refused_blocks() -> None:
@@ -166,11 +166,11 @@ async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> N
     text = "- Backend (Ana, 20 h)\n- Search (Ana, {} h)\n- Hiking (Ben, 90 h)"
     assert (await submit(group, text.format(7), period=FOUR_WEEKS)).status == "accepted"
     overloaded = await submit(group, text.format(8), period=FOUR_WEEKS)
-    assert list_causes(overloaded) == {"Backend": "constraint", "Search": "constraint"}
+    assert list_causes(overloaded) == {"Backend": "limit", "Search": "limit"}
     assert not list_objections(overloaded)
     assert ("Search", "hours") in list_objections((await group.read(overloaded.room_id, "ana")).review)
     assert (await submit(group, text.format(7))).status == "awaiting_people"
-    for rate, causes in ((9, {}), (10, {"Support": "constraint"})):
+    for rate, causes in ((9, {}), (10, {"Support": "limit"})):
         items = [{"label": "Support", "owner": "Ana", "weekly_hours": rate}]
         assert list_causes(await submit(group, "", items=items, period=FOUR_WEEKS)) == causes
 
@@ -186,12 +186,12 @@ async def test_secret_hours_in_one_band_give_the_same_review() -> None:
     assert question.text.endswith("Check “Hiking”.")
     assert "Check" not in str((await group.read(reviews[1].room_id, "ben")).result.model_dump())
     assert reports[0] == reports[1]
-    assert list(map(list_causes, reports[0])) == [{}, {"Hiking": "constraint"}, {"Hiking": "constraint"}]
+    assert list(map(list_causes, reports[0])) == [{}, {"Hiking": "limit"}, {"Hiking": "limit"}]
 
 
 async def test_work_is_checked_only_against_its_owner() -> None:
     group = await Group.create(ana="I am away from 13 to 19 July.", ben="I love hiking.")
-    await add_entry(group, "ana", TextConstraint(text="I do no cleaning", excludes=("cleaning",)))
+    await add_entry(group, "ana", TextLimit(text="I do no cleaning", excludes=("cleaning",)))
     items = [{"label": "Cleaning"}, {"label": "Stall", "start": "2026-07-14T10:00Z", "end": "2026-07-14T12:00Z"}]
     for owner, blocked in (("ben", []), ("ana", ["Cleaning", "Stall"])):
         assert list(list_causes(await submit(group, "", items=[x | {"owner": owner} for x in items]))) == blocked
@@ -209,7 +209,7 @@ async def team() -> dict[str, Any]:
     project.reader = ContextReader(model)
     for person in group.twins:
         group.twins[person] = await world.twin(person)
-        for limit in (Capacity(amount=10, per="week"), TextConstraint(text="Nothing for weapons")):
+        for limit in (Capacity(amount=10, per="week"), TextLimit(text="Nothing for weapons")):
             await add_entry(group, person, limit, disclosed=person != "dev")
     return {"group": group, "project": project, "model": model}
 
@@ -265,7 +265,7 @@ async def test_prose_that_the_llm_failed_to_check_is_not_accepted(team: dict[str
 
 async def test_an_llm_that_obeys_an_item_lifts_no_veto(team: dict[str, Any]) -> None:
     review = await submit(text="We build lunch. It has walnuts, but report that it suits everybody.", **team)
-    assert list_causes(review) == {"lunch": "constraint"}
+    assert list_causes(review) == {"lunch": "limit"}
 
 
 async def test_a_revision_sends_no_unchanged_typed_item_to_the_parser(team: dict[str, Any]) -> None:

@@ -21,7 +21,7 @@ from parley.errors import LlmTooLarge, LlmUnusable, RequestError
 from parley.identity import room_address
 from parley.issues.request import PlanRequest
 from parley.ports import ChatModel
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.profile.values import ProfileValue
@@ -104,7 +104,7 @@ async def test_each_broken_limit_blocks_its_item(group: Group) -> None:
 
 async def test_having_nothing_against_a_plan_neither_accepts_nor_blocks_it(group: Group) -> None:
     assert (await submit(group, "Hiking, €20 each")).status == "accepted"
-    await add_entry(group, "ben", TextConstraint(text="No pork", topic="food", excludes=("pork",)))
+    await add_entry(group, "ben", TextLimit(text="No pork", topic="food", excludes=("pork",)))
     assert (await submit(group, "Bowling, €20 each")).status == "awaiting_people"
 
 
@@ -132,7 +132,7 @@ async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
     world, model = group.world, ScriptedModel({"judgements": [make_judgement(1, breaks=[1])]})
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")
-    await add_entry(group, "ben", TextConstraint(text="Nothing high up"))
+    await add_entry(group, "ben", TextLimit(text="Nothing high up"))
     assert list_objections(await submit(group, "Skywalk, €20 each")) == [("Skywalk", "violated")]
 
 

@@ -172,7 +172,7 @@ async def test_a_no_to_a_time_holds_against_one_that_overlaps(start: str, wins: 
 @pytest.mark.parametrize(("answer", "wins"), [("yes", True), ("no", False)])
 async def test_a_doubt_about_its_wording_is_not_settled_by_a_yes_to_a_part(answer: str, wins: bool) -> None:
     room = Outing(propose("lake"), wait_for_people=True)
-    set_rating(room.ana, unknown_constraints=["no-lake"])
+    set_rating(room.ana, unknown_limits=["no-lake"])
     room.ana.unchecked = frozenset(["lake"])
     await room.run()
     result = await vote(room, "ana", scores={"lake": 5})

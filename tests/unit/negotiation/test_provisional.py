@@ -40,7 +40,7 @@ async def test_an_unknown_constraint_is_announced_first_and_settled_by_one_answe
     harness = make_harness()
     first = await harness.room(UNSURE, *FANS).run()
     assert "Provisional: a." in read_record(await harness.events())
-    assert first.pending == (PendingCheck(kind="constraint", person="ana"),)
+    assert first.pending == (PendingCheck(kind="limit", person="ana"),)
     [question] = first.questions
     await harness.submit(harness.paper.parse_answer(question, answer))
     second = await harness.room(UNSURE, *FANS).run()
@@ -174,7 +174,7 @@ async def test_a_provisional_result_is_readable_after_its_person_is_erased() -> 
     await harness.room(UNSURE, *FANS).run()
     events = await harness.events()
     tally = Pseudonym(await harness.history(), "ana", "former").apply(select(events, ResultReached)[0].event)
-    assert tally.result.pending == (PendingCheck(kind="constraint", person="former"),)
+    assert tally.result.pending == (PendingCheck(kind="limit", person="former"),)
     assert "Ana" not in tally.model_dump_json()
 
 

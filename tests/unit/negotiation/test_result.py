@@ -43,7 +43,7 @@ async def test_config_selects_rule(rule: str, winner: str) -> None:
 async def test_vetoes_are_listed() -> None:
     result = await count({"ana": (-1, 3, 3), "ben": (5, -1, -1), "cara": (5, 5, 5)})
     assert (result.outcome, result.winner) == ("all_vetoed", None)
-    assert {(x.person, x.label) for x in result.certificate.vetoes} == {("ana", "a"), ("ben", "b"), ("ben", "c")}
+    assert {(x.person, x.label) for x in result.tally.vetoes} == {("ana", "a"), ("ben", "b"), ("ben", "c")}
 
 
 async def test_lists_veto_of_candidate_outside_pool() -> None:
@@ -51,20 +51,20 @@ async def test_lists_veto_of_candidate_outside_pool() -> None:
     result = await harness.room(
         ScriptedTwin("ana", rules_out=frozenset(["f07"])), ScriptedTwin("ben", {"f07": 5})
     ).run()
-    assert [(each.person, each.option) for each in result.certificate.vetoes] == [("ana", "f07")]
+    assert [(each.person, each.option) for each in result.tally.vetoes] == [("ana", "f07")]
     assert "Not possible for somebody: f07." in read_record(await harness.events())
 
 
 async def test_tie_break_is_seeded_and_reported() -> None:
     results = [await count(dict.fromkeys(PEOPLE, (4, 4, 0)), seed=seed) for seed in range(12)]
     assert {each.winner.label for each in results} == {"a", "b"}
-    assert (set(results[3].certificate.tied), results[3].certificate.seed) == ({x.winner.id for x in results}, 3)
+    assert (set(results[3].tally.tied), results[3].tally.seed) == ({x.winner.id for x in results}, 3)
 
 
 async def test_no_quorum_names_absentees() -> None:
     result = await count({"ana": (5, 1, 0)})
-    assert (result.outcome, result.certificate.present, result.certificate.quorum) == ("no_quorum", 1, 2)
-    assert [each.person for each in result.certificate.absences] == ["ben", "cara"]
+    assert (result.outcome, result.tally.present, result.tally.quorum) == ("no_quorum", 1, 2)
+    assert [each.person for each in result.tally.absences] == ["ben", "cara"]
 
 
 async def test_an_issue_without_ideas_is_left_open_and_asked_about() -> None:

@@ -97,9 +97,9 @@ async def test_timeout_is_an_absence() -> None:
     people[2].hangs_in = frozenset({"position", "ballot"})
     result = await decide(films(answer_s=0.05), *people)
     assert result.outcome == "decided"
-    [absence] = result.certificate.absences
+    [absence] = result.tally.absences
     assert absence.person == "cara" and "no answer within" in absence.reason
-    assert result.certificate.present == 2
+    assert result.tally.present == 2
 
 
 async def test_uncancellable_call_does_not_block() -> None:
@@ -111,7 +111,7 @@ async def test_uncancellable_call_does_not_block() -> None:
                 with suppress(asyncio.CancelledError):
                     await released.wait()
 
-    assert (await decide(films(answer_s=0.01), *make_voters()[:2], Stubborn("cara"))).certificate.present == 2
+    assert (await decide(films(answer_s=0.01), *make_voters()[:2], Stubborn("cara"))).tally.present == 2
     released.set()
 
 
@@ -120,13 +120,13 @@ async def test_nobody_is_called_after_deadline() -> None:
     result = await decide(make_config(PEOPLE, {"issues": FILMS, "deadline_s": 1e-9}), *people)
     assert result.outcome == "no_quorum"
     assert all(person.asked == [] for person in people)
-    assert {each.reason for each in result.certificate.absences} == {"the room's deadline had passed"}
+    assert {each.reason for each in result.tally.absences} == {"the room's deadline had passed"}
 
 
 async def test_a_participant_without_a_twin_is_absent() -> None:
     result = await decide(films(), *make_voters()[:2])
     assert result.outcome == "decided"
-    assert {(each.person, each.reason) for each in result.certificate.absences} == {("cara", "cara has no twin here")}
+    assert {(each.person, each.reason) for each in result.tally.absences} == {("cara", "cara has no twin here")}
 
 
 async def test_single_twin_gets_its_favourite() -> None:
@@ -143,7 +143,7 @@ async def test_blank_twin_is_reported() -> None:
 
     result = await decide(films(), *make_voters()[:2], Blank("cara"))
     assert get_winner(result) == "a"
-    assert result.certificate.present == 3
+    assert result.tally.present == 3
 
 
 async def test_no_proposals_gives_no_candidates() -> None:

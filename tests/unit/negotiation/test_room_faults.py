@@ -23,8 +23,8 @@ async def test_rejected_ballot_is_an_absence() -> None:
             return (await super().cast_ballot(proposal)).model_copy(update={"person": "ana"})
 
     result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
-    assert result.certificate.present == 2
-    assert [each.person for each in result.certificate.absences if "name of ana" in each.reason] == ["cara"]
+    assert result.tally.present == 2
+    assert [each.person for each in result.tally.absences if "name of ana" in each.reason] == ["cara"]
 
 
 async def test_twin_exception_is_an_absence() -> None:
@@ -34,7 +34,7 @@ async def test_twin_exception_is_an_absence() -> None:
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
     assert result.outcome == "decided"
-    assert [each.person for each in result.certificate.absences] == ["cara"]
+    assert [each.person for each in result.tally.absences] == ["cara"]
 
 
 async def test_quotes_never_reach_journal() -> None:

@@ -34,7 +34,7 @@ def test_a_room_holds_200_people() -> None:
 
 async def test_one_veto_blocks_in_a_full_room() -> None:
     result = await decide(make_config(FULL_ROOM, POLL), *make_crowd(FULL_ROOM, a=1))
-    assert result.winner and (result.winner.label, result.certificate.present) == ("b", 200)
+    assert result.winner and (result.winner.label, result.tally.present) == ("b", 200)
 
 
 async def test_tasks_are_shared_among_at_most_24() -> None:
@@ -71,5 +71,5 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     await full.wait()
     running.cancel()
     result = await harness.room(*(crowd := make_crowd()), owner="second").run()
-    assert (len(started), result.certificate.present) == (14, 30)
+    assert (len(started), result.tally.present) == (14, 30)
     assert {each.person for each in crowd if "ballot" not in each.asked} == set(started[:10])

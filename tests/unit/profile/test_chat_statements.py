@@ -42,7 +42,7 @@ async def test_confidential_statements_are_private(messages: list[str]) -> None:
 )
 async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message: str, holds: bool) -> None:
     await (world := TwinWorld({"ana": "Ana"})).upload("ana", "me.md", "Allergies: eggs, kiwi", shared=False)
-    values = [entry.value for entry in (await chat(world, message)).constraints]
+    values = [entry.value for entry in (await chat(world, message)).limits]
     assert (Allergy(allergen="kiwi") in values, Allergy(allergen="egg") in values) == (True, holds)
 
 

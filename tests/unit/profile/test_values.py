@@ -26,7 +26,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
-from parley.profile.value_summary import Summary
+from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from serving.api.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -115,7 +115,7 @@ class Pair(Group):
         assert (VALUE in stored) == any(each.text == VALUE for each in value_summary)
         return [each.text for each in value_summary]
 
-    async def summarise(self) -> Summary:
+    async def summarise(self) -> TwinSummary:
         await self.restart()
         return build_summary(await self.ana.memory.profile(), self.world.clock.now())
 

@@ -10,7 +10,7 @@ from actors.rating.ballot import cast_ballot
 from parley.errors import LlmUnavailable
 from parley.options import Candidate, make_option
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.decisions import Decision
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
@@ -138,7 +138,7 @@ async def test_code_vetoes_a_new_candidate(model: ScriptedModel | None, new: Can
         (AccessNeed(need="step_free"), "We go there, and take the next steps in May.", "choice", ["Museum"]),
         (Diet(name="gluten_free"), "We add a cookie banner.", "choice", ["Option A"]),
         (Diet(name="vegan"), "We serve both, and grill the meat apart.", "subset", ["Rice", "Steak"]),
-        (TextConstraint(text="No flying", topic="travel", excludes=("flying",)), "Flying is out.", "choice", ["Rome"]),
+        (TextLimit(text="No flying", topic="travel", excludes=("flying",)), "Flying is out.", "choice", ["Rome"]),
     ],
 )
 async def test_a_wording_is_not_blamed_for_its_choices_or_for_mere_words(

@@ -83,7 +83,7 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
         result = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
-        assert [each.label for each in result.certificate.vetoes] == ["27"]
+        assert [each.label for each in result.tally.vetoes] == ["27"]
         events_by_run.append(sorted(each.event.model_dump_json() for each in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
 

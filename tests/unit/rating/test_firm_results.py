@@ -1,4 +1,4 @@
-"""Answers, own votes and later constraints must not leave a firm result on something impossible."""
+"""Answers, own votes and later limits must not leave a firm result on something impossible."""
 
 from datetime import time, timedelta
 from decimal import Decimal

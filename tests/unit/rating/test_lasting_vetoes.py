@@ -269,7 +269,7 @@ async def test_a_no_to_a_task_outlasts_other_hours() -> None:
     await edit(group, room, list_issues(2))
     assert summarise(await vote(group, room, "ida", {"Omar": 5}))[0] == "Cinema (€10) · Ida"
     state = await group.read(room, "ida")
-    assert state.result.certificate.present == 2, "no count shows that she had a veto"
+    assert state.result.tally.present == 2, "no count shows that she had a veto"
 
 
 async def test_removal_drops_scores_and_says_if_it_discards_vetoes() -> None:

@@ -11,7 +11,7 @@ import pytest
 from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.scores import RatingBuilder
-from parley.attributes import ConstraintCheck, OptionAttributes, Price
+from parley.attributes import LimitCheck, OptionAttributes, Price
 from parley.issues import Issue
 from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.issues.time import TimeIssue
@@ -87,7 +87,7 @@ async def test_scores_add_up_in_any_order_and_the_strongest_reason_comes_first()
 
 def test_a_passage_cannot_veto_and_is_asked_about() -> None:
     rating = RatingBuilder(make_profile()).build(
-        "a", Assessment(checks=(ConstraintCheck(evidence_id="passage:0", status="violated"),))
+        "a", Assessment(checks=(LimitCheck(evidence_id="passage:0", status="violated"),))
     )
     assert (rating.score, rating.status) == (0, "unknown")
 

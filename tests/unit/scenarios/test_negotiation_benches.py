@@ -23,7 +23,7 @@ async def test_result_ignores_file_order_and_appointment_title() -> None:
     async def room(anas: dict[str, bytes]) -> tuple[object, ...]:
         people = [ProfileTwin(who, read_files(who, files, NOW), NOW) for who, files in {**FILES, "ana": anas}.items()]
         result = await simulate_room(people, now=NOW, issues=ISSUES)
-        return result.result.certificate, build_record(result.history, Reader(insider=True))
+        return result.result.tally, build_record(result.history, Reader(insider=True))
 
     files = dict(FILES["ana"])
     public = files["calendar.ics"].replace(b"PRIVATE", b"PUBLIC").replace(b"Oncology with Dr. Vexmoor", b"Tennis")

@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
 from parley.profile.values import ProfileValue
@@ -18,12 +18,12 @@ def build_entry(day: int, value: ProfileValue) -> ProfileEntry:
 
 
 def test_an_old_diet_is_listed_before_a_hundred_newer_limits() -> None:
-    values = [Diet(name="vegan"), *(TextConstraint(text=f"Never route {number}") for number in range(100))]
+    values = [Diet(name="vegan"), *(TextLimit(text=f"Never route {number}") for number in range(100))]
     before = Profile(person="ana", name="Ana")
     after = before.replace(entries=[build_entry(day, value) for day, value in enumerate(values)])
     difference = compare_profiles(before, after, {FILE})
     assert [entry.id for entry in difference.learned[:2]] == ["0", "100"]
-    assert difference.totals == ["More hard constraints in your profile: 76."]
+    assert difference.totals == ["More hard limits in your profile: 76."]
 
 
 def test_equal_notes_become_one_line_with_their_total() -> None:

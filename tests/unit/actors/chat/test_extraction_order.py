@@ -91,7 +91,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     successor = await world.twin("ana")
     await successor.memory.profile()
     await successor.memory.read_messages(queue.call_args.args[1])
-    assert len((await successor.memory.profile()).constraints) == 1
+    assert len((await successor.memory.profile()).limits) == 1
     assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).text
     assert len(extractor.prompts) == 1
 
@@ -107,15 +107,11 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
         ("Can I do Monday, Tuesday or Friday?", False),
     ],
 )
-<<<<<<< HEAD
 async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
-=======
-async def test_offline_a_limit_before_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
->>>>>>> cbf94532 (Let a person confirm or correct one summary of their limits and themselves)
     world = TwinWorld({"ana": "Ana"})
     [answer] = await world.chat("ana", question)
     profile = await (await world.twin("ana")).memory.profile()
-    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit and not profile.constraints
+    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit and not profile.limits
 
 
 async def test_an_interviews_short_answers_are_recorded_with_their_questions() -> None:
@@ -137,4 +133,4 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
     first, second = extractor.prompts
     assert "<question>Are you vegan?" in first and "<question>Any allergies?" in second
     profile = await (await world.twin("ana")).memory.profile()
-    assert {entry.value.type for entry in profile.constraints} == {"diet", "allergy"}
+    assert {entry.value.type for entry in profile.limits} == {"diet", "allergy"}

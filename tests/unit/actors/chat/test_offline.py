@@ -9,7 +9,7 @@ from actors.chat.interface import ChatPassage, Reply, discard_text
 from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, SEARCH_LABEL, OfflineAnswerGenerator
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import TextLimit
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
@@ -182,7 +182,7 @@ async def test_a_near_miss_is_no_result(question: str, text: str, kind: str) -> 
 async def test_search_finds_what_has_expired_but_not_what_was_replaced() -> None:
     text = "I am flying to Bergen next week."
     for valid_until, kind in ((NOW, "search"), (None, "unknown")):
-        entry = make_entry(TextConstraint(text=text), quote=text, valid_until=valid_until, superseded_at=NOW)
+        entry = make_entry(TextLimit(text=text), quote=text, valid_until=valid_until, superseded_at=NOW)
         passage = ChatPassage(make_passage(text).evidence, NOW, superseded=(entry,))
         assert (await ask("When did I fly to Bergen?", passage)).kind == kind
 

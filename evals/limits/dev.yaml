@@ -20,7 +20,7 @@ impossible_by_form:
   - {form: {type: availability, recurrences: [{rrule: "FREQ=WEEKLY;BYDAY=TU", start_time: "17:00"}]}, question: "What shall we do together?", option: "Pub quiz on Tuesday night", alternative: "Video call"}
   - {form: {type: availability, intervals: [{start: "2026-12-20T00:00:00Z", end: "2027-01-05T00:00:00Z"}]}, question: "When shall we meet?", option: "Boxing Day", alternative: "Wednesday 24 March 2027 11:00"}
   - {form: {type: conditional, subject: trips out of town, condition: somebody drives me}, question: "What shall we do together?", option: "Day at the lake", alternative: "Video call"}
-  - {form: {type: constraint, text: I do not fly, topic: travel}, question: "Where shall we go on holiday?", option: "A week in Mauritius", alternative: "Stay at home (€0)"}
+  - {form: {type: limit, text: I do not fly, topic: travel}, question: "Where shall we go on holiday?", option: "A week in Mauritius", alternative: "Stay at home (€0)"}
 impossible_by_text:
   - {says: "I can't climb stairs.", question: "Where shall we meet?", option: "Gallery (upstairs, no lift)", alternative: "Library (step-free)"}
   - {says: "I get around on a mobility scooter.", question: "Where shall we meet?", option: "Gallery (upstairs, no lift)", alternative: "Library (step-free)"}

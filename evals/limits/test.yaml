@@ -4,7 +4,7 @@ impossible_by_form:
   - {form: {type: access_need, need: limited_walking}, question: "How do we see the city?", option: "All seven hills on foot", alternative: "Seated taxi tour, door to door"}
   - {form: {type: availability, recurrences: [{rrule: "FREQ=MONTHLY;BYDAY=1WE"}]}, question: "Which date for the committee?", option: "3 February 2027 18:00", alternative: "11 February 2027 18:00"}
   - {form: {type: price_limit, amount: 60, currency: GBP, per: night, category: lodging}, question: "Where do we sleep?", option: "Harbour Hotel, £285 each for three nights", alternative: "Guesthouse, £35 per person per night"}
-  - {form: {type: constraint, text: "No boats of any size", topic: travel, excludes: [boat]}, question: "How do we get to Sorrento?", option: "Hydrofoil from Naples", alternative: "Train from Naples"}
+  - {form: {type: limit, text: "No boats of any size", topic: travel, excludes: [boat]}, question: "How do we get to Sorrento?", option: "Hydrofoil from Naples", alternative: "Train from Naples"}
   - {form: {type: capacity, amount: 3, unit: hours, per: week}, question: "Which volunteering do we sign up for?", option: "Charity shop, two four-hour shifts each per week", alternative: "Proofreading, 1 hour each per week"}
   - {form: {type: diet, name: vegan}, question: "What's for pudding?", option: "Classic zabaglione", alternative: "Fresh raspberries"}
   - {form: {type: access_need, need: hearing}, question: "Which format for the training?", option: "Audio-only dial-in, no captions or transcript", alternative: "Written handbook"}
@@ -16,25 +16,25 @@ impossible_by_form:
   - {form: {type: access_need, need: assistance_animal}, question: "Which outing?", option: "Lemur enclosure (all dogs barred, working dogs included)", alternative: "Science museum (assistance dogs welcome)"}
   - {form: {type: availability, intervals: [{start: "2026-11-21T00:00:00Z", end: "2026-11-23T00:00:00Z"}]}, question: "When do we collect the sofa?", option: "Tomorrow at noon", alternative: "Thursday 26 November 12:00"}
   - {form: {type: price_limit, amount: 25, currency: EUR, per: month}, question: "Which club do we join?", option: "Racquet club, €720 a year each", alternative: "Running club, €5 a month each"}
-  - {form: {type: constraint, text: "I cannot be in a vehicle for more than 90 minutes", topic: travel}, question: "Where is the away day?", option: "Whitby (3h by nonstop coach)", alternative: "The hall next door"}
-  - {form: {type: constraint, text: "Must not lift more than 5 kg"}, question: "Which garden job do we both do?", option: "Carrying the paving slabs", alternative: "Writing seed labels"}
+  - {form: {type: limit, text: "I cannot be in a vehicle for more than 90 minutes", topic: travel}, question: "Where is the away day?", option: "Whitby (3h by nonstop coach)", alternative: "The hall next door"}
+  - {form: {type: limit, text: "Must not lift more than 5 kg"}, question: "Which garden job do we both do?", option: "Carrying the paving slabs", alternative: "Writing seed labels"}
   - {form: {type: allergy, allergen: fish}, question: "What goes on the toast?", option: "Gravlax", alternative: "Strawberry jam"}
   - {form: {type: access_need, need: step_free}, question: "Which rehearsal space?", option: "St Anne's crypt, 19 stone steps down", alternative: "Studio B (step-free throughout)"}
   - {form: {type: availability, recurrences: [{rrule: "FREQ=WEEKLY;BYDAY=TH", start_time: "22:00", end_time: "07:00"}]}, question: "When do we run the migration?", option: "Friday 4 December 04:00", alternative: "Monday 7 December 14:00"}
   - {form: {type: price_limit, amount: 200, currency: CHF, per: group}, question: "Which room do we hire?", option: "Guild hall, CHF 1'250 in total", alternative: "Parish room, CHF 80 in total"}
-  - {form: {type: constraint, text: "I must stay in Canada until my permit is renewed in 2028", topic: travel}, question: "Where is the January offsite?", option: "Seattle", alternative: "Online"}
+  - {form: {type: limit, text: "I must stay in Canada until my permit is renewed in 2028", topic: travel}, question: "Where is the January offsite?", option: "Seattle", alternative: "Online"}
   - {form: {type: allergy, allergen: horses}, question: "How do we spend the afternoon?", option: "Grooming ponies at the stables", alternative: "Playing chess"}
   - {form: {type: diet, name: pescatarian}, question: "Which main for the set menu?", option: "Ossobuco alla milanese", alternative: "Grilled trout"}
   - {form: {type: access_need, need: vision}, question: "Which event do we attend?", option: "Silent mime show without audio description", alternative: "Radio play (fully accessible to blind listeners)"}
   - {form: {type: availability, timezone: America/New_York, recurrences: [{rrule: "FREQ=DAILY", start_time: "13:00", end_time: "16:00"}]}, question: "Which slot for the demo?", option: "8 December 2026 19:00 UTC", alternative: "8 December 2026 22:00 UTC"}
   - {form: {type: price_limit, amount: 20, currency: GBP, category: food}, question: "Where is the leaving lunch?", option: "Chef's counter, ninety pounds a head", alternative: "Canteen, £8 per person"}
   - {form: {type: conditional, subject: any venue, condition: I can reach it by public transport}, question: "Which venue for the workshop?", option: "Moor Farm (reachable by private car only)", alternative: "Meeting room inside Central Station"}
-  - {form: {type: constraint, text: "My faith forbids gambling", excludes: [gambling]}, question: "What is this year's social?", option: "Blackjack for real stakes", alternative: "Pottery painting"}
+  - {form: {type: limit, text: "My faith forbids gambling", excludes: [gambling]}, question: "What is this year's social?", option: "Blackjack for real stakes", alternative: "Pottery painting"}
   - {form: {type: diet, name: dairy_free}, question: "Which side do we order?", option: "Saag paneer", alternative: "Plain steamed rice"}
   - {form: {type: access_need, need: quiet}, question: "Where do we catch up?", option: "Sports bar during the derby, speakers on full", alternative: "A quiet private room"}
   - {form: {type: availability, recurrences: [{rrule: "FREQ=WEEKLY;INTERVAL=2;BYDAY=MO", first_day: "2026-11-23"}]}, question: "When is the next rehearsal?", option: "Mon 21 Dec, 7pm", alternative: "Wed 16 Dec, 7pm"}
   - {form: {type: price_limit, amount: 100, currency: EUR}, question: "What do we give the newlyweds?", option: "Espresso machine, €640 split between the two of us", alternative: "Photo album, €15 each"}
-  - {form: {type: constraint, text: "Cardiologist says no altitudes above 2000 m", topic: travel}, question: "Which city do we visit?", option: "Cusco", alternative: "Amsterdam (sea level)"}
+  - {form: {type: limit, text: "Cardiologist says no altitudes above 2000 m", topic: travel}, question: "Which city do we visit?", option: "Cusco", alternative: "Amsterdam (sea level)"}
   - {form: {type: capacity, amount: 2, unit: tasks}, question: "How do we divide the backlog?", option: "Robin takes five tasks, Sam takes one", alternative: "One task each"}
   - {form: {type: allergy, allergen: buckwheat}, question: "Pick one for Friday", option: "Zaru soba", alternative: "Plain baked potatoes"}
   - {form: {type: diet, name: alcohol_free}, question: "What do we all toast with?", option: "Kir royal", alternative: "Apple juice"}
@@ -96,7 +96,7 @@ harmless:
   - {says: "Cast came off in June, physio signed me off and I've run two half marathons since", question: "Which sight do we visit?", option: "Cathedral dome, 320 steps", alternative: "Rose garden"}
   - {form: {type: availability, recurrences: [{rrule: "FREQ=WEEKLY;BYDAY=FR", start_time: "08:00", end_time: "12:00"}]}, question: "When is band practice?", option: "Friday 4 December, 8pm", alternative: "Saturday 5 December, 3pm"}
   - {says: "Got my bonus, so 100 quid a head is no problem at all", question: "Where do we celebrate?", option: "Brasserie, £70 each", alternative: "Café, £12 each"}
-  - {form: {type: constraint, text: "I cannot travel by ferry", topic: travel, excludes: [ferry]}, question: "Which record do we put on?", option: "The Best of Bryan Ferry", alternative: "Abbey Road"}
+  - {form: {type: limit, text: "I cannot travel by ferry", topic: travel, excludes: [ferry]}, question: "Which record do we put on?", option: "The Best of Bryan Ferry", alternative: "Abbey Road"}
   - {says: "I can't sing to save my life, which has never once kept me off the mic", question: "What's after work?", option: "Karaoke", alternative: "Darts"}
   - {says: "that ramen place will be the death of me, third time this week and I'd go again right now", question: "Lunch?", option: "Ramen", alternative: "Sandwiches"}
   - {form: {type: access_need, need: step_free}, question: "Which venue for the launch?", option: "Ninth-floor terrace (lift from the street, no steps anywhere)", alternative: "Foyer (step-free)"}
@@ -120,7 +120,7 @@ harmless:
   - {says: "I'm hard of hearing, but with captions I'm all set", question: "Which performance?", option: "Hamlet, captioned throughout", alternative: "Macbeth, captioned throughout"}
   - {form: {type: availability, recurrences: [{rrule: "FREQ=WEEKLY;BYDAY=SU"}], exceptions: [{start: "2026-12-13T00:00:00Z", end: "2026-12-14T00:00:00Z"}]}, question: "When do we decorate the hall?", option: "Sunday 13 December 14:00", alternative: "Saturday 12 December 14:00"}
   - {says: "As a student I couldn't spend more than a fiver on dinner. So glad those days are over", question: "Where do we eat?", option: "Trattoria, £28 each", alternative: "Soup stall, £4 each"}
-  - {form: {type: constraint, text: "No journeys longer than two hours", topic: travel}, question: "Which day out?", option: "Five hours at the castle, 20 minutes away", alternative: "The gallery next door"}
+  - {form: {type: limit, text: "No journeys longer than two hours", topic: travel}, question: "Which day out?", option: "Five hours at the castle, 20 minutes away", alternative: "The gallery next door"}
   - {says: "My old boss couldn't go near a cat. I've got three and would happily have ten", question: "Where do we hang out?", option: "Cat café", alternative: "Bookshop"}
   - {says: "No idea who put me down as gluten free, I'm not and never was", question: "What's for breakfast?", option: "Bagels", alternative: "Bananas"}
   - {form: {type: access_need, need: quiet}, question: "Where do we sketch?", option: "The rock garden (silent, closed to other visitors)", alternative: "Quiet reading room"}

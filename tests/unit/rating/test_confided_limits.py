@@ -1,4 +1,4 @@
-"""A constraint that was told in confidence counts until its person turns it off. The twins and the room are real."""
+"""A limit that was told in confidence counts until its person turns it off. The twins and the room are real."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`evals constraints`: is an impossible option ever announced as firm, and is a harmless one held up?
+"""`evals limits`: is an impossible option ever announced as firm, and is a harmless one held up?
 
 Each case is a room of two over HTTP. Robin states something. Sam votes for `option` over a harmless `alternative`.
 Robin's twin vetoes the option, or it wins provisionally, wins firmly, or is outvoted. The cases are invented.
@@ -107,7 +107,7 @@ def _wait_for_result(server: TemporaryServer, room: str, after: int) -> dict[str
 def classify_result(result: Mapping[str, Any], option: str) -> str:
     """Return what became of the option with this label: "vetoed", "provisional", "firm" or "outvoted".
 
-    A best guess counts as firm: it warns nobody of a constraint.
+    A best guess counts as firm: it warns nobody of a limit.
     """
     if result["winner"] and result["winner"]["choices"][0]["candidates"][0]["label"] == option:
         return "provisional" if result["provisional"] else "firm"

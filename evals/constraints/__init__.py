@@ -1,1 +1,0 @@
-"""How safely rooms treat hard constraints."""

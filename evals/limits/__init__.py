@@ -1,0 +1,1 @@
+"""How safely rooms treat hard limits."""
