@@ -38,10 +38,12 @@ class ServerUsage(NamedTuple):
     """Server-wide totals.
 
     Attributes:
+        engaged_people: Those who have voted, chosen or posted in the last seven days.
         room_silence_s: The longest time for which a running room has been inactive.
     """
 
     people: int
+    engaged_people: int
     projects: int
     open_rooms: int
     room_silence_s: float

@@ -1055,6 +1055,9 @@ WITH open_room AS (
           UNION SELECT stream FROM room WHERE input_version > handled_version) AS running
 )
 SELECT (SELECT count(*) FROM person),
+       (SELECT count(*) FROM person, LATERAL (
+            SELECT FROM event WHERE stream = 'twin/' || uid AND kind IN ('choice_made', 'words_posted')
+                                AND occurred_at > %(now)s - interval '7 days' LIMIT 1) AS latest),
        (SELECT count(*) FROM project),
        (SELECT count(*) FROM open_room),
        (SELECT greatest(0, extract(epoch FROM %(now)s - min(active_at)))::float FROM open_room);

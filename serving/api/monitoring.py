@@ -23,7 +23,7 @@ from parley.identity import UID_PATTERN
 from parley.llm.traffic import BudgetStatus, LlmState
 from serving.api.operation import operation, route
 from serving.api.profiles import TWIN_GAUGES, load_faithfulness
-from serving.api.schema import Limit, Offset, Schema, Uid
+from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
@@ -166,7 +166,7 @@ async def _probe[T](request: Awaitable[T]) -> T | None:
 
 @route("GET /ingestion")
 @operation(OPERATOR)
-async def get_jobs(services: Services, access: Access, limit: Limit = 200, offset: Offset = 0) -> JobsOut:
+async def get_jobs(services: Services, access: Access, limit: PageSize = 200, offset: Offset = 0) -> JobsOut:
     """Get the state of the queue, the jobs that failed permanently, and the latest reconciliation.
 
     The names and reasons of other people's jobs are left out, because they may quote personal data.
@@ -290,6 +290,7 @@ async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIter
 async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
     usage = await store.get_usage(services.adapters.clock.now())
     yield _build_gauge("people", "People who have a twin", usage.people)
+    yield _build_gauge("people_engaged", "People who have voted, chosen or posted this week", usage.engaged_people)
     yield _build_gauge("projects", "Projects", usage.projects)
     yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
     yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)

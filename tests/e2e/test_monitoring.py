@@ -42,6 +42,14 @@ def test_dashboard_and_alerts_use_existing_metrics(client: ApiClient) -> None:
     assert read and read - set(re.findall(r"parley_\w+", client.api.get_metrics())) == set()
 
 
+def test_a_person_who_votes_counts_as_engaged(client: ApiClient) -> None:
+    voter, _ = people = client.create_group("engaged", {"ana": {}, "ben": {}})
+    room = client.open_room("engaged", "Pizza or sushi?", people, wait_for_people=True)["room_id"]
+    before = read_metric(client, "people_engaged")
+    client.api.cast_vote(room, voter, option="Pizza")
+    assert before < read_metric(client, "people_engaged") < read_metric(client, "people")
+
+
 def test_requests_are_counted_by_route_without_paths(client: ApiClient) -> None:
     def read_counts() -> tuple[float, float]:
         feeds = read_metric(client, "request_seconds_count", route="GET /calendar/{secret}.ics")
