@@ -317,6 +317,6 @@ async def _report_overruled(
     text = (
         f"On “{sanitize_title(proposal.question, 'a question')}”, "
         f"the room chose “{format_option(winner, proposal.issues)}”, which is not possible for you{cause}. "
-        "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the vote."
+        "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the room."
     )
     return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)

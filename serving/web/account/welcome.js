@@ -19,7 +19,7 @@ const STEPS = [
   ],
   [
     "Get a result you can check",
-    "See which option won, and why. Once the vote has closed, it changes only if somebody reopens it.",
+    "See which option won, and why. Once the room has closed, it changes only if somebody reopens it.",
   ],
 ];
 

@@ -77,7 +77,7 @@ function renderDecision(decision) {
       h("small", formatDate(decision.valid_at)),
       !decision.binding && tag("Not binding", "fair"),
       invalid_at && tag(`${decision.superseded_by ? "Superseded" : "Ended"} on ${formatDate(invalid_at)}`, "bad"),
-      room_id ? h("a", { href: path`#/rooms/${room_id}` }, "See the vote") : h("small", "Entered without a vote"),
+      room_id ? h("a", { href: path`#/rooms/${room_id}` }, "Open the room") : h("small", "Entered without a vote"),
     ),
   );
 }

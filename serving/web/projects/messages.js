@@ -36,7 +36,7 @@ export async function renderMessages({ me, id, signal }, members) {
     renderActions: (message) => [
       message.is_yours && renderOwnActions(message),
       quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to))),
-      known.get(message.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote")),
+      known.get(message.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the room")),
     ],
   });
   const earlier = quietButton("Earlier messages", async () => {
