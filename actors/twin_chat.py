@@ -343,7 +343,9 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
 
 
 def _choose_separator(text: str) -> str:
-    """What follows a list starts a new line."""
+    """What follows a list starts a new line. What follows a question starts a paragraph, so that it is not buried."""
+    if text.endswith("?"):
+        return "\n\n"
     return "\n" if "\n" in text else " " if text else ""
 
 

@@ -48,7 +48,7 @@ _AHEAD_OF_HISTORY = (
 _UNDATED = (
     '\n\nA text with written="unknown" may be years older than its upload. Use the month of the upload only to supply '
     'a missing year. Never work out "tomorrow" or "next week" in it, unless it states its own date: list such a limit '
-    'as a `limit` in its own words, ending in "(date of writing unknown)", without `since` or `until`.'
+    'as a `constraint` in its own words, ending in "(date of writing unknown)", without `since` or `until`.'
 )
 _SEPARATE_FILES = (
     "\n\n<file/> begins a separate file. List all that each file states, also what another repeats. If one file ends "
@@ -65,7 +65,7 @@ What to list, one thing per statement:
 - Every hard limit, however indirectly it is put: by a diagnosis, an effect, a faith, a doctor's order, a shift, a \
 journey, a dependant's need that binds the author. A dislike is not a hard limit. Nor is a refusal of what the \
 group should do, however firm: that is an opinion. Work out dates from the time of \
-writing. If you would have to guess the dates or hours ("school holidays", "after sunset"), use `limit` with \
+writing. If you would have to guess the dates or hours ("school holidays", "after sunset"), use `constraint` with \
 topic `time`. Unless hours are given, a morning is 05:00-12:00, lunch 12:00-14:00, an afternoon 12:00-18:00, an \
 evening 17:30-23:30, a night 20:00-24:00 ("Friday night": from 17:30).
 - Lasting tastes, wishes, priorities, opinions, skills, close relations and key facts (home, job, has a car). Give a \
@@ -125,7 +125,7 @@ reads the text, so what no wording holds is lost.
 - private: true if its sentence is told in secret, or reveals something intimate about the author or somebody close: \
 health, their own money, beliefs, trouble with the law. Not for a bare allergy, diet or price limit.
 - more: only the details that apply. Example: {"replaces":[3],"until":"2027-01-31"}. \
-A `limit` about particular days needs both `since` and `until`.
+A `constraint` about particular days needs both `since` and `until`.
 
 Write compact JSON. An empty list of statements is a good answer."""
 

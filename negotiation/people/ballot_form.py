@@ -35,6 +35,7 @@ class BallotRow(Value):
     option: Candidate
     answer: BallotAnswer | None = Field(description="What the person answered.")
     suggested: BallotAnswer | None = Field(description="What their twin would answer, if it knows.")
+    in_doubt: bool = Field(default=False, description="Their twin cannot tell whether it keeps their hard limits.")
 
 
 class BallotSection(Value):
@@ -84,6 +85,7 @@ class BallotForm:
                         option=shown,
                         answer=own.get((issue.name, id)),
                         suggested=_suggest(ratings.get((issue.name, id))),
+                        in_doubt=_is_in_doubt(ratings.get((issue.name, id))),
                     )
                     for id, shown in self._list_rows(issue).items()
                 ),
@@ -194,6 +196,10 @@ def find_answer(score: float | None) -> BallotAnswer | None:
     if score < REFUSED_BELOW:
         return "no"
     return "yes" if score >= CLEAR_YES else "if_need_be"
+
+
+def _is_in_doubt(rating: Rating | None) -> bool:
+    return rating is not None and rating.status == "unknown"
 
 
 def _suggest(rating: Rating | None) -> BallotAnswer | None:

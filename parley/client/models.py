@@ -174,6 +174,8 @@ class BallotRow(Model):
     """What the person answered."""
     suggested: Literal["yes", "if_need_be", "no"] | None
     """What their twin would answer, if it knows."""
+    in_doubt: bool = False
+    """Their twin cannot tell whether it keeps their hard limits."""
 
 
 class BallotSection(Model):

@@ -46,7 +46,12 @@ export function createBallot(onChange) {
     const group = h(
       ".mark-row",
       { role: "radiogroup", "aria-label": row.option.label, onclick },
-      h("div", describeOption(row.option, timezone), isTwins && h("small.suggested", "From your twin")),
+      h(
+        "div",
+        describeOption(row.option, timezone),
+        isTwins && h("small.suggested", "From your twin"),
+        row.in_doubt && !row.answer && h("small.caution", "May conflict with one of your limits"),
+      ),
       renderMarks(name, findAnswer(issue, row) ?? row.suggested),
     );
     group.classList.toggle("long", isLong(row.option));
@@ -150,7 +155,8 @@ export async function acceptBallot(id, uid) {
 function renderTerms({ sections, notice }) {
   const hasSuggestions = sections.flatMap(({ rows }) => rows).some(({ answer, suggested }) => suggested && !answer);
   const terms = [
-    hasSuggestions && "Your twin’s answers count, and stay secret. Only what you mark yourself is your vote.",
+    hasSuggestions &&
+      "What your twin has filled in counts, and stays secret. Whatever you mark yourself becomes a vote.",
     notice,
     sections.some(({ kind }) => kind === "day") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",

@@ -17,7 +17,7 @@ export const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "b
 const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
 
 /** @param {Api.Candidate} candidate */
-export const isLong = ({ label, text }) => label.length > 60 || Boolean(text);
+export const isLong = ({ label, text, facts = [] }) => [label, ...facts].join(" ").length > 50 || Boolean(text);
 
 /**
  * What an answer is about. That of a "yes" or of a person's name is the issue's subject.

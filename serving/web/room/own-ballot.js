@@ -7,11 +7,13 @@ import { acceptBallot, createBallot, describeSending } from "./ballot.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
+const ANSWERED = { you: "Accepted", twin: "Your twin has answered" };
+
 /**
  * Whether the room takes the reader's vote without their reopening it.
  * @param {Room} state
  */
-function wantsVote({ status, closed_by, result, me }) {
+export function wantsVote({ status, closed_by, result, me }) {
   if (status !== "closed") return status === "open";
   const isAsked = result.questions.some(
     ({ person, kind }) => person === me.uid && ["opinion", "rating"].includes(kind),
@@ -70,7 +72,7 @@ export function createOwnBallot() {
     ballot.show(paper, config.proposal.timezone);
     fill(
       progress,
-      voted.includes(me.uid) ? renderProgress(paper) : paper.answered_by && tag("Left to your twin", "good"),
+      voted.includes(me.uid) ? renderProgress(paper) : paper.answered_by && tag(ANSWERED[paper.answered_by], "good"),
     );
     const isAwaited =
       paper.answered_by !== "you" || (voted.includes(me.uid) && paper.proposal && !paper.proposal.answer);

@@ -11,7 +11,7 @@ import { createDebate } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
-import { createOwnBallot, showsCard } from "./own-ballot.js";
+import { createOwnBallot, showsCard, wantsVote } from "./own-ballot.js";
 import { createWhy } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
@@ -20,6 +20,8 @@ import { createOwnPosition, hasUnsentPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderOutcome } from "./record.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
+
+const MAX_HEADLINE = 80; // characters
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -47,7 +49,7 @@ export function createScreen(first, remove) {
   );
   const children = [
     renderBackLink(first),
-    h("h1", first.question),
+    h("h1", { class: first.question.length > MAX_HEADLINE && "long" }, first.question),
     renderOrigin(first),
     shared.status,
     h(
@@ -71,7 +73,7 @@ export function createScreen(first, remove) {
     record.hidden = state.status === "draft";
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
-    move(ballot.element, isOpen ? beforeResult : afterResult);
+    move(ballot.element, isOpen ? beforeResult : wantsVote(state) ? afterResult : folded);
     // Once it is in view, it stays there, so that sending a position does not make it vanish.
     if (position.element.parentElement !== afterResult)
       move(position.element, hasUnsentPosition(state) ? afterResult : folded);

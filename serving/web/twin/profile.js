@@ -1,6 +1,6 @@
 // The twin's page: limits and an account to confirm, what the group may hear, and the rest folded below.
 
-import { get } from "../lib/api.js";
+import { get, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { formatNumber, formatPercent } from "../lib/format.js";
 import { button } from "../lib/widgets.js";
@@ -11,6 +11,7 @@ import { createEntries } from "./entries.js";
 import { createSources } from "./sources.js";
 import { renderSummary } from "./summary.js";
 
+const POLL_SECONDS = 15;
 const MIN_DECISIONS = 5; // With fewer, a percentage is mostly chance.
 
 /**
@@ -19,6 +20,7 @@ const MIN_DECISIONS = 5; // With fewer, a percentage is mostly chance.
  */
 export async function profileView({ me, id, signal }) {
   const [start, summary, accuracy] = [h(".stack"), h(".card.stack"), h(".stack")];
+  let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.
   const load = async () => {
     const profile = await get("/twin/{uid}/profile", { uid: me.uid });
     const { documents, busy_times } = profile.stats;
@@ -37,6 +39,7 @@ export async function profileView({ me, id, signal }) {
     redraw(accuracy, profile, () => renderAccuracy(profile));
     sharing.show(profile);
     entries.show(profile);
+    awaitsLlm = Boolean(server.model) && profile.summary.account.some(({ origin }) => origin === "entries");
   };
   /** @type {Action} */
   const reload = () => Promise.all([load(), sources.refresh()]);
@@ -49,6 +52,11 @@ export async function profileView({ me, id, signal }) {
   const known = h(".stack", summary, sharing.element, entries.element);
   const reports = h(".stack", h("details.card", h("summary", h("h2", "How well it knows you")), accuracy), sharing.log);
   await load();
+  poll(
+    async () => awaitsLlm && load(),
+    () => POLL_SECONDS,
+    signal,
+  );
   if (id) requestAnimationFrame(() => sources.element.scrollIntoView());
   return h(".twin.stack", h("h1", "Your twin"), renderNotices(me), start, known, sources.element, reports);
 }

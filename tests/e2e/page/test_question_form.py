@@ -104,6 +104,7 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.press("Ask the group")
     expect(tab.decision).to_contain_text('dropping "sushi"')
     tab.check_layout("drop-result")
+    tab.unfold("More")
     tab.unfold("Your answer")
     expect(tab.page.get_by_role("radiogroup", name="sushi").get_by_label("Yes")).to_be_checked()
     tab.unfold("Why?")

@@ -35,6 +35,7 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     tab.press("Send my ratings")
     expect(tab.decision).to_contain_text("pizza")
     expect(tab.page.get_by_role("heading", name="Best guess")).to_have_count(0)
+    tab.unfold("More")
     tab.unfold("Your answer")
     tab.mark("sushi", "Yes")
     tab.press("Reopen and send my answer")

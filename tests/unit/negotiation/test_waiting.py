@@ -3,6 +3,7 @@
 import pytest
 
 from parley.rooms.submissions import BallotAccepted, CloseRequested
+from serving.api.submissions import build_ballot_form
 from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
 
 
@@ -82,4 +83,7 @@ async def test_an_accepted_ballot_lifts_no_doubt() -> None:
     result = await poll.group.submit(poll.room, BallotAccepted(person="ana"), reopen=False)
     assert (result.turnout.answered, result.provisional) == (3, True)
     assert [(each.person, each.is_binding) for each in result.questions] == [("ana", True)]
-    assert (await poll.group.get_history(poll.room)).status == "open"
+    history = await poll.group.get_history(poll.room)
+    assert history.status == "open"
+    [section] = build_ballot_form(history, "ana").list_sections((), history.current.ballots["ana"].index_ratings())
+    assert (section.rows[0].suggested, section.rows[0].in_doubt) == (None, True)

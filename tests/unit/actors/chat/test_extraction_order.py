@@ -128,7 +128,7 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
 
     assert (await send(world, "Interview me")).text == "Are you vegan?"
     assert "interview them" in model.prompts[0]
-    assert (await send(world, "Yes")).text.startswith("Any allergies? Recorded: ")
+    assert (await send(world, "Yes")).text.startswith("Any allergies?\n\nRecorded: ")
     assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).text
     first, second = extractor.prompts
     assert "<question>Are you vegan?" in first and "<question>Any allergies?" in second
