@@ -17,19 +17,16 @@ class _OldFormat(NamedTuple):
 
 
 _IMPORT_HERE = "Import it here with POST /people/ID/import. Projects and rooms are not kept."
+_UPLOAD_AGAIN = "This version cannot import that archive: upload the files in it, and enter hard limits again."
 _OLD_FORMATS = {
-    "1": _OldFormat(
-        "acfb02cf",
-        "0001_journal.sql",
-        "This version cannot import that archive: upload the files in it, and enter hard limits again.",
-    ),
+    "1": _OldFormat("acfb02cf", "0001_journal.sql", _UPLOAD_AGAIN),
     "2": _OldFormat("5d411486", "0001_schema.sql", _IMPORT_HERE),
     "3": _OldFormat("a1430d1d", "0001_format_3.sql", _IMPORT_HERE),
-    "4": _OldFormat("0dfa8cd2", "0001_format_4.sql", _IMPORT_HERE),
-    "5": _OldFormat("63f454f7", "0001_format_5.sql", _IMPORT_HERE),
-    "6": _OldFormat("578d009e", "0001_format_6.sql", _IMPORT_HERE),
-    "7": _OldFormat("f79e217d", "0001_format_7.sql", _IMPORT_HERE),
-    "8": _OldFormat("cb56b4a8", "0001_format_8.sql", _IMPORT_HERE),
+    "4": _OldFormat("0dfa8cd2", "0001_format_4.sql", _UPLOAD_AGAIN),
+    "5": _OldFormat("63f454f7", "0001_format_5.sql", _UPLOAD_AGAIN),
+    "6": _OldFormat("578d009e", "0001_format_6.sql", _UPLOAD_AGAIN),
+    "7": _OldFormat("f79e217d", "0001_format_7.sql", _UPLOAD_AGAIN),
+    "8": _OldFormat("cb56b4a8", "0001_format_8.sql", _UPLOAD_AGAIN),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"

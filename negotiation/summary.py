@@ -80,7 +80,7 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:
     submissions = history.get_submissions()
     opinions = [each for each in submissions.select(CandidateAnswer) if any(mark.is_rating for mark in each.marks)]
-    return tuple(sorted({each.person for each in (*submissions.select(Vote), *opinions)}))
+    return tuple(sorted({each.person for each in (*submissions.select(Vote), *opinions)} | submissions.accepted_by))
 
 
 def _locate_unsent(history: RoomHistory) -> dict[str, int]:

@@ -36,7 +36,6 @@ from parley.rooms.context_checks import apply_context, check_choices, list_joint
 from parley.rooms.outcomes import Attendance, Member, Outcome
 from parley.rooms.proposals import Proposal
 from parley.rooms.results import Pool, Result, Tally, VetoedPart, VetoRecord
-from parley.rooms.submissions import BallotAccepted
 
 _AGAINST_BELOW = 2.25
 """The score under which a person is against something. A smaller distance from neutral may be only caution."""
@@ -92,7 +91,7 @@ def count_room(
     """
     teller = _Teller(history, now, draft)
     free = teller.hold_contest(known)
-    unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
+    unrated = find_unrated(free.whole, teller.votes, teller.confirmed_by) if teller.waits else {}
     contest = teller.bar_unrated(free, unrated)
     result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
     pool, counted = contest.whole.pool, {each.person: each for each in contest.counted}
@@ -232,6 +231,11 @@ class _Teller:
     def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
+    @property
+    def confirmed_by(self) -> set[str]:
+        """The IDs of those who have accepted their twin's ballot."""
+        return self._submissions.confirmed_by
+
     def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
         """Count again without what too few have rated, if any of that would win."""
         if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
@@ -313,7 +317,7 @@ class _Teller:
 
     def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
         """Whether its person has seen it on their ballot and accepted that. Skipping a card confirms nothing."""
-        has_accepted = BallotAccepted(person=guess.person) in self._submissions.get_own(guess.person).values()
+        has_accepted = guess.person in self.confirmed_by
         return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
 
 

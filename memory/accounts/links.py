@@ -76,12 +76,14 @@ class LinkStore:
         rows = await self._postgres.fetch_all("link_arrivals", project=project, id=id)
         return [(person, room) for person, room in rows]
 
+    async def list_shared(self, room: str) -> list[str]:
+        """List the IDs of a room's links and of those by which its people came, wherever they lead now."""
+        return [id for (id,) in await self._postgres.fetch_all("shared_links", stream=room_address(room))]
+
     async def move(self, room: str, to: str) -> None:
-        """Make a room's links, also expired ones, lead `to` another for at least `LINK_DAYS`. Safe to repeat."""
-        until = self._clock.now() + timedelta(days=LINK_DAYS)
-        await self._postgres.execute(
-            "move_invitation_links", stream=room_address(room), to=room_address(to), until=until
-        )
+        """Make the links of `list_shared`, also expired ones, lead `to` another room for at least `LINK_DAYS`."""
+        ids, until = await self.list_shared(room), self._clock.now() + timedelta(days=LINK_DAYS)
+        await self._postgres.execute("move_invitation_links", ids=ids, to=room_address(to), until=until)
 
     async def restrict(self, project: str) -> None:
         """Revoke all links to a project, and make those to its rooms need approval."""

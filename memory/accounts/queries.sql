@@ -150,8 +150,13 @@ SELECT person, NULL FROM project_member WHERE project = %(project)s AND link = %
 UNION ALL
 SELECT person, split_part(stream, '/', 2) FROM link_seat WHERE project = %(project)s AND link = %(id)s;
 
+-- name: shared_links
+SELECT id FROM invitation_link WHERE stream = %(stream)s
+UNION
+SELECT id FROM link_seat JOIN invitation_link ON id = link WHERE link_seat.stream = %(stream)s;
+
 -- name: move_invitation_links
-UPDATE invitation_link SET stream = %(to)s, expires_at = greatest(expires_at, %(until)s) WHERE stream = %(stream)s;
+UPDATE invitation_link SET stream = %(to)s, expires_at = greatest(expires_at, %(until)s) WHERE id = ANY(%(ids)s);
 
 -- name: drop_invitation_link
 DELETE FROM invitation_link WHERE project = %(project)s AND id = %(id)s;

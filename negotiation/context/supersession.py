@@ -127,7 +127,8 @@ def find_precedents(
     repeated, judged, unread = dict[str, Precedent](), list[Precedent](), list[DecisionSource]()
     for source, outputs in readings.items():
         is_named = source.source in proposal.project_context.supersedes
-        if source.item is None and (is_named or _is_repeated(source.entry, proposal, is_read=outputs is not None)):
+        is_repeated = not proposal.is_new_matter and _is_repeated(source.entry, proposal, is_read=outputs is not None)
+        if source.item is None and (is_named or is_repeated):
             repeated[source.source] = _build_precedent(source)
         elif outputs is None:
             unread.append(source)
@@ -135,7 +136,7 @@ def find_precedents(
             judged += _read_outputs(source, outputs, proposal)
     partial = {each.decision for each in judged if each.item is not None}
     judged = [each for each in judged if each.item is not None or each.decision not in partial]
-    others = (*judged, *_list_related(unread, proposal))
+    others = judged if proposal.is_new_matter else [*judged, *_list_related(unread, proposal)]
     return [*repeated.values(), *(each for each in others if each.decision not in repeated)]
 
 

@@ -112,10 +112,13 @@ def _knows_enough(record: RoundRecord, person: str, options: Collection[str], as
     return all(rating.is_opinion for rating in ratings)
 
 
-def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
+def find_unrated(
+    inputs: TallyInput, votes: Mapping[str, OwnVote], accepted: Collection[str]
+) -> dict[Target, list[str]]:
     """Return what is not vetoed, and most of those who answered have not rated, with who they are.
 
-    A twin has answered if it knows all that the organiser listed. A task is rated only by whoever would do it.
+    A twin has answered if it knows all that the organiser listed, or its person has `accepted` its ballot.
+    A task is rated only by whoever would do it.
     """
     raters: dict[Target, set[str]] = {}
     for issue in inputs.proposal.shared_issues:
@@ -131,7 +134,7 @@ def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Targe
                 person for person, each in inputs.collect_ratings(option).items() if is_known(each)
             }
     listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
-    knowing = set[str]().union(*raters.values()).intersection(*listed)
+    knowing = set[str]().union(*raters.values()).intersection(*listed).union(accepted)
     answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
     missing = {target: sorted(answered - people) for target, people in raters.items()}
     return {target: people for target, people in missing.items() if 2 * len(people) > len(answered)}

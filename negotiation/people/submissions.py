@@ -88,8 +88,25 @@ class Submissions(Mapping[str, Submission]):
 
     @cached_property
     def accepted_by(self) -> set[str]:
-        """The IDs of those who have left the ratings to their twin."""
-        return {each.person for each in self.select(BallotAccepted)}
+        """The IDs of those who have left the ratings to their twin, also by skipping a card."""
+        return {each.person for each in self._list_acceptances()}
+
+    @cached_property
+    def confirmed_by(self) -> set[str]:
+        """The IDs of those among them who did so on the ballot, where they saw its ratings."""
+        return {each.person for each in self._list_acceptances() if not each.question}
+
+    def _list_acceptances(self) -> list[BallotAccepted]:
+        """An acceptance ends when the options are changed, or its person loses their seat."""
+        standing = list[BallotAccepted]()
+        for each in self._by_id.values():
+            if isinstance(each, BallotAccepted):
+                standing.append(each)
+            elif isinstance(each, IssuesReviewed) and each.issues:
+                standing = []
+            elif isinstance(each, Left | Removed):
+                standing = [one for one in standing if one.person != each.person]
+        return standing
 
     @property
     def answered_questions(self) -> set[str]:

@@ -1472,6 +1472,8 @@ class PreviewOut(Model):
     timezone: str
     """The IANA zone in which the room would read days and hours."""
     understanding: Understanding
+    keeps_link: bool
+    """With `follows`: an invitation link of those people would lead to the room."""
 
 
 class PriceLimitInput(Model):

@@ -428,11 +428,13 @@ class Operations:
         /rooms/{id}/votes/{uid}.
         """
 
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept")
-    def accept_ballot(self, id: str, uid: str) -> models.SubmissionOut:
-        """Let your twin's ballot stand as your answer, while the room is open. Safe to repeat.
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version"])
+    def accept_ballot(self, id: str, uid: str, *, version: int | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Let your twin's ballot stand as your answer, until the options are changed.
 
-        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards.
+        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
+        ballot's `version` to get 409 if the options have changed since you read it. It has no effect on a
+        closed room.
         """
 
     @operation("PUT", "/projects/{id}")

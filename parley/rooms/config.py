@@ -206,6 +206,7 @@ class RoomConfig(RoomTerms):
                     "names",
                     "opened_by",
                     "admits_guests",
+                    "is_new_matter",
                     "project_context",
                     "topics",
                     "has_fixed_topics",

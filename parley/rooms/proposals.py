@@ -45,6 +45,7 @@ class Proposal(Value):
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
         mediated: The mediator's proposal. Its new candidates are among those of the `issues`.
         messages: The part of the debate that the twin is given, oldest first. Never stored.
+        is_new_matter: It was asked as "something else", so repeating words or options revisits no decision.
     """
 
     id: ProposalId
@@ -60,6 +61,7 @@ class Proposal(Value):
     project_context: ProjectContext = ProjectContext()
     topics: tuple[Topic, ...] = ()
     has_fixed_topics: bool = False
+    is_new_matter: bool = False
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
     rules: RoomRules = RoomRules()

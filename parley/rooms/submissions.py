@@ -83,6 +83,7 @@ class BallotAccepted(RoomAnswer):
     """The person leaves the ratings to their twin, and gets no further card in this room.
 
     It counts as their answer, but is no vote: the ballot stays sealed, with all its vetoes and doubts.
+    It ends when the organiser changes the options.
 
     Attributes:
         question: The ID of the card that they skipped, if any.

@@ -44,6 +44,7 @@ from serving.api.submissions import (
     build_ballot_paper,
     build_twin_events,
     check_submission_limit,
+    check_version,
     name_newcomers,
     name_submission,
     parse_posted_reason,
@@ -276,14 +277,18 @@ def _find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twi
 
 @route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])
 @operation(is_self("uid") & in_room("id"))
-async def accept_ballot(services: Services, access: Access, id: Uid, uid: Uid) -> SubmissionOut:
-    """Let your twin's ballot stand as your answer, while the room is open. Safe to repeat.
+async def accept_ballot(
+    services: Services, access: Access, id: Uid, uid: Uid, version: int | None = None
+) -> SubmissionOut:
+    """Let your twin's ballot stand as your answer, until the options are changed.
 
-    The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards.
+    The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
+    to get 409 if the options have changed since you read it. It has no effect on a closed room.
     """
     history = (await load_own_room(uid, id, services)).history
+    check_version(history, version)
     if history.status != "open":
-        raise RequestError("The room is not open.", 409, "It does not wait for your answer.")
+        return SubmissionOut(id=None)
     return await submit(BallotAccepted(person=uid), history, services)
 
 

@@ -97,7 +97,8 @@ class _RoomQuestion(RoomTerms):
     follows: RoomId | None = Field(
         None,
         description="Instead of `participants`: ask the people of this room, its guests too. You must manage it. "
-        "Its invitation links then lead to the new room, and work for at least 14 more days.",
+        "Its invitation links then lead to the new room, and work for at least 14 more days. Repeating an "
+        "earlier question or its options then replaces no decision.",
     )
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
@@ -165,6 +166,7 @@ class PreviewOut(Schema):
     asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
+    keeps_link: bool = Field(description="With `follows`: an invitation link of those people would lead to the room.")
 
 
 class RoomOut(Schema):
@@ -247,6 +249,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
+        keeps_link=bool(body.follows and await services.links.list_shared(body.follows)),
     )
 
 
@@ -260,6 +263,7 @@ async def _configure(
         earlier = await _load_followed(body.follows, body, services)
         people = [person for person in earlier.participants if person in people or person in guests]
         fields["admits_guests"] |= earlier.admits_guests
+        fields["is_new_matter"] = True
     request = RoomRequest(
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())
     )

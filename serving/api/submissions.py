@@ -45,6 +45,7 @@ from parley.rooms.debate import Message
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
     AttendanceChanged,
+    BallotAccepted,
     CandidateAnswer,
     CloseRequested,
     DeadlineChanged,
@@ -343,11 +344,16 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     return await submit(vote, history, services, body.why or "", paper, reopener, comment)
 
 
+def check_version(history: RoomHistory, version: int | None) -> None:
+    """Raise RequestError (409) if a ballot of this `version` no longer has the room's options."""
+    if version not in (None, history.get_submissions().version):
+        raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+
+
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
     """Return the vote, and the issues and options that it refers to."""
     paper, version = build_ballot_paper(history), history.get_submissions().version
-    if body.version not in (None, version):
-        raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+    check_version(history, body.version)
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
         vote, paper = form.parse(body.answers, body.ideas), BallotPaper(form.issues, paper.options)
@@ -442,6 +448,8 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
             return last != submission or any(each.is_binding for each in history.list_open_questions(person))
+        case BallotAccepted(person=person):
+            return person not in history.get_submissions().accepted_by
         case CandidateAnswer(question=question):
             return question not in history.get_submissions().answered_questions
         case IssuesReviewed():

@@ -103,7 +103,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "decided" | "changed" if room.closings:
             return _describe_result(notification, room, timezone)
         case "invited" if person in summary.voters:
-            return "You are in", "You are part of this decision, and the room has your vote."
+            return "You are in", "You are part of this decision, and the room has your answer."
         case _:
             wait = f" {_describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
             return "Invited", f"You are part of this decision. It has no vote from you yet.{wait}"

@@ -207,7 +207,7 @@ class ExportImporter:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
-                stored = from_json(line if self.manifest.format == FORMAT else _rename_tags(line))
+                stored = from_json(line if self.manifest.format == FORMAT else rename_tags(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 if self.manifest.format == FORMAT:
@@ -266,7 +266,7 @@ def _validate_events(person: str, events: Sequence[StoredEvent]) -> None:
 # audience, so they get the default: `self`, or `mediator` for a hard limit.
 
 
-def _rename_tags(line: bytes) -> bytes:
+def rename_tags(line: bytes) -> bytes:
     """A result was called a verdict, and a limit a constraint. Quotes in a text are escaped, so no text changes."""
     line = re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
     return line.replace(b'"type":"constraint"', b'"type":"limit"')

@@ -381,5 +381,10 @@ def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -
     invitation = choir["jo"].http.post("/invitations/preview", json={"token": link["url"].rpartition("/")[2]}).json()
     assert (invitation["room"], invitation["needs_approval"]) == (second, True)  # Hal may know the link.
 
+    assert choir["ana"].http.post("/rooms/preview", json=asked).json()["keeps_link"]
+    third = choir["ana"].http.post("/rooms", json=asked).json()["room_id"]  # The link has moved on meanwhile.
+    assert [each.room for each in choir["ana"].api.list_links(choir.id) if each.id == link["id"]] == [third]
+
     choir["ana"].http.delete(f"{choir.path}/links/{link['id']}", params={"remove_people": True}).raise_for_status()
     assert [choir.read(room)["people"]["participants"] for room in (first, second)] == [[choir.uid("ana")]] * 2
+    assert not choir["ana"].http.post("/rooms/preview", json=asked).json()["keeps_link"]

@@ -68,7 +68,7 @@ function renderJoinForm(me, token, invitation) {
       throw error;
     });
     if (joined.role === "waiting") return navigate();
-    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid);
+    if (ballot.isLeftToTwin()) await acceptBallot(invitation.room, uid, ballot.getVersion());
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");

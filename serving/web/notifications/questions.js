@@ -68,7 +68,7 @@ function renderRatings(card, send, room) {
   /** @param {Fields} data */
   const rate = (data) => {
     const given = [...data].map(([label, chosen]) => [label, RATINGS.find(({ value }) => value === chosen).value]);
-    if (!given.length) throw new Problem({ detail: "Rate at least one option, or skip." });
+    if (!given.length) throw new Problem({ detail: "Rate at least one option, or leave it to your twin." });
     return send({ ratings: Object.fromEntries(given) });
   };
   /** @param {Api.QuestionPart} part */
@@ -81,7 +81,7 @@ function renderRatings(card, send, room) {
       renderMarks(part.label, undefined, option.given_up ? ANSWERS : RATINGS),
     );
   };
-  const skip = quietButton("Skip", () => send({ answer: card.answers[0] }));
+  const skip = quietButton("Leave it to my twin", () => send({ answer: card.answers[0] }));
   return form(
     rate,
     h(".mark-section", card.parts.map(renderRow)),

@@ -51,7 +51,7 @@ export function renderAudiences(me, { group, mediator, kept = [] }, reload, visi
       "small",
       group.length
         ? "A change holds in all your projects."
-        : "Nothing yet. Your entries still count in your twin’s sealed ballots.",
+        : "Nothing yet. Your entries still count in your twin’s sealed ballots. If you have given it files, see under Sources what you can let the group hear.",
     ),
     fold(render(group, "group"), visible, "more-heard"),
     mediator.length > 0 &&

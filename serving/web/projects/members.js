@@ -34,7 +34,7 @@ export function renderMembers(me, project, load) {
     Object.keys(guests).length > 0 && [
       h("h2.kicker", "Guests"),
       renderPeople(Object.values(guests)),
-      h("small", "Guests take part only in the questions whose link they followed."),
+      h("small", "Guests see only the rooms in which they are asked."),
       isOwner && button("Make all guests members", () => promoteGuests(project, load)),
     ],
     h("a", { href: path`#/sharing/${id}` }, "What my twin may share here"),

@@ -49,6 +49,7 @@ export function askQuestion(question, project = "") {
  */
 export async function askAgainView(context) {
   const earlier = await get("/rooms/{id}", { id: context.id });
+  if (!earlier.you.may_manage) return [h("h1", "Only the organiser can ask these people again")];
   return askView({ ...context, id: earlier.project }, earlier);
 }
 
@@ -194,7 +195,7 @@ function renderPreview(
       quietButton("Change the question", goBack),
     ),
     others.length > 0 && h("small", `This goes to ${formatNames(others.map((uid) => names[uid]))}.`),
-    earlier?.config.proposal.admits_guests &&
+    preview.keeps_link &&
       h("small", "The link that you shared will lead to this question, and work for another 14 days."),
     Object.keys(guests).length > 0 &&
       h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),

@@ -140,14 +140,9 @@ export function createBallot(onChange) {
 /** @param {ReturnType<typeof createBallot>} ballot */
 export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right" : "Send my answer");
 
-/**
- * Let the twin's ballot stand. The room may have closed meanwhile, because that twin knew enough.
- * @param {string} id @param {string} uid
- */
-export async function acceptBallot(id, uid) {
-  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid }).catch((error) => {
-    if (error.status !== 409) throw error;
-  });
+/** @param {string} id @param {string} uid @param {number} version */
+export async function acceptBallot(id, uid, version) {
+  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version });
   toast("Your twin answers for you.");
 }
 

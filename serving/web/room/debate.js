@@ -41,7 +41,7 @@ export function createDebate({ room_id: id, me, config }) {
 
 /** @param {number} messages @param {boolean} mayWrite */
 function describeRest(messages, mayWrite) {
-  if (messages > 1) return `Show all ${messages} messages`;
+  if (messages > 1) return `Read all ${messages}${mayWrite ? ", or comment" : ""}`;
   return mayWrite ? "Write a comment" : "Show all";
 }
 

@@ -6,11 +6,11 @@ import { createFoldedCard } from "../lib/widgets.js";
 import { renderEmailForm } from "../notifications/email.js";
 import { isActive } from "./status.js";
 
-/** Return the `element` and `update(state)`, which keeps a half-typed address. */
+/** Return the `element`, the card for an `email` address, and `update(state)`, which keeps a half-typed address. */
 export function createNextSteps() {
   const [limits, offer, fields] = [h("p.limits-offer"), h("h2"), h(".stack")];
   const email = createFoldedCard(offer, fields);
-  const element = h(".stack", limits, email.element);
+  const element = h(".stack", limits);
   /** @type {Promise<Child>} */
   let loading;
   /** @param {Room} state */
@@ -18,7 +18,7 @@ export function createNextSteps() {
     const { me, room_id, status, winner, voted, config } = state;
     const isDecided = status === "closed" && Boolean(winner);
     element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && voted.includes(me.uid)));
-    if (element.hidden) return;
+    if (element.hidden) return email.present(false, false);
     redraw(limits, isDecided, () => [
       isDecided ? "Not possible for you? " : "Let your twin rule out what never works for you. ",
       h("a", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget"),
@@ -29,5 +29,5 @@ export function createNextSteps() {
     redraw(fields, "once", () => form);
     email.present(Boolean(form), !isDecided);
   };
-  return { element, update };
+  return { element, email: email.element, update };
 }

@@ -55,8 +55,7 @@ export function createOwnBallot() {
   const scores = quietButton("Give exact scores", giveScores);
   const submit = async () => {
     if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
-    await acceptBallot(current.room_id, current.me.uid);
-    announceChange();
+    await acceptBallot(current.room_id, current.me.uid, ballot.getVersion()).finally(announceChange);
     await update(current); // The room itself may not change.
   };
   const voting = form(submit, ballot.element, actions(send, scores));

@@ -34,7 +34,7 @@ export function renderOutcome(state) {
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     actions(
       isBooked && button("Add to my calendar", saveEvent, { class: "primary" }),
-      state.may_manage && isActive(state) && [result && renderRemedies(state), renderNextStep(state)],
+      state.may_manage && [result && isActive(state) && renderRemedies(state), renderNextStep(state)],
     ),
   ];
 }

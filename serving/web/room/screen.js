@@ -74,6 +74,7 @@ export function createScreen(first, remove) {
     record.classList.toggle("closed", state.status === "closed");
     move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
     move(ballot.element, isOpen ? beforeResult : wantsVote(state) ? afterResult : folded);
+    move(nextSteps.email, isOpen ? nextSteps.element : folded);
     // Once it is in view, it stays there, so that sending a position does not make it vanish.
     if (position.element.parentElement !== afterResult)
       move(position.element, hasUnsentPosition(state) ? afterResult : folded);

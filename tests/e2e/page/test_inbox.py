@@ -39,7 +39,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     expect(page.locator(".rating-card")).to_contain_text(QUESTION)
     expect(tab.item(f"Question for you: {QUESTION}")).to_have_count(0)
     tab.check_layout("inbox-question")
-    tab.press("Skip")
+    tab.press("Leave it to my twin")
     tab.expect_text("Answer submitted.")
     assert client.api.list_questions("isolde") == []
     page.goto(f"{server.url}/#/projects")

@@ -150,7 +150,8 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     shared: RunningServer, open_phone: Phones, visit: Visitors
 ) -> None:
-    uid = visit().post("/auth/session", json=to_body(make_sign_in_link(shared)) | {"name": "Tess"}).json()["uid"]
+    asker = visit()
+    uid = asker.post("/auth/session", json=to_body(make_sign_in_link(shared)) | {"name": "Tess"}).json()["uid"]
     tess = open_phone(make_sign_in_link(shared, uid))
     tess.press("Continue as Tess")
     tess.expect_text("Our projects")
@@ -201,6 +202,8 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     tess.press("Ask the group")
     expect(tess.decision).to_contain_text("sushi")  # The twins know this very question, so nobody has to tap.
     inspect(tess, "third-result")
+    [project] = asker.get("/me").json()["projects"]
+    assert len(asker.get(f"/projects/{project}/decisions").json()) == 3, "No dinner has replaced another."
 
 
 def ask_first_question(tab: Tab) -> str:

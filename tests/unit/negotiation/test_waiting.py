@@ -2,7 +2,8 @@
 
 import pytest
 
-from parley.rooms.submissions import BallotAccepted, CloseRequested
+from parley.options import Candidate
+from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed
 from serving.api.submissions import build_ballot_form
 from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
 
@@ -51,7 +52,7 @@ async def test_choosing_a_favourite_does_not_rate_a_later_idea() -> None:
 
 async def test_blank_rows_of_losers_keep_no_room_open() -> None:
     poll = await Poll.open(FILMS, expected=3)
-    assert (await poll.vote("y- y- y-")).progress.turnout.is_complete
+    assert (await poll.vote("y- y- y-")).turnout.is_complete
 
 
 @pytest.mark.parametrize("seats", [2, None])
@@ -87,3 +88,19 @@ async def test_an_accepted_ballot_lifts_no_doubt() -> None:
     assert history.status == "open"
     [section] = build_ballot_form(history, "ana").list_sections((), history.current.ballots["ana"].index_ratings())
     assert (section.rows[0].suggested, section.rows[0].in_doubt) == (None, True)
+
+
+async def test_an_acceptance_ends_when_the_options_change() -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "sushi"), expected=3)
+    result = await poll.group.submit(poll.room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
+    assert result.turnout.answered == 2
+    [issue] = (await poll.group.get_history(poll.room)).get_config().proposal.issues
+    changed = issue.with_candidates([*issue.candidates, Candidate(id="fondue", label="fondue")])
+    assert (await poll.group.submit(poll.room, IssuesReviewed(issues=(changed,)), reopen=False)).turnout.answered == 0
+
+
+async def test_what_most_accepted_ballots_do_not_rate_cannot_win() -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "sushi"), expected=3)
+    await poll.group.submit(poll.room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
+    result = await poll.vote("-- -- ny")
+    assert result.winner is None and "sushi" in [each.label for each in result.ineligible if each.reason == "unrated"]
