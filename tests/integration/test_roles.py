@@ -157,7 +157,7 @@ async def is_allowed(access: Access, operation: Operation[..., Any], omitted: st
     if operation.rule is PUBLIC:
         return True
     fields = {"uid": about, "person": about, "model": about, "participants": [about]}
-    fields |= {"project": CLUB, "room": room.room_id, "pid": room.proposal_id, omitted: None}
+    fields |= {"project": CLUB, "room": room.room_id, "follows": None, "pid": room.proposal_id, omitted: None}
     body = SimpleNamespace(**fields)
     for id in (CLUB, room.room_id, about):
         try:

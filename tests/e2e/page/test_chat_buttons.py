@@ -69,6 +69,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.type("What shall we decide?", "Thai curry or walnut salad?")
     tab.press("Continue")
     tab.press("Ask the group")
+    tab.unfold("Why?")
     tab.expect_text("Not possible for somebody: walnut salad")
     tab.follow("My twin")
     tab.follow("Chat")

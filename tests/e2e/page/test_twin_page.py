@@ -11,11 +11,7 @@ from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.extraction import answer_extraction
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
-EVERYDAY = REPOSITORY / "evals/understanding/everyday/open"
-FILES = [
-    *(EVERYDAY / f"small-lab/tomasz-{name}" for name in ("cv.txt", "calendar.ics", "chat.txt")),
-    EVERYDAY / "university-friends/nisha/diary.txt",
-]
+FILES = sorted((REPOSITORY / "tests/fixtures/everyday").iterdir())
 PLAIN_STATEMENTS = (
     "I am allergic to peanuts. I am vegetarian. I am not available on Mondays. I can pay at most 30 euros. "
     "I love jazz. I love hiking. I like chess. I like Thai food. I love cycling. I hate karaoke. I am good at welding."
@@ -117,7 +113,7 @@ def interview(request: Request) -> ChatReply:
 def test_one_tap_starts_the_interview(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("ines-page")
     with ModelEndpoint(interview) as endpoint:
-        client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "tiny"}).raise_for_status()
+        client.http.patch("/settings", json={"llm": {"base_url": endpoint.base_url, "name": "tiny"}}).raise_for_status()
         try:
             tab.open_as(uid, server.url)
             tab.press("Five-minute interview")
@@ -127,4 +123,4 @@ def test_one_tap_starts_the_interview(server: RunningServer, client: ApiClient, 
             tab.expect_text(QUESTION)
             assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
         finally:
-            client.http.delete("/settings/llm").raise_for_status()
+            client.http.patch("/settings", json={"llm": None}).raise_for_status()

@@ -101,7 +101,7 @@ async def test_nobody_waits_for_a_person_who_is_gone(departure: type[Left | Remo
     room = Rehearsal(expected=4)
     await room.vote("ben", "early")
     assert (await room.count(departure(person="cleo"), Joined(person="dev", name="Dev"))).status == "open"
-    assert (await room.vote("dev", "early")).progress.closed_by == "answered"
+    assert (await room.vote("dev", "early")).closed_by == "answered"
 
 
 async def test_without_an_expected_number_only_the_organiser_or_the_deadline_closes() -> None:

@@ -52,7 +52,7 @@ async def test_positions_are_quoted_as_the_twins_and_never_as_votes() -> None:
     assert record.headline.startswith("This crosses Cem's red line. ") and list_lines(record, "dissent")
     assert "voted" not in text and record.count == "4 ballots were counted, cast by twins."
     outside = await read(poll, "outsider")
-    assert "love" not in format_markdown(outside) and outside.record.headline.startswith("This crosses a participant's")
+    assert "love" not in format_markdown(outside) and outside.headline.startswith("This crosses a participant's")
 
 
 @pytest.mark.parametrize("terms", [{"secret": True}, {"mode": "poll"}])
