@@ -286,7 +286,7 @@ def select_questions(
         submissions: Those that the round includes.
     """
     config, answered = inputs.config, submissions.answered_questions
-    excused = {each.person for each in required} | submissions.accepted_by
+    excused = {each.person for each in required} | submissions.skipped_by
     cards = deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
     excused.update(card.person for card in cards)
 

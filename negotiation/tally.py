@@ -249,7 +249,7 @@ class _Teller:
         A secret poll must not show what would win. Whoever skips a card leaves it to the others.
         """
         leading = _list_targets(None if self.config.is_secret else leader)
-        skipped = self._submissions.accepted_by
+        skipped = self._submissions.skipped_by
         issues, awaited = {issue.name: issue for issue in self.proposal.issues}, []
         for (name, id), people in unrated.items():
             for person in (each for each in people if each not in skipped):

@@ -96,6 +96,11 @@ class Submissions(Mapping[str, Submission]):
         """The IDs of those among them who did so on the ballot, where they saw its ratings."""
         return {each.person for each in self._list_acceptances() if not each.question}
 
+    @cached_property
+    def skipped_by(self) -> set[str]:
+        """The IDs of those who did so by skipping a card. They get no further one."""
+        return {each.person for each in self._list_acceptances() if each.question}
+
     def _list_acceptances(self) -> list[BallotAccepted]:
         """An acceptance ends when the options are changed, or its person loses their seat."""
         standing = list[BallotAccepted]()

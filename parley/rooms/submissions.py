@@ -80,13 +80,13 @@ class CandidateAnswer(RoomAnswer):
 
 
 class BallotAccepted(RoomAnswer):
-    """The person leaves the ratings to their twin, and gets no further card in this room.
+    """The person leaves the ratings to their twin.
 
     It counts as their answer, but is no vote: the ballot stays sealed, with all its vetoes and doubts.
     It ends when the organiser changes the options.
 
     Attributes:
-        question: The ID of the card that they skipped, if any.
+        question: The ID of the card that they skipped, if any. They then get no further card in this room.
     """
 
     about: Literal["ballot"] = "ballot"

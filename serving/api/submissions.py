@@ -448,8 +448,10 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
             return last != submission or any(each.is_binding for each in history.list_open_questions(person))
+        case BallotAccepted(person=person, question=""):
+            return person not in history.get_submissions().confirmed_by
         case BallotAccepted(person=person):
-            return person not in history.get_submissions().accepted_by
+            return person not in history.get_submissions().skipped_by
         case CandidateAnswer(question=question):
             return question not in history.get_submissions().answered_questions
         case IssuesReviewed():

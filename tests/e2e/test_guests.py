@@ -296,7 +296,7 @@ def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
     choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["people"]["voted"] == [choir.uid("gus")]
-    assert "has your vote" in choir.read_notice("gus", "invited")
+    assert "has your answer" in choir.read_notice("gus", "invited")
 
 
 def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> None:

@@ -6,6 +6,7 @@ from parley.options import Candidate
 from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed
 from serving.api.submissions import build_ballot_form
 from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
+from tests.unit.privacy.group import Group
 
 
 async def test_nothing_leads_until_somebody_has_answered() -> None:
@@ -99,8 +100,13 @@ async def test_an_acceptance_ends_when_the_options_change() -> None:
     assert (await poll.group.submit(poll.room, IssuesReviewed(issues=(changed,)), reopen=False)).turnout.answered == 0
 
 
-async def test_what_most_accepted_ballots_do_not_rate_cannot_win() -> None:
-    poll = await Poll.open(make_issue("food", "pizza", "sushi"), expected=3)
+async def test_a_room_asks_for_a_deciding_row_that_most_accepted_ballots_leave_blank() -> None:
+    group = await Group.create(ana="I dislike pizza.", ben="I dislike pizza.", cem="")
+    poll = Poll(group, await group.decide(issues=[make_issue("food", "pizza", "sushi")], expected=3))
     await poll.group.submit(poll.room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
     result = await poll.vote("-- -- ny")
-    assert result.winner is None and "sushi" in [each.label for each in result.ineligible if each.reason == "unrated"]
+    assert [(each.label, each.reason) for each in result.ineligible] == [("sushi", "unrated")]
+    history = await poll.group.get_history(poll.room)
+    asked = {each.person: [part.label for part in each.parts] for each in history.list_open_questions()}
+    assert (history.status, asked) == ("open", {"ana": ["sushi"], "ben": ["sushi"]})
+    assert name_result(await poll.vote("-y")) == "sushi"
