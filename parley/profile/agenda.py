@@ -343,7 +343,7 @@ class _Agenda:
 
 
 def assess_time(
-    profile: Profile, candidate: Candidate, asked_at: datetime, timezone: str, *, has_time: bool
+    profile: Profile, candidate: Candidate, asked_at: datetime, timezone: str, *, has_time: bool, is_bare: bool = True
 ) -> Assessment:
     """Assess a candidate's time by the person's calendar and all of their `Availability` entries.
 
@@ -351,6 +351,7 @@ def assess_time(
         asked_at: When the question was asked.
         timezone: The IANA time zone of the candidate.
         has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
+        is_bare: It is only a time. Otherwise being free is no opinion, since it says nothing about what happens then.
     """
     diary, zone = Diary.from_profile(profile, candidate.id), load_zone(timezone)
     limits = {entry.id: entry for entry in profile.limits if isinstance(entry.value, Availability)}
@@ -358,7 +359,7 @@ def assess_time(
     diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
     occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
     if occurrences:
-        return _assess_series(candidate, _build_agendas(diary, occurrences), limits)
+        return _assess_series(candidate, _build_agendas(diary, occurrences), limits, is_bare)
 
     statuses: dict[str, LimitStatus] = dict.fromkeys(limits, "met")
     parts = list[Estimate]()
@@ -366,11 +367,11 @@ def assess_time(
     if candidate.start is not None:
         agenda = _Agenda(diary, candidate.start, candidate.end or candidate.start)
         statuses |= agenda.check_conflicts()
-        parts = _score_time(agenda)
+        parts = _score_time(agenda, is_bare)
     elif recurrence and (agendas := _sample_agendas(recurrence, diary, asked_at, zone)):
         statuses |= _check_occurrences(agendas, any_day=recurrence.rrule == "FREQ=DAILY")
-        scores = Counter(score for agenda in agendas for score in _score_time(agenda))
-        parts = [score for score in _score_time(agendas[0]) if scores[score] > 2 or "BY" in recurrence.rrule]
+        scores = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
+        parts = [score for score in _score_time(agendas[0], is_bare) if scores[score] > 2 or "BY" in recurrence.rrule]
     elif has_time:
         for entry in diary.entries:
             statuses.pop(entry.id, None)
@@ -401,7 +402,9 @@ def _build_agendas(diary: Diary, occurrences: Sequence[Interval]) -> list[_Agend
     return agendas
 
 
-def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry]) -> Assessment:
+def _assess_series(
+    candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry], is_bare: bool
+) -> Assessment:
     """Check every occurrence. Unless all of them are blocked, the person decides whether to miss some."""
     results = [agenda.check_conflicts() for agenda in agendas]
     missed = sum("violated" in result.values() for result in results) / len(results)
@@ -419,7 +422,7 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
         key, reason = next(iter(obstacles)), "would miss some of the dates"
         scores = [cite(key, -min(1, 0.1 + 2 * missed), reason)]
     else:
-        counts = Counter(score for agenda in agendas for score in _score_time(agenda))
+        counts = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
         calendars = agendas[0].find_covering_calendars()  # few calendars reach to the end of a series
         scores = [x for x, count in counts.items() if 2 * count >= len(agendas) or x.evidence[0] in calendars]
     return Assessment(checks=checks, estimate=add_up(scores))
@@ -449,18 +452,20 @@ def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str
     return statuses
 
 
-def _score_time(agenda: _Agenda) -> list[Estimate]:
+def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
     scores = []
     for entry, value in agenda.find_covering_entries():
         weight = _TIME_WEIGHTS[value.state]
-        free = value.state in ("available", "only")
-        reason = "is free then" if free else value.explain_score(weight)
+        if value.state in ("available", "only"):
+            weight, reason = weight if is_bare else 0, "is free then"
+        else:
+            reason = value.explain_score(weight)
         scores.append(cite(entry.id, weight, reason, quote_person(entry.quote)))
     if conflicts := [conflict for conflict in agenda.conflicts if conflict.certain]:
         taken = agenda.measure_share(span for conflict in conflicts for span in conflict.spans)
         scores.append(cite(conflicts[0].evidence_id, -0.6 * taken, "is busy for part of that time"))
     elif calendars := agenda.find_covering_calendars():
-        scores.append(cite(calendars[0], 0.4, "is free then"))
+        scores.append(cite(calendars[0], 0.4 if is_bare else 0, "is free then"))
     return scores
 
 

@@ -130,7 +130,8 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
     """
     profile, candidate = request.profile, option.candidate
     if candidate.needs_presence(profile.person):
-        timed = assess_time(profile, candidate, request.asked_at, request.timezone, has_time=has_time(option))
+        now, zone = request.asked_at, request.timezone
+        timed = assess_time(profile, candidate, now, zone, has_time=has_time(option), is_bare=is_only_a_time(option))
     else:
         undated = Candidate(id=candidate.id, label=candidate.label)
         timed = assess_time(profile, undated, request.asked_at, request.timezone, has_time=False)

@@ -161,6 +161,13 @@ async def test_a_free_calendar_and_the_llms_rating_of_a_time_add_up() -> None:
     assert [each.estimate.score for each in result.assessments] == [3.5, 2]
 
 
+async def test_being_free_is_no_opinion_on_what_happens_then() -> None:
+    calendar = CalendarSpan(evidence_id="calendar", start=NOW, end=NOW + timedelta(days=9))
+    jump = make_option("Skydiving", start=NOW + timedelta(days=1), end=NOW + timedelta(days=1, hours=1))
+    result = await match(always("met"), make_request(make_profile().replace(calendars=(calendar,)), jump))
+    assert [(each.estimate.score, each.estimate.evidence) for each in result.assessments] == [(2.5, ("calendar",))]
+
+
 async def test_no_call_is_made_if_arithmetic_leaves_nothing_to_read() -> None:
     model, opera = always("met"), make_option("Opera", attributes={"prices": [{"amount": 99}]})
     await match(model, make_request(make_profile(), opera))
