@@ -18,10 +18,10 @@ from memory.llm import ModelLedger, load_connection, save_connection
 from memory.postgres import Postgres
 from parley.cost import Cost
 from parley.errors import RequestError
-from parley.llm.cached import CachedModel
+from parley.llm.cached import meter_and_cache
 from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.llm.limiter import TrafficStore
-from parley.llm.metered import Ledger, MeteredModel, UsageMeter
+from parley.llm.metered import UsageMeter
 from parley.llm.model import ProviderModel
 from parley.llm.prices import estimate_dollars
 from parley.llm.traffic import BudgetStatus, LlmState
@@ -49,13 +49,6 @@ class LlmConnection(Value):
     def apply(self, environment: Settings) -> Settings:
         """Return settings that use this LLM."""
         return environment.model_copy(update={"model": environment.model.replace(**self.model_dump())})
-
-
-def wrap_client(client: ProviderModel, settings: Settings, ledger: Ledger) -> ChatModel:
-    """Return the model for `Job.run`: the client that `settings` select, with tracing, budgets and the cache."""
-    assert settings.llm is not None
-    metered = MeteredModel(TracedModel(client, settings.llm.name), UsageMeter(ledger))
-    return CachedModel(metered, ledger, f"{settings.llm.name} {settings.model.thinking}")
 
 
 class ActiveLlm:
@@ -96,7 +89,7 @@ class ActiveLlm:
         if self._model is None and self.name:
             client = self._client = ProviderModel.from_settings(self.settings, self.traffic)
             self._clients.push_async_callback(client.close)
-            self._model = wrap_client(client, self.settings, self._ledger)
+            self._model = meter_and_cache(TracedModel(client, self.name), self.settings, self._ledger)
         return self._model
 
     async def read_state(self) -> LlmState:

@@ -11,14 +11,14 @@ from actors.host import TwinHost
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from actors.runtime import Actor
-from actors.tracing import get_traceparent, start_tracing
+from actors.tracing import TracedModel, get_traceparent, start_tracing
 from ingestion.extraction.job import build_extractor
+from parley.llm.cached import meter_and_cache
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
 from parley.system.log import configure, current_scope
 from parley.text.caches import start_cache_sweeper
-from serving.llm_connection import wrap_client
 from serving.runtime.twin_hosts import build_twin_hosts
 
 _TRAFFIC_POLL_S = 0.5
@@ -58,7 +58,8 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
     model = None
     if settings.llm:
         traffic: Any = _TrafficProxy(actor, ("adapters", "llm", "traffic"))
-        model = wrap_client(ProviderModel.from_settings(settings, traffic), settings, factory.adapters.ledger)
+        client = TracedModel(ProviderModel.from_settings(settings, traffic), settings.llm.name)
+        model = meter_and_cache(client, settings, factory.adapters.ledger)
 
     async def open_workspace() -> Any:
         await factory.open_workspace()

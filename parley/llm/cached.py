@@ -14,15 +14,23 @@ from parley.cost import Cost
 from parley.errors import LlmUnavailable
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
-from parley.llm.metered import Ledger
+from parley.llm.metered import Ledger, MeteredModel, UsageMeter
 from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
+from parley.settings import Settings
 from parley.system.log import current_scope
 
 # Shared by all instances, because a change of the LLM makes a new one.
 _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()
 _calls: set[asyncio.Task[Any]] = set()
+
+
+def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> ChatModel:
+    """Return the model for `Job.run`: the client that `settings` select, with budgets and the cache."""
+    assert settings.llm is not None
+    metered = MeteredModel(client, UsageMeter(ledger))
+    return CachedModel(metered, ledger, f"{settings.llm.name} {settings.model.thinking}")
 
 
 class _PromptErased(Exception):
