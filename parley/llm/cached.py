@@ -1,4 +1,4 @@
-"""The cache of usable answers, for the twin set by `parley.log.bind_scope`."""
+"""The cache of usable answers, for the twin set by `parley.system.log.bind_scope`."""
 
 import asyncio
 import hashlib

@@ -112,7 +112,7 @@ def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_
     expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("I propose")
     expect(tab.page.get_by_label("Your comment")).to_be_visible()
     assert tab.decision.inner_text() in printed
-    tab.check_layout("room", height=1290)
+    tab.check_layout("room", height=1200)
 
     excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
     for line in excerpt.splitlines():
