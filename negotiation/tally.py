@@ -91,7 +91,7 @@ def count_room(
     """
     teller = _Teller(history, now, draft)
     free = teller.hold_contest(known)
-    unrated = find_unrated(free.whole, teller.votes, teller.confirmed_by) if teller.waits else {}
+    unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
     contest = teller.bar_unrated(free, unrated)
     result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
     pool, counted = contest.whole.pool, {each.person: each for each in contest.counted}
@@ -231,17 +231,19 @@ class _Teller:
     def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
-    @property
-    def confirmed_by(self) -> set[str]:
-        """The IDs of those who have accepted their twin's ballot."""
-        return self._submissions.confirmed_by
-
     def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
-        """Count again without what too few have rated, if any of that would win."""
+        """Count again without what too few have rated, if any of that would win.
+
+        What most are against does not win for lack of rivals.
+        """
         if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
             return free
         contest = self.hold_contest([free.listed.pool], unrated)
-        return contest if contest.ending.winner else replace(contest, ending=Ending("no_opinion"))
+        winner = contest.ending.winner
+        ratings = contest.whole.collect_ratings(winner).values() if winner else ()
+        if winner and 2 * sum(map(_is_against, ratings)) <= len(ratings):
+            return contest
+        return replace(contest, ending=Ending("no_opinion"))
 
     def list_awaited(self, leader: Option | None, unrated: Mapping[Target, Sequence[str]]) -> list[UsefulRating]:
         """Return the missing ratings of what would win, and of what was added after a person's vote.
@@ -317,7 +319,7 @@ class _Teller:
 
     def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
         """Whether its person has seen it on their ballot and accepted that. Skipping a card confirms nothing."""
-        has_accepted = guess.person in self.confirmed_by
+        has_accepted = guess.person in self._submissions.confirmed_by
         return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
 
 

@@ -104,7 +104,7 @@ def debate(team: Team) -> None:
     room = _open_poll(team)
     team.visit("get_room: open", id=room)
     team.visit("get_ballot", id=room)
-    team.visit("accept_ballot", id=room)
+    team.visit("accept_ballot", id=_open_poll(team, ("Pizza margherita", "Pizza marinara")))
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)
     team.visit("send_position", id=room, text="Pizza is easy to share.")

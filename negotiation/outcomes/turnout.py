@@ -43,6 +43,12 @@ def count_turnout(
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
 
+def has_answered_in_person(history: RoomHistory, person: str) -> bool:
+    """Return whether a person has voted, or left the ratings to their twin."""
+    submissions = history.get_submissions()
+    return person in submissions.accepted_by or OwnVote(person, submissions).has_voted
+
+
 def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
     votes = _read_votes(history, history.current)
@@ -112,13 +118,10 @@ def _knows_enough(record: RoundRecord, person: str, options: Collection[str], as
     return all(rating.is_opinion for rating in ratings)
 
 
-def find_unrated(
-    inputs: TallyInput, votes: Mapping[str, OwnVote], accepted: Collection[str]
-) -> dict[Target, list[str]]:
+def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
     """Return what is not vetoed, and most of those who answered have not rated, with who they are.
 
-    A twin has answered if it knows all that the organiser listed, or its person has `accepted` its ballot.
-    A task is rated only by whoever would do it.
+    A twin has answered if it knows all that the organiser listed. A task is rated only by whoever would do it.
     """
     raters: dict[Target, set[str]] = {}
     for issue in inputs.proposal.shared_issues:
@@ -134,7 +137,7 @@ def find_unrated(
                 person for person, each in inputs.collect_ratings(option).items() if is_known(each)
             }
     listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
-    knowing = set[str]().union(*raters.values()).intersection(*listed).union(accepted)
+    knowing = set[str]().union(*raters.values()).intersection(*listed)
     answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
     missing = {target: sorted(answered - people) for target, people in raters.items()}
     return {target: people for target, people in missing.items() if 2 * len(people) > len(answered)}

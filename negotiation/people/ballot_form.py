@@ -37,6 +37,11 @@ class BallotRow(Value):
     suggested: BallotAnswer | None = Field(description="What their twin would answer, if it knows.")
     in_doubt: bool = Field(default=False, description="Their twin cannot tell whether it keeps their hard limits.")
 
+    @property
+    def is_blank(self) -> bool:
+        """Whether it is a real option on which neither the person nor their twin has anything to say."""
+        return self.option.is_choice and not (self.answer or self.suggested or self.in_doubt)
+
 
 class BallotSection(Value):
     """The rows of one issue. A task and a yes/no question have a single row."""
@@ -84,7 +89,7 @@ class BallotForm:
                     BallotRow(
                         option=shown,
                         answer=own.get((issue.name, id)),
-                        suggested=_suggest(ratings.get((issue.name, id))),
+                        suggested=_suggest(ratings.get((issue.name, id)), issue.is_time(shown)),
                         in_doubt=_is_in_doubt(ratings.get((issue.name, id))),
                     )
                     for id, shown in self._list_rows(issue).items()
@@ -202,10 +207,14 @@ def _is_in_doubt(rating: Rating | None) -> bool:
     return rating is not None and rating.status == "unknown"
 
 
-def _suggest(rating: Rating | None) -> BallotAnswer | None:
+def _suggest(rating: Rating | None, is_time: bool) -> BallotAnswer | None:
     """Never suggest a mere guess, nor accepting what may break a limit: a person may copy it into their vote."""
     if rating is None or rating.predicted:
         return None
     if rating.veto or rating.score < REFUSED_BELOW:
         return "no"
-    return None if rating.unknown_limits else find_answer(rating.score)
+    if rating.unknown_limits:
+        return None
+    if rating.is_clear and rating.score < NO_OPINION:
+        return "if_need_be" if is_time else "no"  # "No" to a time would mean "I cannot come".
+    return find_answer(rating.score)

@@ -2609,6 +2609,8 @@ class YourPart(Model):
 
     ballot: PublicBallot | None
     """Yours, once it is counted."""
+    has_answered: bool
+    """You have voted, or left the ratings to your twin."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     passes_left: int

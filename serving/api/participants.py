@@ -9,7 +9,7 @@ from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
-from negotiation.outcomes.turnout import list_answered
+from negotiation.outcomes.turnout import has_answered_in_person, list_answered
 from negotiation.people.ballot_form import (
     BallotForm,
     BallotProposal,
@@ -269,8 +269,8 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
 
 
 def _find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twin"] | None:
-    submissions, count = history.get_submissions(), history.last_count
-    if person in submissions.accepted_by or OwnVote(person, submissions).has_voted:
+    count = history.last_count
+    if has_answered_in_person(history, person):
         return "you"
     return "twin" if count.result and person in list_answered(history, count, count.result) else None
 
@@ -283,12 +283,16 @@ async def accept_ballot(
     """Let your twin's ballot stand as your answer, until the options are changed.
 
     The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
-    to get 409 if the options have changed since you read it. It has no effect on a closed room.
+    to get 409 if the options have changed since you read it. A ballot with blank rows gets 409 too. It has no effect on
+    a closed room.
     """
     history = (await load_own_room(uid, id, services)).history
     check_version(history, version)
     if history.status != "open":
         return SubmissionOut(id=None)
+    sections = await fill_ballot(history, uid, services)
+    if blank := [row.option.label for section in sections for row in section.rows if row.is_blank]:
+        raise RequestError(f"Your twin does not know your view on: {', '.join(blank)}.", 409, "Vote yourself.")
     return await submit(BallotAccepted(person=uid), history, services)
 
 

@@ -8,7 +8,7 @@ from typing import Literal
 from pydantic import ConfigDict, Field
 
 from negotiation.deadline import find_deadline
-from negotiation.outcomes.turnout import get_turnout
+from negotiation.outcomes.turnout import get_turnout, has_answered_in_person
 from negotiation.plans.review import build_review
 from negotiation.record import build_record
 from negotiation.state import RoomHistory
@@ -108,6 +108,7 @@ class YourPart(Schema):
     """What only the caller is shown of a room, and what they may do there."""
 
     ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
+    has_answered: bool = Field(description="You have voted, or left the ratings to your twin.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
@@ -236,6 +237,7 @@ class RoomView:
             follow_up=FollowUp(actions=list_actions(self.events)),
             you=YourPart(
                 ballot=shown.find_own_ballot(),
+                has_answered=has_answered_in_person(history, self.reader.person or ""),
                 debate=shown.find_own_part(),
                 passes_left=history.debate.passes_left if config.has_debate else 0,
                 is_guest=self.reader.is_guest,

@@ -116,7 +116,10 @@ export function createBallot(onChange) {
     return Boolean(vote.proposal) || Object.keys({ ...vote.answers, ...vote.ideas }).length > 0;
   };
   /** Whether sending it would only accept what the twin has filled in. */
-  const isLeftToTwin = () => !isMarked() && shown.some(({ rows }) => rows.some(({ suggested }) => suggested));
+  const isLeftToTwin = () => {
+    const rows = shown.flatMap(({ rows }) => rows).filter(({ option }) => !option.attributes.stands_for);
+    return !isMarked() && rows.some((row) => row.suggested) && rows.every((row) => row.suggested || row.in_doubt);
+  };
   const read = () => {
     if (!isMarked()) throw new Problem({ detail: "Give at least one answer." });
     return collect();

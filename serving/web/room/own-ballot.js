@@ -25,9 +25,9 @@ export function wantsVote({ status, closed_by, result, me }) {
  * Whether a card asks the reader in the ballot's place. In an open room, their first answer is the whole ballot.
  * @param {Room} state
  */
-export function showsCard({ rounds, result, voted, me }) {
+export function showsCard({ rounds, result, has_answered, me }) {
   const hasCard = result?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
-  return Boolean(hasCard) && (rounds.some(({ closed_by }) => closed_by === "twins") || voted.includes(me.uid));
+  return Boolean(hasCard) && (rounds.some(({ closed_by }) => closed_by === "twins") || has_answered);
 }
 
 /** Return the `element`, `update(state)` and `unfold()`. */

@@ -205,6 +205,15 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     [project] = asker.get("/me").json()["projects"]
     assert len(asker.get(f"/projects/{project}/decisions").json()) == 3, "No dinner has replaced another."
 
+    tess.follow("Ask them something else")
+    tess.type("What shall we decide?", "Lunch: curry or ramen?")
+    tess.press("Continue")
+    tess.press("Ask the group")
+    tess.expect_text("From your twin")
+    expect(tess.page.get_by_role("button", name="Looks right")).to_have_count(0)  # Her twin does not know ramen.
+    refusal = asker.post(f"/rooms/{tess.page.url.rpartition('/')[2]}/ballots/{uid}/accept")
+    assert (refusal.status_code, "ramen" in refusal.json()["detail"]) == (409, True)
+
 
 def ask_first_question(tab: Tab) -> str:
     tab.type("What is your name?", "Nina")

@@ -100,13 +100,29 @@ async def test_an_acceptance_ends_when_the_options_change() -> None:
     assert (await poll.group.submit(poll.room, IssuesReviewed(issues=(changed,)), reopen=False)).turnout.answered == 0
 
 
-async def test_a_room_asks_for_a_deciding_row_that_most_accepted_ballots_leave_blank() -> None:
-    group = await Group.create(ana="I dislike pizza.", ben="I dislike pizza.", cem="")
-    poll = Poll(group, await group.decide(issues=[make_issue("food", "pizza", "sushi")], expected=3))
-    await poll.group.submit(poll.room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
-    result = await poll.vote("-- -- ny")
-    assert [(each.label, each.reason) for each in result.ineligible] == [("sushi", "unrated")]
+async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win() -> None:
+    tastes = "I dislike pizza. I dislike sushi."
+    group = await Group.create(ana=tastes, ben=tastes, cem="")
+    issues, rules = [make_issue("food", "pizza", "sushi")], {"other_options_welcome": True}
+    room = await group.decide(issues=issues, expected=3, rules=rules)
+    await group.submit(room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
+    result = await group.vote(room, "cem", ideas={"food": "Blorp"})
+    assert (result.winner, result.awaited) == (None, ("ana", "ben"))
+    state = await group.read(room, "ana")
+    assert (state.status, state.you.has_answered) == ("open", True)
+    assert [each.kind for each in state.result.questions] == ["rating"]
+    assert name_result(await group.vote(room, "ana", scores={"Blorp": 5})) == "Blorp"
+
+
+async def test_what_most_are_against_does_not_win_because_its_rivals_are_unrated() -> None:
+    group = await Group.create(**dict.fromkeys(["ana", "ben", "cem"], "I dislike pizza."))
+    issues = [make_issue("food", "pizza", "sushi", "curry", "tacos")]
+    result = await Poll(group, await group.decide(issues=issues, expected=3, secret=True)).vote("-y-- --y- ---y")
+    assert (result.winner, result.outcome) == (None, "no_opinion")
+
+
+async def test_a_dislike_is_filled_in_as_no_and_what_is_unknown_stays_blank() -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "sushi"), ana="I dislike pizza.", expected=3)
     history = await poll.group.get_history(poll.room)
-    asked = {each.person: [part.label for part in each.parts] for each in history.list_open_questions()}
-    assert (history.status, asked) == ("open", {"ana": ["sushi"], "ben": ["sushi"]})
-    assert name_result(await poll.vote("-y")) == "sushi"
+    [section] = build_ballot_form(history, "ana").list_sections((), history.current.ballots["ana"].index_ratings())
+    assert [(row.suggested, row.is_blank) for row in section.rows] == [("no", False), (None, True)]
