@@ -290,7 +290,8 @@ async def accept_ballot(
     check_version(history, version)
     if history.status != "open":
         return SubmissionOut(id=None)
-    sections = await fill_ballot(history, uid, services)
+    is_cast = any(uid in record.ballots for record in history.rounds)  # A newcomer has seen it in the invitation.
+    sections = await fill_ballot(history, uid, services) if is_cast else []
     if blank := [row.option.label for section in sections for row in section.rows if row.is_blank]:
         raise RequestError(f"Your twin does not know your view on: {', '.join(blank)}.", 409, "Vote yourself.")
     return await submit(BallotAccepted(person=uid), history, services)

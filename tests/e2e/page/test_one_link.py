@@ -214,6 +214,14 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
     refusal = asker.post(f"/rooms/{tess.page.url.rpartition('/')[2]}/ballots/{uid}/accept")
     assert (refusal.status_code, "ramen" in refusal.json()["detail"]) == (409, True)
 
+    tess.page.goto(f"{shared.url}/#/ask")  # A new group, which Uma joins with the twin that she has.
+    tess.type("What shall we decide?", "Supper: sushi or curry?")
+    tess.press("Continue")
+    tess.press("Get the link")
+    friends["Uma"].page.goto(tess.page.get_by_label("Invitation link").input_value())
+    friends["Uma"].press("Looks right")
+    friends["Uma"].expect_text("Your twin answers for you.")
+
 
 def ask_first_question(tab: Tab) -> str:
     tab.type("What is your name?", "Nina")
