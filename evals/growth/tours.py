@@ -106,7 +106,6 @@ def debate(team: Team) -> None:
     team.visit("get_ballot", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
-    team.call("delete_room", id=known)
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)
     team.visit("send_position", id=room, text="Pizza is easy to share.")
@@ -120,6 +119,7 @@ def debate(team: Team) -> None:
     team.visit("reopen_room", id=room)
     team.visit("mark_notifications_read", room_id=room)
     team.visit("delete_room", id=room)
+    team.call("delete_room", id=known)
 
 
 def decision(team: Team) -> None:
