@@ -7,7 +7,7 @@ from typing import Any, Literal
 from uuid import UUID, uuid4
 
 from memory.postgres import Postgres
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.identity import new_transaction

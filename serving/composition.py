@@ -28,7 +28,7 @@ from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from negotiation.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder

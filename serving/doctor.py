@@ -13,7 +13,7 @@ from rich.markup import escape
 from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from parley.errors import EXTRAS, LlmError, RequestError, SyncError, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
 from parley.llm.endpoint import LlmEndpoint

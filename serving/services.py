@@ -12,7 +12,7 @@ from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore
 from memory.journal.listings import FeedbackStore, ReceiptStore
 from memory.journal.membership import MembershipStore
-from memory.streams import Quotas
+from memory.redis_streams import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
 from parley.errors import RequestError

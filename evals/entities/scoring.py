@@ -19,8 +19,8 @@ from rich.table import Table
 from evals.bench import Bench, compute_ratio
 from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDataset, read_split
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
-from ingestion.entities.chain import SpacyExtractor, select_backends
 from ingestion.entities.llm import LlmEntityExtractor
+from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
 from parley.client import Client
 from parley.llm.model import ProviderModel
 from parley.settings import load_settings

@@ -24,7 +24,7 @@ from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import OURS, Result, Rows, split_baselines
 from graph import embedded_falkordb
 from ingestion.entities import EntityExtractor
-from ingestion.entities.chain import SpacyExtractor
+from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.items import DocumentItems
 from ingestion.events.mentions import build_mention_events, select_texts
 from ingestion.events.upload import UploadContext

@@ -173,7 +173,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
         replacements = {
             "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
             "serving.request_counter.RequestCounter.flush_periodically": AsyncMock(),
-            "serving.api.erasure._PROJECTION_WAIT_S": 0,
+            "serving.api.personal_data._PROJECTION_WAIT_S": 0,
             "negotiation.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events

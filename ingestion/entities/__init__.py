@@ -8,7 +8,7 @@
 Gemini comes first if its key or base URL is set, then the configured LLM. spaCy is the last resort.
 """
 
-from ingestion.entities.chain import EntityExtractor, select_backends
 from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, EntityType, Mention
+from ingestion.entities.spacy_fallback import EntityExtractor, select_backends
 
 __all__ = ["TYPES", "EntityBackend", "EntityExtraction", "EntityExtractor", "EntityType", "Mention", "select_backends"]

@@ -167,56 +167,6 @@ class Operations:
     ) -> list[parley.decisions.ExplainedDecision]:
         """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
 
-    @operation("DELETE", "/people/{uid}")
-    def erase_person(self, uid: str) -> models.ErasureReceipt:
-        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
-
-        An operator who erases somebody else also revokes their access, and is not told what they had stored.
-        """
-
-    @operation("PUT", "/people/{uid}")
-    def put_person(
-        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
-    ) -> models.PersonOut:
-        """Create a person, or update their name, aliases and time zone."""
-
-    @operation("GET", "/people/{uid}")
-    def get_person(self, uid: str) -> models.AccountOut:
-        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
-
-    @operation("DELETE", "/uploads/{id}")
-    def erase_upload(self, id: str) -> models.ErasureReceipt:
-        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
-
-    @operation("GET", "/uploads/{id}", query=["review"])
-    def get_upload(self, id: str, *, review: bool = NOT_GIVEN) -> models.UploadStatus:
-        """Get the status of each file. Once a file is `ingested`, answers take it into account.
-
-        The review shows whose words were read, what was learned, skipped or removed, and the open questions.
-        DELETE /uploads/{id} undoes the import.
-        """
-
-    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
-    def list_memories(
-        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[parley.records.Evidence]:
-        """List or search a twin's memories, with the IDs needed to erase them."""
-
-    @operation("DELETE", "/twin/{uid}/memories/{id}")
-    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
-        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
-
-    @operation("GET", "/people/{uid}/export")
-    def export_person(self, uid: str) -> bytes:
-        """Export all of a person's data as a zip: readable pages, their files and their journal."""
-
-    @operation("POST", "/people/{uid}/import", files=["file"])
-    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
-        """Import an export under any UID, creating the person if necessary. Safe to repeat.
-
-        Nothing imported is shared with a project, and sources must be reconnected.
-        """
-
     @operation("POST", "/projects/{id}/links")
     def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
         """Create a link that makes a guest of a room or, without one, a member of the project.
@@ -437,6 +387,23 @@ class Operations:
         gets 409 too. It has no effect on a closed room.
         """
 
+    @operation("PUT", "/people/{uid}")
+    def put_person(
+        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
+    ) -> models.PersonOut:
+        """Create a person, or update their name, aliases and time zone."""
+
+    @operation("GET", "/people/{uid}")
+    def get_person(self, uid: str) -> models.AccountOut:
+        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+
+    @operation("DELETE", "/people/{uid}")
+    def erase_person(self, uid: str) -> models.ErasureReceipt:
+        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
+
+        An operator who erases somebody else also revokes their access, and is not told what they had stored.
+        """
+
     @operation("PUT", "/projects/{id}")
     def put_project(
         self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
@@ -466,6 +433,39 @@ class Operations:
         A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also
         needs the role `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has
         repeated it.
+        """
+
+    @operation("DELETE", "/uploads/{id}")
+    def erase_upload(self, id: str) -> models.ErasureReceipt:
+        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
+
+    @operation("GET", "/uploads/{id}", query=["review"])
+    def get_upload(self, id: str, *, review: bool = NOT_GIVEN) -> models.UploadStatus:
+        """Get the status of each file. Once a file is `ingested`, answers take it into account.
+
+        The review shows whose words were read, what was learned, skipped or removed, and the open questions.
+        DELETE /uploads/{id} undoes the import.
+        """
+
+    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
+    def list_memories(
+        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.records.Evidence]:
+        """List or search a twin's memories, with the IDs needed to erase them."""
+
+    @operation("DELETE", "/twin/{uid}/memories/{id}")
+    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
+        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
+
+    @operation("GET", "/people/{uid}/export")
+    def export_person(self, uid: str) -> bytes:
+        """Export all of a person's data as a zip: readable pages, their files and their journal."""
+
+    @operation("POST", "/people/{uid}/import", files=["file"])
+    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
+        """Import an export under any UID, creating the person if necessary. Safe to repeat.
+
+        Nothing imported is shared with a project, and sources must be reconnected.
         """
 
     @operation("POST", "/projects/{id}/brief")

@@ -36,7 +36,7 @@ from parley.text.words import split_words
 from serving.api.choices import build_decision_events, next_event_time
 from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
-from serving.api.plans import MAX_ASKED, ask_each
+from serving.api.planning import MAX_ASKED, ask_each
 from serving.api.privacy import describe_certainty, summarise_advice
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member

@@ -13,10 +13,10 @@ from parley.rooms.public import FailureFrame, Frame, MessageFrame, ResultFrame, 
 from serving.api import (
     calendars,
     completions,
-    erasure,
     messages,
     monitoring,
     people,
+    personal_data,
     projects,
     rooms,
     sessions,
@@ -25,9 +25,9 @@ from serving.api import (
 )
 from serving.api.chat import ChatIn, ChatOut, ChatToken, send_message, stream_message
 from serving.api.completions import Completion, CompletionIn
-from serving.api.erasure import ImportOut
 from serving.api.messages import ProjectMessage
 from serving.api.operation import Operation
+from serving.api.personal_data import ImportOut
 from serving.api.room_view import ActionOut
 from serving.api.schema import Problem, Schema, Uid
 from serving.api.sessions import ServerOut, SignInEmailIn, SignInIn
@@ -138,12 +138,12 @@ async def import_person(
     services: ServicesDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
 ) -> ImportOut:
     """Read a multipart form."""
-    return await erasure.import_person(services, access, uid, file.file)
+    return await personal_data.import_person(services, access, uid, file.file)
 
 
 async def export_person(services: ServicesDep, access: AccessDep, uid: Uid) -> ZipStream:
     """Send the archive as a download."""
-    file = await erasure.export_person(services, access, uid)
+    file = await personal_data.export_person(services, access, uid)
     headers = {"Content-Disposition": f'attachment; filename="parley-{uid}.zip"', "Content-Length": str(file.tell())}
     return ZipStream(_read_chunks(file), headers=headers)
 
@@ -234,8 +234,8 @@ ADAPTERS: dict[Operation[..., Any], Adapter] = {
     send_message: Adapter(chat, frames=ChatStreamEvent, response_model=ChatOut),
     rooms.stream_room_events: Adapter(stream_room_events, response_class=EventStream, frames=RoomStreamEvent),
     rooms.get_record_markdown: Adapter(response_model=None, response_class=MarkdownResponse),
-    erasure.export_person: Adapter(export_person, response_class=ZipStream),
-    erasure.import_person: Adapter(import_person),
+    personal_data.export_person: Adapter(export_person, response_class=ZipStream),
+    personal_data.import_person: Adapter(import_person),
     monitoring.get_metrics: Adapter(get_metrics, response_class=PlainTextResponse),
     completions.complete_chat: Adapter(complete_chat, responses=_ALSO_STREAMS, response_model=Completion),
 }

@@ -12,7 +12,7 @@ from parley.rooms.public import DatedTask, GridRow, PlanReview, PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.participants import OwnBallot
-from serving.api.plans import Brief, InquiryOut, ReportItem
+from serving.api.planning import Brief, InquiryOut, ReportItem
 from serving.api.room_view import RoomState
 from serving.api.rooms import RoomOut
 from serving.integrations.agent_tool import Json

@@ -8,7 +8,7 @@ from pydantic import Field, model_validator
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer
 from parley.errors import RequestError, TwinError
 from parley.identity import PersonId
-from serving.api import chat, messages, notifications, participants, plans, projects, questions, rooms, submissions
+from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms, submissions
 from serving.api.chat import ChatIn, ChatOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
 from serving.api.submissions import SubmissionOut, VoteIn
@@ -111,7 +111,7 @@ TOOLS = {
         reports.report_projects,
     ),
     "get_brief": AgentTool(
-        plans.get_brief,
+        planning.get_brief,
         "reads",
         "Read this before you plan: the project's notes and standing decisions, which a plan must keep, where members "
         "agree and differ, and their skills and hours. Private needs are not in it.",
@@ -121,7 +121,7 @@ TOOLS = {
         id="project",
     ),
     "ask_twins": AgentTool(
-        plans.ask_twins,
+        planning.ask_twins,
         "reads",
         "Ask the members' twins what the brief leaves open. They answer with what their people let them repeat. It "
         "decides nothing, and silence is no consent. You get 20 questions a day.",
@@ -130,7 +130,7 @@ TOOLS = {
         id="project",
     ),
     "submit_plan": AgentTool(
-        plans.submit_plan,
+        planning.submit_plan,
         "adds",
         "Put a whole plan to the twins, who check each item. Read their findings with get_room.",
         [

@@ -17,7 +17,7 @@ from actors.directory import Directory
 from actors.profile_editor import ProfileEditor
 from actors.runtime import ActorUnavailable
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
-from ingestion.entities.chain import SpacyExtractor
+from ingestion.entities.spacy_fallback import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError

@@ -15,8 +15,8 @@ from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.postgres import Postgres
+from memory.redis_streams import RedisStreams
 from memory.retrieval.mem0_store import Mem0Store
-from memory.streams import RedisStreams
 from parley.clock import FixedClock
 from parley.errors import RetrievalError, SyncError
 from parley.system import concurrency

@@ -12,7 +12,7 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.journal.membership import Registry
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import Postgres
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from parley.llm import limiter
 from parley.llm.endpoint import LlmEndpoint
 from parley.people import Person

@@ -22,7 +22,6 @@ from parley.errors import RequestError
 from parley.people import Person
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
-from serving.api.erasure import erase_person
 from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, revoke_link
 from serving.api.messages import (
     MessageIn,
@@ -38,6 +37,7 @@ from serving.api.messages import (
 from serving.api.operation import Operation
 from serving.api.participants import take_seat
 from serving.api.people import leave_project
+from serving.api.personal_data import erase_person
 from serving.api.projects import ProjectChangeIn, change_project
 from serving.api.rooms import (
     RoomIn,

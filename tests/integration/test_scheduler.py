@@ -26,7 +26,7 @@ from memory.journal.outbox import Outbox
 from memory.journal.uploads import NewUpload
 from memory.llm import ModelLedger
 from memory.postgres import Connection, Postgres
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.people import Person

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from graph import embedded_falkordb
-from memory.streams import RedisStreams
+from memory.redis_streams import RedisStreams
 from parley.system.processes import ProcessId, ServerFailed
 
 

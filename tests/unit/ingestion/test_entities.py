@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 import pytest
 
-from ingestion.entities import EntityExtractor, EntityType, Mention, chain
-from ingestion.entities.chain import SpacyExtractor
+from ingestion.entities import EntityExtractor, EntityType, Mention, spacy_fallback
+from ingestion.entities.spacy_fallback import SpacyExtractor
 from parley.errors import NerError
 
 
@@ -105,7 +105,7 @@ async def test_spacy_offsets_span_parts() -> None:
 
 
 async def test_without_a_spacy_model_it_is_a_ner_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(chain, "fetch_spacy_model", lambda: "no_such_model")
-    chain.load_pipeline.cache_clear()
+    monkeypatch.setattr(spacy_fallback, "fetch_spacy_model", lambda: "no_such_model")
+    spacy_fallback.load_pipeline.cache_clear()
     with pytest.raises(NerError, match="no_such_model"):
         await SpacyExtractor().find(["Ana"])

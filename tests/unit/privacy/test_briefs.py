@@ -12,7 +12,7 @@ from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.schedule import Period
-from serving.api.plans import BriefFacts, build_sections
+from serving.api.planning import BriefFacts, build_sections
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
