@@ -81,7 +81,8 @@ async def write_brief(
     """Sort what a person discloses in a project by kind, and by its relevance to a topic. Raises RetrievalError."""
     profile = policy.profile
     entries = {each.id: each for each in _list_sayable(policy)}
-    parts, posts = defaultdict[str, list[BriefEntry]](list), list[Source]()
+    parts = defaultdict[str, list[BriefEntry]](list)
+    posts = list[Source]()
     for source in await _rank_sources(policy, topic, similarity):
         entry = entries.get(source.id)
         if entry is None:
@@ -178,7 +179,8 @@ async def answer_inquiry(
     policy: DisclosurePolicy, question: str, similarity: SimilarityService, model: ChatModel | None
 ) -> tuple[TwinAnswer, list[Source]]:
     """Return a person's answer, and the sources from which it was written. Raises RetrievalError and LlmError."""
-    profile, ranked = policy.profile, await _rank_sources(policy, question, similarity)
+    profile = policy.profile
+    ranked = await _rank_sources(policy, question, similarity)
     read = take_fitting(ranked, lambda each: len(each.text), _MAX_INQUIRY_CHARS)
     reply = await ANSWER_INQUIRY.run(model, profile.name, question, read) if model else _quote_closest(question, ranked)
     answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)

@@ -47,7 +47,8 @@ class Directory:
     """
 
     def __init__(self, list_hosts: ListHosts, place: PlaceTwin) -> None:
-        self._list_hosts, self._place = list_hosts, place
+        self._list_hosts = list_hosts
+        self._place = place
         self._places: dict[str, str] = {}
         self._batches: dict[tuple[str, str], BatchClient] = {}  # by host and method
         self._notices: set[asyncio.Task[None]] = set()
@@ -145,7 +146,8 @@ class TwinHandle:
     """A handle to one person's `Twin`, wherever it runs: `await handle.call(TwinMemory.profile)`."""
 
     def __init__(self, person: str, directory: Directory) -> None:
-        self.person, self._directory = person, directory
+        self.person = person
+        self._directory = directory
 
     async def call[T: TwinPart, **P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method of the twin, its memory or its editor. Raises like `Directory.call`."""

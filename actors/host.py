@@ -72,7 +72,8 @@ class TwinHost:
 
     def __init__(self, settings: Settings, name: str, open_factory: OpenFactory, build_stores: BuildStores) -> None:
         start_tracing(settings)
-        self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.count_twins_per_host()
+        self._idle_s = settings.ray.twin_idle_s
+        self._capacity = settings.ray.count_twins_per_host()
         self._stores = LocalStores(settings, name, build_stores)
         self._factory = AsyncLazy(partial(open_factory, settings, self._stores))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first

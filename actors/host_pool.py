@@ -40,7 +40,9 @@ class TwinHosts:
     """
 
     def __init__(self, settings: Settings, open_factory: OpenFactory, build_stores: BuildStores) -> None:
-        self._settings, self._open_factory, self._build_stores = settings, open_factory, build_stores
+        self._settings = settings
+        self._open_factory = open_factory
+        self._build_stores = build_stores
         self._is_cluster = settings.on_cluster
         self._find_cached = CachedCall(partial(asyncio.to_thread, self.find), _NODE_LIST_TTL_S)
 

@@ -27,7 +27,8 @@ class LocalStores:
 
     def __init__(self, settings: Settings, host: str, build: BuildStores) -> None:
         self.host = host
-        self._settings, self._build = settings, build
+        self._settings = settings
+        self._build = build
         self._stores = AsyncLazy(self._open)
 
     async def invoke(self, store: StoreName, invocation: Invocation) -> Any:

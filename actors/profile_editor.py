@@ -35,9 +35,13 @@ class ProfileEditor:
     """Journals each change under the lease of the twin's memory. Methods may run concurrently."""
 
     def __init__(self, memory: TwinMemory, dependencies: TwinDependencies) -> None:
-        self._memory, self._fold, self._dependencies = memory, memory.fold, dependencies
-        self._uid, self._stream = memory.principal.uid, twin_address(memory.principal.uid)
-        self._edit_lock, self._values_lock = asyncio.Lock(), asyncio.Lock()
+        self._memory = memory
+        self._fold = memory.fold
+        self._dependencies = dependencies
+        self._uid = memory.principal.uid
+        self._stream = twin_address(memory.principal.uid)
+        self._edit_lock = asyncio.Lock()
+        self._values_lock = asyncio.Lock()
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
         """Apply a correction once, and return its `Profile.excerpt`. Raises RequestError (404, 422).
@@ -104,7 +108,8 @@ class ProfileEditor:
             writer = ValueSummaryWriter(self._fold, dependencies.clock.now())
             await self._memory.index_backlog()
             material = await writer.gather(self._memory.retrieval.load_namespace)
-            written, transaction = await WRITE_VALUES.run(dependencies.model, material), new_transaction()
+            written = await WRITE_VALUES.run(dependencies.model, material)
+            transaction = new_transaction()
             new = writer.build_event(material, written, transaction)
             await dependencies.journal.append([new], transaction, fence=self._memory.fence)
 
@@ -133,7 +138,8 @@ class ProfileEditor:
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
         """Set the person's mode in a project, once per transaction."""
-        event, now = ConsentChanged(change=change), self._dependencies.clock.now()
+        event = ConsentChanged(change=change)
+        now = self._dependencies.clock.now()
         new = NewEvent(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._memory.commit([new], transaction)
 

@@ -39,7 +39,8 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
     missing: list[Entry] = field(init=False)
 
     def __post_init__(self) -> None:
-        self.stray, self.missing = dict(self.stored), []
+        self.stray = dict(self.stored)
+        self.missing = []
 
     def __bool__(self) -> bool:
         return bool(self.stray or self.missing)
@@ -63,7 +64,8 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
 
         An event in only one of the sets is being removed or restored, so its entries may be present or absent.
         """
-        in_either, in_both = at_position | at_head, at_position & at_head
+        in_either = at_position | at_head
+        in_both = at_position & at_head
         self.missing = [each for each in self.missing if _get_event_id(each) not in in_either]
         self.stray |= {id: event for id, event in self.stored.items() if event in in_both}
 
@@ -111,12 +113,14 @@ class ProjectionAuditor:
 
         def account_for(events: Sequence[StoredEvent], due: bool) -> None:
             for memory in build_memories(person, events):
-                id, is_unexpired = memory.derive_id(person), memory.expires_at > self.clock.now()
+                id = memory.derive_id(person)
+                is_unexpired = memory.expires_at > self.clock.now()
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
             for fact in build_personal_facts(person, name, events):
                 graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
 
-        after, retractions = 0, list[StoredEvent]()
+        after = 0
+        retractions = list[StoredEvent]()
         while events := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
             for due in (True, False):
                 await asyncio.to_thread(account_for, [e for e in events if (e.version <= position) is due], due)

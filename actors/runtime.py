@@ -64,7 +64,9 @@ class RayActor[T]:
         options: Mapping[str, Any],
         turn: int | None = None,
     ) -> None:
-        self._class, self._arguments, self._turn = actor_class, arguments, turn
+        self._class = actor_class
+        self._arguments = arguments
+        self._turn = turn
         self._options = {"name": name, **_OPTIONS, **options}
         self._handle: Any = None  # until the actor is found dead
         self._last_handle: Any = None
@@ -240,7 +242,8 @@ class LocalActor[T]:
     """An in-process `Actor`. All share one event loop thread, so any thread may call them."""
 
     def __init__(self, instance: T) -> None:
-        self._instance, self._loop = instance, _get_event_loop()
+        self._instance = instance
+        self._loop = _get_event_loop()
         self._pending: set[Future[Any]] = set()  # asyncio itself keeps no task alive
 
     async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:

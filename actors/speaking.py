@@ -34,7 +34,8 @@ from parley.text.words import collect_stems, measure_overlap
 
 log = logging.getLogger(__name__)
 
-MAX_SOURCES, MAX_NOTE_ENTRIES = 30, 15
+MAX_SOURCES = 30
+MAX_NOTE_ENTRIES = 15
 _MAX_SOURCE_CHARS, _MAX_STATEMENT_CHARS = 8_000, 2_000  # of a prompt, and of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
 _SHARED_WORD_WEIGHT = 0.1  # added to a cosine
@@ -169,7 +170,9 @@ class Speaker:
         """The room gives it its ID."""
         if not text:
             return None
-        person, ids, text = self.policy.profile.person, tuple(dict.fromkeys(sources)), text[:MAX_MESSAGE_LENGTH]
+        person = self.policy.profile.person
+        ids = tuple(dict.fromkeys(sources))
+        text = text[:MAX_MESSAGE_LENGTH]
         return Message(kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, proposed=proposed or {})
 
     # What may bear on the question
@@ -197,7 +200,8 @@ class Speaker:
         self, sources: Sequence[Source], limit: int, raised: Sequence[str] = (), first: Collection[str] = ()
     ) -> list[Source]:
         """Keep all, or else the `first` and those closest to the question, an option or what was `raised`, in order."""
-        topics, texts = [self.proposal.question, *self._labels, *raised], [each.text for each in sources]
+        topics = [self.proposal.question, *self._labels, *raised]
+        texts = [each.text for each in sources]
         stems = collect_stems(" ".join(topics))
         closeness = {text: _SHARED_WORD_WEIGHT * len(stems & collect_stems(text)) for text in texts}
         if self.similarity and (len(texts) > limit or sum(map(len, texts)) > _MAX_SOURCE_CHARS):
@@ -234,7 +238,8 @@ class Speaker:
         return build_bare_request(self.policy.profile, self.proposal)
 
     async def _compile_position(self, opening: Opening) -> Opening:
-        rated, refused = set[str](), dict[str, list[tuple[str, str]]]()
+        rated = set[str]()
+        refused = dict[str, list[tuple[str, str]]]()
         for issue, candidate, estimate in self._rate_listed():
             rated.update(estimate.evidence)
             is_firm = estimate.basis == "stated" and estimate.score < REFUSED_BELOW
@@ -280,7 +285,8 @@ class Speaker:
 
     def _propose_likes(self) -> tuple[dict[str, tuple[Candidate, ...]], list[str]]:
         """Return new candidates by the name of each open issue, and the IDs of the entries behind them."""
-        proposed, sources = {}, []
+        proposed = {}
+        sources = []
         for issue in self.proposal.open_issues:
             if issue.subject_kind != "option":
                 continue

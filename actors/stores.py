@@ -66,7 +66,8 @@ class _RemoteStore[T]:
 
     def __init__(self, store: StoreName, list_hosts: ListHosts, local: LocalStores | None) -> None:
         self._store: StoreName = store
-        self._list_hosts, self._local = list_hosts, local
+        self._list_hosts = list_hosts
+        self._local = local
 
     async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         invocation = Invocation.of(method, *args, **kwargs)

@@ -89,7 +89,8 @@ class TracedModel:
     """A `ChatModel` that records a span per request, named by OpenTelemetry's GenAI conventions."""
 
     def __init__(self, model: ChatModel, name: str) -> None:
-        self._model, self._name = model, f"chat {name}"
+        self._model = model
+        self._name = f"chat {name}"
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the wrapped model's completion, recording a span."""

@@ -55,7 +55,8 @@ class Twin:
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
         principal = replace(principal, name=sanitise_name(principal.name, principal.uid))
-        self.principal, self._dependencies = principal, dependencies
+        self.principal = principal
+        self._dependencies = dependencies
         self.memory = TwinMemory(principal, dependencies)
         self.editor = ProfileEditor(self.memory, dependencies)
         self._stream, self._fold = twin_address(principal.uid), self.memory.fold
@@ -64,7 +65,8 @@ class Twin:
         load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
         evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
         self._adviser = Adviser(evaluator, dependencies.model)
-        self._evaluator, self._conflicts = evaluator, ConflictChecker(evaluator)
+        self._evaluator = evaluator
+        self._conflicts = ConflictChecker(evaluator)
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
 
     async def activate(self, owner: str) -> Self:
@@ -268,7 +270,8 @@ class Twin:
         stored = await self._load_explained(proposal.room)
         is_new = event != stored if stored else bool(explanations)
         if is_new and self._fold.state.forgotten_version <= policy.position:  # or they may quote it
-            key, now = f"explained:{proposal.room}:{self._fold.position}", self._dependencies.clock.now()
+            key = f"explained:{proposal.room}:{self._fold.position}"
+            now = self._dependencies.clock.now()
             new = NewEvent(stream=self._stream, key=key, occurred_at=now, event=event)
             await self._dependencies.journal.append_batched(new, self.memory.fence)
 

@@ -59,7 +59,9 @@ class TwinInActor:
     """A `HostedTwin` in a `TwinActor`. If that dies or hangs, methods raise `Fenced`, and a retry starts a new one."""
 
     def __init__(self, actor: RayActor[TwinActor], fence: Fence, leases: Leases) -> None:
-        self._actor, self._fence, self._leases = actor, fence, leases
+        self._actor = actor
+        self._fence = fence
+        self._leases = leases
 
     @classmethod
     async def start(cls, principal: Principal, host: str, connect: Connect, leases: Leases) -> Self:

@@ -76,8 +76,10 @@ class TwinChat:
     """Answers messages. The twin commits what it returns."""
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies, memory: TwinMemory) -> None:
-        self._principal, self._dependencies = principal, dependencies
-        self._memory, self._retrieval = memory, memory.retrieval
+        self._principal = principal
+        self._dependencies = dependencies
+        self._memory = memory
+        self._retrieval = memory.retrieval
 
     async def answer(self, message: StoredEvent[MessageSent]) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a message of the owner or of a guest, and stream the text on its channel.
@@ -87,16 +89,20 @@ class TwinChat:
         Returns:
             The answer, and the events that must be committed with it.
         """
-        event, fold, record = message.event, self._memory.fold, partial(self._memory.record_message, message)
+        event = message.event
+        fold = self._memory.fold
+        record = partial(self._memory.record_message, message)
         channel = make_answer_channel(self._principal.uid, event.session_id, event.message_id)
         sink = partial(self._dependencies.publish, channel)
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
-        search, is_owner = await self._plan_search(message), event.sender == self._principal.uid
+        search = await self._plan_search(message)
+        is_owner = event.sender == self._principal.uid
         if self._dependencies.model or event.tool or not is_owner or needs_search(event.content, fold.name):
             fresh = await self._load_fresh(message)
             found = await self._retrieve(search, fresh)
         else:
-            fresh, found = list[Memory](), Retrieved(turns=await self._retrieval.load_turns(search))
+            fresh = list[Memory]()
+            found = Retrieved(turns=await self._retrieval.load_turns(search))
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
         search_again = partial(self._search_again, search, fresh, fold)
         search_log = partial(self._retrieval.search_decisions, search)
@@ -111,7 +117,9 @@ class TwinChat:
             known = await record() if self._dependencies.model is None else ProfileUpdate()
             reply = await self._dependencies.answerer.answer(build(known), sink)
         recorded = await record(states_nothing=reply.states_nothing)
-        answer, new_events, stated = _convert_reply(reply, found), list[NewEvent](), recorded.entries
+        answer = _convert_reply(reply, found)
+        new_events = list[NewEvent]()
+        stated = recorded.entries
         if event.tool:
             tool = parse_call(event.tool.name, event.tool.arguments)
             result = await toolbox.answer(tool, build(recorded))
@@ -206,8 +214,10 @@ class TwinChat:
         return build_request(search, await self._retrieve(search, fresh), fold, self._dependencies.clock.now())
 
     async def _plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
-        event, people = message.event, self._dependencies.people
-        sender, projects = event.sender, None
+        event = message.event
+        people = self._dependencies.people
+        sender = event.sender
+        projects = None
         if sender != self._principal.uid:
             ours = await people.get_memberships(self._principal.uid)
             theirs = await people.get_memberships(sender)

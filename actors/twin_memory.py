@@ -46,12 +46,15 @@ class TwinMemory:
     """
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
-        self.principal, self._dependencies = principal, dependencies
+        self.principal = principal
+        self._dependencies = dependencies
         self._stream = twin_address(principal.uid)
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
-        self.recorder, self._extraction_lock = Recorder(principal, dependencies, self.fold), asyncio.Lock()
+        self.recorder = Recorder(principal, dependencies, self.fold)
+        self._extraction_lock = asyncio.Lock()
         self.retrieval = Retrieval(principal, dependencies)
-        self._read_lock, self._projection_lock = asyncio.Lock(), asyncio.Lock()
+        self._read_lock = asyncio.Lock()
+        self._projection_lock = asyncio.Lock()
         self.unprojected: list[StoredEvent] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
@@ -87,11 +90,14 @@ class TwinMemory:
 
     async def catch_up(self) -> None:
         """Reload the person's name, time zone and projects' titles, and fold the unread journal events."""
-        principal, journal = self.principal, self._dependencies.journal
+        principal = self.principal
+        journal = self._dependencies.journal
         person = await self._dependencies.people.get_person(principal.uid)
         name = sanitise_name(person.name, principal.uid)  # The twin would repeat a sentence that poses as a name.
         if (name, person.aliases, person.timezone) != (principal.name, principal.aliases, principal.timezone):
-            principal.name, principal.aliases, principal.timezone = name, person.aliases, person.timezone
+            principal.name = name
+            principal.aliases = person.aliases
+            principal.timezone = person.timezone
             self.fold.rename(name, person.timezone)
         async with self._read_lock:
             while True:
@@ -152,7 +158,8 @@ class TwinMemory:
 
     async def _withdraw(self, project: str, withheld: frozenset[str]) -> None:
         """Posts that were checked before are read again only if a further sentence is `withheld`."""
-        journal, told = self._dependencies.journal, self.fold.state.told
+        journal = self._dependencies.journal
+        told = self.fold.state.told
         since = told.checked_version if withheld <= told.withheld else 0
         ids = [id for id, each in told.sources[project].items() if withheld and each.post and each.version > since]
         lost = find_restricted(self.fold, project, await self.retrieval.shared.load_posts(project, ids), withheld)
@@ -309,12 +316,14 @@ class TwinMemory:
     async def _load_backlog(self) -> None:
         """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
         async with self._backlog_lock:
-            skipped, after = list[StoredEvent](), self._position
+            skipped = list[StoredEvent]()
+            after = self._position
             while after < self._skipped_to:
                 limit = min(_BATCH_SIZE, self._skipped_to - after)
                 skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
                 after += limit
-            self.unprojected[:0], self._skipped_to = skipped, 0
+            self.unprojected[:0] = skipped
+            self._skipped_to = 0
 
     async def index_backlog(self) -> None:
         """Let searches find the events that are not projected yet."""
@@ -360,7 +369,8 @@ class TwinMemory:
     async def remove_forgotten(self, evidence: Sequence[Evidence]) -> list[Evidence]:
         """Remove what is forgotten from quotes of the journal, which keeps a file's text and withdrawn values."""
         await self.catch_up()
-        kept, values = [], {each.id for each in self.fold.profile.value_summary}
+        kept = []
+        values = {each.id for each in self.fold.profile.value_summary}
         for each in evidence:
             if each.source == "profile" and each.id not in values:
                 continue

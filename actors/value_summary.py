@@ -26,7 +26,10 @@ from parley.records import Evidence, Value
 from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 
-_MAX_ENTRIES, _MAX_BACKGROUND, _MAX_CHOICES, _MAX_QUERIES = 60, 10, 20, 8
+_MAX_ENTRIES = 60
+_MAX_BACKGROUND = 10
+_MAX_CHOICES = 20
+_MAX_QUERIES = 8
 _MAX_NEW_STATEMENTS = 5
 SYSTEM_PROMPT = f"""\
 A digital twin judges new proposals as its person would. Write a short account of this person for it: who they are, \
@@ -90,7 +93,8 @@ async def _write_with_llm(model: ChatModel, material: ValuesMaterial) -> CitedTe
 def _read_values(remarks: Sequence[OwnWords], written: WrittenValues) -> CitedTexts:
     checked: CitedTexts = {}
     for value in written.values[:_MAX_NEW_STATEMENTS]:
-        text, cites = " ".join(value.text.split()), sorted(set(value.cites))
+        text = " ".join(value.text.split())
+        cites = sorted(set(value.cites))
         if not (0 < len(text) <= MAX_VALUE_CHARS and cites):
             raise ValueError("each statement needs a text of at most 25 words, and `cites`")
         checked[text] = tuple(get_numbered(remarks, number, "evidence").evidence for number in cites)
@@ -115,13 +119,15 @@ class ValueSummaryWriter:
     """Prepares one version, from the fold as it is now. It keeps the statements that the person has confirmed."""
 
     def __init__(self, fold: ProfileFold, now: datetime) -> None:
-        self._fold, self._now = fold, now
+        self._fold = fold
+        self._now = now
         self._state = fold.state.value_summary.model_copy()
         self._confirmed = [each for each in fold.profile.value_summary if each.confirmed]
 
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
         """Collect what counts in rooms, less all that is private."""
-        policy, whole = DisclosurePolicy(self._fold, ""), self._fold.profile
+        policy = DisclosurePolicy(self._fold, "")
+        whole = self._fold.profile
         hidden = [*policy.unused, *(each for each in whole.entries if each.private)]
         entries = _select_entries(policy.profile.current)
         queries = ["what matters to me, and why", *(each.quote for each in entries[:_MAX_QUERIES])]
@@ -132,7 +138,8 @@ class ValueSummaryWriter:
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 
         excluded = self._state.misread | self._fold.state.silenced | fingerprint_statements(hidden)
-        remarks, covered = list[OwnWords](), set[str]()
+        remarks = list[OwnWords]()
+        covered = set[str]()
         for remark in found:
             sentences = fingerprint_texts([remark.evidence.quote])
             if sentences - covered and sentences.isdisjoint(excluded) and not has_credentials(remark.evidence.quote):
@@ -142,7 +149,8 @@ class ValueSummaryWriter:
 
     def build_event(self, material: ValuesMaterial, written: CitedTexts, transaction: str) -> NewEvent[ValuesWritten]:
         """Build the event for the statements that were `written` from the material, with a key from `transaction`."""
-        stream, key = twin_address(self._fold.person), f"values:{transaction}"
+        stream = twin_address(self._fold.person)
+        key = f"values:{transaction}"
         event_id = derive_event_id(stream, key)
         kept = {each.text: each.evidence for each in self._confirmed if each.origin == "llm"}
         statements = [

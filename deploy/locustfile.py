@@ -14,7 +14,8 @@ DISHES = ("sushi", "pizza", "curry", "tacos")
 GROUP_SIZE = 4
 TIMEOUT_S = 120.0
 
-_run, _numbers = uuid4().hex[:8], itertools.count()
+_run = uuid4().hex[:8]
+_numbers = itertools.count()
 _groups: dict[int, list[str]] = {}
 
 

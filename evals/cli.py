@@ -79,7 +79,8 @@ def register(configure: Callable[..., Benchmark]) -> None:
         as_json: Json = False,
         **options: Any,
     ) -> None:
-        benchmark, started = configure(**options), time.monotonic()
+        benchmark = configure(**options)
+        started = time.monotonic()
         with redirect_stdout(sys.stderr if as_json else sys.stdout), Progress(sys.stderr) as progress:
             figures, baselines = benchmark.run(Bench(name, benchmark.data, seed, limit, benchmark.options), progress)
         seconds = round(time.monotonic() - started, 3)

@@ -53,7 +53,8 @@ class TemporaryServer:
         """Start the server, wait until it is ready and point `api` at it."""
         self._run_command("serve")
         record = json.loads((self.state / "server.json").read_text())
-        self.pid, self.url = record["pid"], record["url"]
+        self.pid = record["pid"]
+        self.url = record["url"]
         self.api.http.base_url = self.url
 
     def stop(self) -> None:

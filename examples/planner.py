@@ -97,7 +97,8 @@ class PlanningAgent:
     """The LLM, which remembers its earlier steps."""
 
     def __init__(self, model: ChatCompletionClient) -> None:
-        self._model, self._memory = model, UnboundedChatCompletionContext()
+        self._model = model
+        self._memory = UnboundedChatCompletionContext()
 
     async def write[T: BaseModel](self, form: type[T], request: str, **data: object) -> T:
         """Have it fill in a form."""
@@ -181,7 +182,8 @@ async def agree(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> Writte
         show(f"{plan.title}, version {room['plan']['version']:g}", [f"- {each}" for each in plan.items])
         if room["plan"]["status"] == "awaiting_people":
             room = await team.wait_for_people(room)
-        review, previous = room["plan"], room["room_id"]
+        review = room["plan"]
+        previous = room["room_id"]
         show(room["result"], review["findings"])
         if review["status"] == "accepted":
             await team.send("close_room", room_id=room["room_id"])

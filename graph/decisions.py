@@ -10,8 +10,10 @@ from parley.records import Entity, Fact
 
 def build_decision_facts(project: str, linked: LinkedDecision) -> list[Fact]:
     """Return the facts for each period in which a decision held. Their `evidence_id` is its ID."""
-    made, facts = linked.entry.decision, list[Fact]()
-    node, owner = _build_node(made), Entity(label=Label.PROJECT, key=project, name=project)
+    made = linked.entry.decision
+    facts = list[Fact]()
+    node = _build_node(made)
+    owner = Entity(label=Label.PROJECT, key=project, name=project)
     build = partial(Fact, group=project_group(project), source=node, evidence_id=made.id)
     for start, end in linked.list_periods():
         held = partial(build, valid_at=start, invalid_at=end)

@@ -230,7 +230,8 @@ class Neo4jBackend:
     def __init__(self, url: str, user: str, password: str) -> None:
         self._login = (url, user, password)
         self._driver: Neo4jDriver | None = None
-        self._connecting, self._indexing = asyncio.Lock(), asyncio.Lock()
+        self._connecting = asyncio.Lock()
+        self._indexing = asyncio.Lock()
         self._indexed = False
 
     async def get_driver(self, group: str = "") -> Neo4jDriver:
@@ -279,7 +280,9 @@ class Neo4jBackend:
 
     async def reconnect(self) -> None:
         """Discard the driver, whose bookmarks would make it wait for transactions that no longer exist."""
-        outdated, self._driver, self._indexed = self._driver, None, False
+        outdated = self._driver
+        self._driver = None
+        self._indexed = False
         if outdated is not None:
             await outdated.close()
 

@@ -57,7 +57,9 @@ class GraphitiGraph:
     def __init__(
         self, database: GraphBackend, embedder: Embedder, clock: Clock, restart: Callable[[], object] | None = None
     ) -> None:
-        self._database, self._embedder, self._clock = database, embedder, clock
+        self._database = database
+        self._embedder = embedder
+        self._clock = clock
         self._restart = SingleFlight(restart) if restart else None
         self._liveness = LivenessMonitor(database.ping)
         self._write_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
@@ -318,7 +320,8 @@ class GraphitiGraph:
     async def _build_edges(
         self, group: str, changed_facts: Mapping[str, Fact], stored: Mapping[str, StoredFact]
     ) -> list[EntityEdge]:
-        now, vectors = self._clock.now(), await self._embed(map(ontology.describe_fact, changed_facts.values()))
+        now = self._clock.now()
+        vectors = await self._embed(map(ontology.describe_fact, changed_facts.values()))
         intervals = {name: existing.interval for name, existing in stored.items()}
         end_times = compute_end_times(
             (intervals | {name: rows.build_interval(fact) for name, fact in changed_facts.items()}).values()

@@ -71,7 +71,8 @@ _HARD_LIMIT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
-    owner, facts = twin(person, name), list[Fact]()
+    owner = twin(person, name)
+    facts = list[Fact]()
     for stored in events:
         event = stored.event
         match event:
@@ -112,7 +113,8 @@ def build_twin_fact(person: str, name: str) -> Fact:
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
     """The fact's slot is the statement's key. Of two at one instant, a hard limit wins, then the later quote."""
     statement = statement.hide_reason()
-    value, edge = statement.value, statement.value.to_edge()
+    value = statement.value
+    edge = statement.value.to_edge()
     is_binding = value.is_hard and not statement.is_ending
     attributes: dict[str, Attribute] = edge._asdict() | {
         "quote": statement.quote,
@@ -196,7 +198,8 @@ def _build_choice_fact(owner: Entity, evidence_id: str, decision: Decision) -> F
 
 
 def _build_busy_fact(owner: Entity, stored: StoredEvent, busy: Busy) -> Fact:
-    start, end = busy.start.astimezone(UTC), busy.end.astimezone(UTC)
+    start = busy.start.astimezone(UTC)
+    end = busy.end.astimezone(UTC)
     status = "may be away" if busy.unsure else "is busy"
     return Fact(
         group=person_group(owner.key),
@@ -214,7 +217,8 @@ def _build_busy_fact(owner: Entity, stored: StoredEvent, busy: Busy) -> Fact:
 
 def _build_free_fact(owner: Entity, stored: StoredEvent, covered: CalendarCovered) -> Fact:
     """Mark the period that a calendar covers as free. Time after it is unknown."""
-    start, end = covered.start.astimezone(UTC), covered.end.astimezone(UTC)
+    start = covered.start.astimezone(UTC)
+    end = covered.end.astimezone(UTC)
     return Fact(
         group=person_group(owner.key),
         source=owner,
@@ -271,7 +275,8 @@ def build_project_facts(
         events: Events of the project, or of one room together with its opening and its `pool` events.
         names: Display names by person ID.
     """
-    events, facts = list(events), list[Fact]()
+    events = list(events)
+    facts = list[Fact]()
     for shared in select(events, DocumentShared):
         author = _build_twin_node(shared.event.person, names)
         facts.append(_build_authored_fact(project_group(project), author, shared, shared.event))
@@ -352,11 +357,13 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
 def _build_vote_facts(
     asked: Proposal, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    ballot, proposal_id = stored.event.ballot, asked.id
+    ballot = stored.event.ballot
+    proposal_id = asked.id
     node = _build_vote_node(ballot, proposal_id, stored.version)
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     voter = _build_twin_node(ballot.person, names)
-    group, evidence = project_group(asked.project), str(stored.id)
+    group = project_group(asked.project)
+    evidence = str(stored.id)
     voted = Fact(
         group=group,
         source=voter,

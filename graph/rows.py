@@ -234,7 +234,8 @@ def select_changed(facts: Sequence[Fact], stored: Mapping[str, StoredFact]) -> d
 
 
 def _should_replace(fact: Fact, stored: StoredFact) -> bool:
-    interval, (current, row) = build_interval(fact), stored
+    interval = build_interval(fact)
+    (current, row) = stored
     if interval.priority < current.priority:
         return False
     same = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)

@@ -55,7 +55,8 @@ class LiveCalendars:
         try:
             return await read()
         except Exception as error:
-            now, read_at = self.clock.now(), source.cursor.get("read_at")
+            now = self.clock.now()
+            read_at = source.cursor.get("read_at")
             is_recent = read_at and (now - datetime.fromisoformat(read_at)).total_seconds() < _STALE_S
             if isinstance(error, RejectedInputError) or not is_recent:
                 await mark_stale(self.connections, self.journal, source, now)

@@ -247,7 +247,8 @@ class _FileImport:
 
     async def _extract(self, sources: Sequence[SourceText], author: Author) -> None:
         claims = ClaimHistory(author, await self._history.read_claims(), self.job.uploaded_at)
-        is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
+        is_ahead = await self._queue.has_waiting()
+        texts = list[SourceText]()
         for source in sources:
             text = claims.blank_text(source.text, source.written_at, source.dated_by)
             texts.append(source.replace(text=text, ahead_of_history=is_ahead, project=self.job.project))
@@ -270,7 +271,8 @@ class _FileImport:
 
     async def _load_chunk_ends(self) -> list[int]:
         """Return the end offsets of the chunks journaled by an earlier import of this file."""
-        stream, ends = twin_address(self.job.person), list[int]()
+        stream = twin_address(self.job.person)
+        ends = list[int]()
         while True:
             chunk = await self.stores.journal.find(stream, f"chunk:{self.job.sha256}:{len(ends)}")
             if chunk is None or not isinstance(chunk.event, ChunkImported):
@@ -301,7 +303,8 @@ class _FileImport:
         self, batch: Sequence[NewEvent[ChunkImported]], imported: DocumentImported, *, is_own: bool
     ) -> None:
         """Journal chunks, and queue the new ones if the text `is_own`."""
-        journal, stream = self.stores.journal, twin_address(self.job.person)
+        journal = self.stores.journal
+        stream = twin_address(self.job.person)
         chunks = [mark_private(self.claims.blank_event(chunk), imported.private_quotes) for chunk in batch]
         is_calendar = chunks[0].event.is_calendar  # Its notes are never shared, so it is not held back.
         is_held_back = is_own and imported.deferred and not is_calendar
@@ -326,7 +329,8 @@ class _FileImport:
 
     async def _select_read_chunks(self, stored: Sequence[StoredEvent]) -> list[NewEvent[ChunkImported]]:
         """Return the chunks that the queue has read, with the private quotes that it found."""
-        unread, quotes = await self._find_unread(stored), list[ByteRange]()
+        unread = await self._find_unread(stored)
+        quotes = list[ByteRange]()
         for each in select(await self._history.read_claims(files=[self.job.sha256]), PreferenceStated):
             span = each.event.statement.span
             if each.event.statement.private and span and span.document == self.job.sha256:
@@ -341,7 +345,8 @@ class _FileImport:
         return unread
 
     async def _load_and_parse(self) -> ParsedDocument:
-        job, stores = self.job, self.stores
+        job = self.job
+        stores = self.stores
         person = await stores.registry.get_person(job.person)
         data = await stores.originals.read(job.sha256)
         if hashlib.sha256(data).hexdigest() != job.sha256:
@@ -356,7 +361,8 @@ class _FileImport:
         return document
 
     async def _load_upload(self, document: ParsedDocument) -> UploadContext:
-        job, stores = self.job, self.stores
+        job = self.job
+        stores = self.stores
         person = await stores.registry.get_person(job.person)
         upload = UploadContext(
             person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
@@ -383,7 +389,8 @@ class _FileImport:
 
         Lengths are compared, because erasure blanks text in place. A calendar's text changes with the upload date.
         """
-        job, stores = self.job, self.stores
+        job = self.job
+        stores = self.stores
         chunk = await stores.journal.find(twin_address(job.person), f"chunk:{job.sha256}:0")
         if chunk is None or chunk.transaction_id == job.transaction_id or document.calendar is not None:
             return
@@ -396,7 +403,8 @@ class _FileImport:
 
     async def _split_known(self, everything: Sequence[Item], items: DocumentItems) -> tuple[list[Item], list[Item]]:
         """Separate the items that the journal holds already, from another export or attempt, from the new ones."""
-        known, new = list[Item](), list[Item]()
+        known = list[Item]()
+        new = list[Item]()
         for batch in batched(everything, _DRAFTS_PER_COMMIT):
             names = [build_item_id(item) for item in batch]
             stored = await self.stores.journal.read_items(twin_address(self.job.person), names)
@@ -418,7 +426,9 @@ class _FileImport:
         self, batch: Sequence[Item], items: DocumentItems, own: Mapping[Item, SourceText], *, is_bulk: bool
     ) -> None:
         """Journal messages or posts, and queue the person's `own`."""
-        deferred, versions, sizes = is_bulk or self.stores.has_llm, list[ItemVersion](), dict[str, int]()
+        deferred = is_bulk or self.stores.has_llm
+        versions = list[ItemVersion]()
+        sizes = dict[str, int]()
         for item in batch:
             source = own.get(item)
             statements = self.statements.get(source, ()) if source else ()
@@ -440,7 +450,9 @@ class _FileImport:
         self, versions: Sequence[ItemVersion], count: int, after: AfterAppend | None = None
     ) -> None:
         if versions := [ItemVersion(each.revision, [*map(self.claims.blank_event, each.events)]) for each in versions]:
-            journal, stream, scope = self.stores.journal, twin_address(self.job.person), list_item_ids(versions)
+            journal = self.stores.journal
+            stream = twin_address(self.job.person)
+            scope = list_item_ids(versions)
             decide = partial(reconcile_versions, versions)
             self._track_version(await journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
             if self.job.project:

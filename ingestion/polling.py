@@ -29,7 +29,9 @@ class ConnectorPoller:
         connectors: Mapping[str, Connector],
         calendars: LiveCalendars | None = None,
     ) -> None:
-        self._connections, self._documents, self._connectors = connections, documents, connectors
+        self._connections = connections
+        self._documents = documents
+        self._connectors = connectors
         self._calendars = calendars
 
     async def poll(self, name: ConnectionKey) -> JobOutcome:
@@ -56,7 +58,8 @@ class ConnectorPoller:
                 return JobOutcome(again=True, reason=str(error), after_s=after_s)
 
     async def _fetch_batches(self, connection: SourceConnection) -> JobOutcome:
-        connector, cursor = self._connectors[connection.kind], connection.cursor
+        connector = self._connectors[connection.kind]
+        cursor = connection.cursor
         config = {**connection.wanted, **connection.secret}
         for _ in range(_MAX_BATCHES):
             fetched = await connector.fetch(config, cursor)

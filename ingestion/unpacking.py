@@ -63,7 +63,10 @@ class Unpacker:
 
     def __init__(self, name: str, file: BinaryIO, limit: int, depth: int = 0) -> None:
         """Wrap a seekable file. `limit` is the maximum size in bytes of each contained file."""
-        self.name, self._file, self._limit, self._depth = name, file, limit, depth
+        self.name = name
+        self._file = file
+        self._limit = limit
+        self._depth = depth
         self._skipped: dict[str, list[str]] = defaultdict(list)
         self._nested_warnings: list[str] = []
 

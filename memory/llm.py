@@ -34,7 +34,9 @@ class ModelLedger:
     """The LLM ledger in Postgres. Days are in UTC. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, clock: Clock, limits: ModelSettings) -> None:
-        self._postgres, self._clock, self._limits = postgres, clock, limits
+        self._postgres = postgres
+        self._clock = clock
+        self._limits = limits
 
     async def reserve(self, call: UUID, tokens: int) -> None:
         """Hold tokens of the current cause's budgets until the call is recorded, or raise `LlmOverBudget`."""

@@ -50,7 +50,8 @@ def parse_statements(text: str) -> dict[str, bytes]:
         ValueError: Two statements have the same name.
     """
     parts = re.split(r"^-- name: (\w+)$", text, flags=re.MULTILINE)[1:]
-    names, bodies = parts[::2], parts[1::2]
+    names = parts[::2]
+    bodies = parts[1::2]
     if len(names) != len(set(names)):
         raise ValueError(f"Duplicate SQL statement name among: {sorted(names)}")
     lines = ("\n".join(line for line in body.splitlines() if not line.startswith("--")) for body in bodies)
@@ -81,7 +82,8 @@ class AdvisoryLock:
     """A Postgres advisory lock, held for as long as its connection lives."""
 
     def __init__(self, connection: Connection, monitor: LivenessMonitor) -> None:
-        self._connection, self._monitor = connection, monitor
+        self._connection = connection
+        self._monitor = monitor
 
     async def is_held(self) -> bool:
         """Return whether the lock's connection still responds."""
@@ -118,7 +120,8 @@ class Postgres:
 
     async def close(self) -> None:
         """Close all pooled connections."""
-        pool, self._pool = self._pool, None
+        pool = self._pool
+        self._pool = None
         if pool is not None:
             await pool.close()
 

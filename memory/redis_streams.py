@@ -75,7 +75,8 @@ class RedisStreams:
 
     async def close(self) -> None:
         """Close the connections."""
-        client, self._client = self._client, None
+        client = self._client
+        self._client = None
         if client is not None:
             await client.aclose()
 

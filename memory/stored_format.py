@@ -59,7 +59,8 @@ def _describe_refusal(what: str, found: str) -> str:
     """Say that `what`, such as "The database", has the format `found`, and how to get its data out."""
     if found not in _OLD_FORMATS:
         return f"{what} was written by a newer Parley, and has not been changed. Open it with that version."
-    commit, next_step = _OLD_FORMATS[found].last_commit, _OLD_FORMATS[found].next_step
+    commit = _OLD_FORMATS[found].last_commit
+    next_step = _OLD_FORMATS[found].next_step
     return (
         f"{what} has an earlier format, which this version cannot read. It has not been changed.\n"
         f"Commit {commit} still opens it. To export each person's profile, chats and original files:\n"

@@ -40,7 +40,8 @@ class AuditedParticipant:
     """A `Participant` whose vetoes are checked. A veto that fails is moved to `struck`; its score stays."""
 
     def __init__(self, participant: Participant, records: AuditSource) -> None:
-        self._participant, self._records = participant, records
+        self._participant = participant
+        self._records = records
         self._evidence: dict[str, _Evidence | None] = {}
 
     @property

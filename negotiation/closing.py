@@ -37,10 +37,12 @@ async def commit_result(
     Raises:
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
     """
-    history, record = journal.history, journal.history.current
+    history = journal.history
+    record = journal.history.current
     if count and (changes := _list_changes(record, count)):
         await journal.write(*changes)
-    closed_by, now = find_close_reason(history, result, members), journal.clock.now()
+    closed_by = find_close_reason(history, result, members)
+    now = journal.clock.now()
     if closed_by is None:
         interim = result.replace(questions=keep_most_urgent(result.interim_questions))
         await journal.write(add_summary(ResultReached(round=record.number, result=interim), history, now))
@@ -108,7 +110,8 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
 async def unseat_erased(journal: RoomJournal) -> None:
     """An erased person has left for good. A closed room keeps their pseudonym, unless its result waits for them."""
     history = journal.history
-    erased, now = list(filter(is_pseudonym, history.get_config().veto_holders)), journal.clock.now()
+    erased = list(filter(is_pseudonym, history.get_config().veto_holders))
+    now = journal.clock.now()
     if history.status == "closed" and any(waits_only_for(history, person, now) for person in erased):
         await journal.write(Submitted(submission=Reopened()))
     for person in erased:
@@ -122,7 +125,8 @@ def build_result_memories(history: RoomHistory, result: Result, members: Collect
     It is for their export. No search finds it, since only the decision log knows what holds.
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
-    proposal, earlier = history.get_config(history.current).proposal, len(history.closings)
+    proposal = history.get_config(history.current).proposal
+    earlier = len(history.closings)
     text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result, is_open=False)}"
     event = ResultRemembered(project=proposal.project, room=proposal.room, text=text)
     key = f"result:{proposal.room}:{earlier + 1}" if earlier else f"result:{proposal.room}"

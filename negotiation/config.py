@@ -373,9 +373,11 @@ def distinguish_names(names: Mapping[str, str], taken: Iterable[str] = ()) -> di
         names: Names by person ID. Of two equal ones, the first stays as it is.
         taken: The names of other people, who came earlier.
     """
-    seen, distinct = set(map(_fold_name, taken)), dict[str, str]()
+    seen = set(map(_fold_name, taken))
+    distinct = dict[str, str]()
     for person, name in names.items():
-        shown, number = name, 1
+        shown = name
+        number = 1
         while _fold_name(shown) in seen:
             number += 1
             shown = f"{name} ({number})"

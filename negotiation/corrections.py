@@ -72,7 +72,8 @@ def _find_listed(option: OptionRequest, candidates: Sequence[Candidate]) -> Cand
 
 
 def _choose_new_id(wanted: str, used_ids: Collection[str]) -> str:
-    id, numbers = wanted, count(2)
+    id = wanted
+    numbers = count(2)
     while id in used_ids:
         id = f"{wanted[:120]} ({next(numbers)})"
     return id

@@ -64,7 +64,8 @@ def is_closing(history: RoomHistory) -> bool:
 
 def find_llm_time(history: RoomHistory, now: datetime) -> float:
     """Return for how many seconds a count that starts `now` may wait for the LLM."""
-    seconds, closes_at = history.get_config().deadline_s, find_deadline(history)
+    seconds = history.get_config().deadline_s
+    closes_at = find_deadline(history)
     if is_closing(history):
         return min(seconds, CLOSING_S)
     if closes_at:
@@ -93,7 +94,8 @@ def _list_periods(proposal: Proposal, listed_at: datetime) -> Iterator[tuple[dat
     zone = ZoneInfo(proposal.timezone)
     for issue in proposal.issues:
         if isinstance(issue, TimeIssue) and not issue.candidates:
-            start, end = issue.not_before or listed_at, issue.not_after or listed_at
+            start = issue.not_before or listed_at
+            end = issue.not_after or listed_at
             if end - start < _LONG_WINDOW:
                 yield start, end
         for candidate in issue.candidates:

@@ -110,7 +110,8 @@ class Debate:
         self.texts: list[Contribution[Text]] = []
         self.advice: list[Contribution[PlanAdvised]] = []
         self.openings: dict[str, Opening] = {}
-        self.is_pass_wanted, self.has_unheard = True, False
+        self.is_pass_wanted = True
+        self.has_unheard = False
         self._adopted: list[Contribution[Option]] = []
         self._vetoers: set[str] = set()
         self._withdrawn: set[str] = set()  # the IDs of messages
@@ -240,7 +241,8 @@ class Debate:
             case RoundStarted():
                 self._racing.clear()
                 if self.running:  # its options may have changed
-                    self.running.drafts, self.running.checks = [], {}
+                    self.running.drafts = []
+                    self.running.checks = {}
             case PassStarted() as start:
                 self.passes.append(Pass(start, version))
                 if not start.is_rewrite:
@@ -258,7 +260,8 @@ class Debate:
                 self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
             case TextDrafted(text=text, has_rival=has_rival):
                 self.passes[-1].drafts.append(text)
-                self.passes[-1].checks, self.passes[-1].has_rival = {}, has_rival
+                self.passes[-1].checks = {}
+                self.passes[-1].has_rival = has_rival
                 self._add([], Contribution(text, version, is_derived=True))
             case PassEnded(text=text) as end:
                 self.passes[-1].end = end
@@ -293,7 +296,8 @@ class Debate:
 
     def _record_opening(self, opening: Opening, version: int) -> None:
         """What a twin has failed to write stands as it was."""
-        person, earlier = opening.person, self.openings.get(opening.person)
+        person = opening.person
+        earlier = self.openings.get(opening.person)
         self.passes[-1].has_opened.add(person)
         if earlier and opening.is_absent:
             self.openings[person] = earlier.replace(importing=False, llm_failure=None)

@@ -24,7 +24,8 @@ _ROOM = "room"
 
 async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
     """Post the `opening` messages, and run the team to its end. Raises what a turn raises."""
-    turns, graph = _Turns(), DiGraphBuilder()
+    turns = _Turns()
+    graph = DiGraphBuilder()
     last = _Agent("mediator", mediator, turns)
     graph.add_node(last)
     start = asyncio.Barrier(len(twins) or 1)
@@ -77,7 +78,8 @@ class _Agent(BaseChatAgent):
 
     def __init__(self, name: str, turn: Turn, turns: _Turns) -> None:
         super().__init__(name, description="takes part in the debate")
-        self._turn, self._turns = turn, turns
+        self._turn = turn
+        self._turns = turns
 
     @property
     @override

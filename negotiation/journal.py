@@ -61,7 +61,8 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
 
 def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
     """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
-    leaver, events = submission.person if isinstance(submission, Left | Removed) else None, list[NewEvent]()
+    leaver = submission.person if isinstance(submission, Left | Removed) else None
+    events = list[NewEvent]()
     for person, held in _list_held(history).items() if leaver or reopens else ():
         if person == leaver:
             events.append(_build_event(history, person, held.release()))
@@ -82,7 +83,8 @@ def _list_held(history: RoomHistory) -> dict[str, Booking]:
 
 def _build_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
     assert history.last is not None
-    key, at = f"booking:{booking.room}:{history.version}", history.last.occurred_at
+    key = f"booking:{booking.room}:{history.version}"
+    at = history.last.occurred_at
     return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
 
 
@@ -91,7 +93,8 @@ def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Peri
     for period, hours in sorted(tasks, key=lambda each: each[0].start):
         if merged and period.start <= merged[-1][0].end:
             earlier, more = merged.pop()
-            period, hours = earlier.replace(end=max(earlier.end, period.end)), hours + more
+            period = earlier.replace(end=max(earlier.end, period.end))
+            hours = hours + more
         merged.append((period, hours))
     return merged
 
@@ -100,7 +103,9 @@ class _Decision:
     """The result with which one round closes its room."""
 
     def __init__(self, history: RoomHistory, record: RoundRecord, result: Result) -> None:
-        self._history, self._record, self._result = history, record, result
+        self._history = history
+        self._record = record
+        self._result = result
         self._config = history.get_config(record)
         self._proposal = self._config.proposal
 
@@ -109,13 +114,16 @@ class _Decision:
 
         An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
         """
-        proposal, winner = self._proposal, self._result.winner
+        proposal = self._proposal
+        winner = self._result.winner
         if winner is None or self._history.awaits_acceptance(self._record):
             return {}
         has_work = bool(proposal.tasks) or (proposal.plan is not None and winner.label == "yes")
-        parts, effects = list(self._list_timed_parts(winner)), list_effects(proposal.project_context, self._result)
+        parts = list(self._list_timed_parts(winner))
+        effects = list_effects(proposal.project_context, self._result)
         replaces = proposal.list_replaced(each for each, effect in effects.items() if effect == "replaced")
-        ballots, bookings = self._record.ballots, dict[str, Booking]()
+        ballots = self._record.ballots
+        bookings = dict[str, Booking]()
         absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
         for person in (each for each in proposal.participants if not is_pseudonym(each)):
             own = {
@@ -136,7 +144,8 @@ class _Decision:
 
     def _spread_work(self, person: str, winner: Option) -> Daily:
         """Spread work evenly over its days. A plan's review does not know the person's own, so it takes weekdays."""
-        proposal, work = self._proposal, defaultdict[date, float](float)
+        proposal = self._proposal
+        work = defaultdict[date, float](float)
         if proposal.plan:
             for item, period in proposal.plan.date_work(person, ZoneInfo(proposal.timezone)).items():
                 days = period.list_days() if period else []
@@ -182,13 +191,15 @@ def is_transient(error: Exception) -> bool:
 
 def build_opening(config: RoomConfig) -> NewEvent:
     """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
-    proposal, event = config.proposal, RoomOpened(config=config)
+    proposal = config.proposal
+    event = RoomOpened(config=config)
     return NewEvent(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
 
 
 def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[NewEvent]:
     """Build the events that give guests access to a room that opens with them. `guests` has their links' IDs."""
-    proposal, events = config.proposal, list[NewEvent]()
+    proposal = config.proposal
+    events = list[NewEvent]()
     for person in sorted(guests.keys() & proposal.participants):
         join = Joined(person=person, name=config.names[person], link=guests[person])
         key = f"submission:{derive_id('guest', proposal.room, person).hex}"

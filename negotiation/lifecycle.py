@@ -177,7 +177,8 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
-    config, result = history.get_config(), history.current.result
+    config = history.get_config()
+    result = history.current.result
     assert result is not None
     reopened = [Reopened(person=submission.person), submission]
     match submission:

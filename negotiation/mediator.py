@@ -79,7 +79,8 @@ def brief_mediator(
     asked = history.get_config(history.current).proposal
     filled = {issue.name: issue for issue in history.merge_candidates(history.current).issues}
     proposal = asked.replace(issues=[filled.get(issue.name, issue) for issue in asked.issues], messages=debate)
-    notes, unsent = {}, {}
+    notes = {}
+    unsent = {}
     for person in draw_heard(history):
         if note := history.debate.get_note(person):
             notes[person] = [each.text for each in note]
@@ -121,7 +122,8 @@ def _find_ruled_out(history: RoomHistory, draft: Text, count: Count) -> str | No
 
 def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int]:
     """Yield the numbers of the lines with words from a note or an unsent position that are not public anyway."""
-    debate, asked = history.debate, history.merge_candidates(history.current)
+    debate = history.debate
+    asked = history.merge_candidates(history.current)
     secrets = [source.text for note in debate.notes for source in note.content]
     secrets += [position.content.text for position in debate.unsent]
     known = [asked.question, *asked.background, *asked.list_labels(), *(each.text for each in debate.list_messages())]

@@ -127,7 +127,8 @@ async def write_text(model: ChatModel, briefing: Briefing) -> Text:
 
 
 def _present(briefing: Briefing) -> dict[str, object]:
-    proposal, review = briefing.proposal, briefing.review
+    proposal = briefing.proposal
+    review = briefing.review
     zone = ZoneInfo(proposal.timezone)
     data: dict[str, object] = {
         "question": proposal.question,
@@ -173,7 +174,8 @@ def _read_text(briefing: Briefing, answer: MediatorText) -> Text:
         raise ValueError(f"state the `decision` in at most {MAX_PROPOSAL_LENGTH} characters")
     if sum(len(line.text.split()) for line in lines) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
-    option, is_proposal = briefing.leader, bool(answer.proposal) and briefing.may_propose
+    option = briefing.leader
+    is_proposal = bool(answer.proposal) and briefing.may_propose
     if is_proposal:
         option = make_option(_read_choices(briefing.proposal, answer.proposal), wording)
     red_lines = tuple(_read_red_line(briefing.proposal, each, option) for each in answer.red_lines)
@@ -207,7 +209,8 @@ def _find_listed(issue: Issue, part: Part) -> Candidate | None:
 def _build_candidate(issue: Issue, part: ChosenPart, zone: ZoneInfo) -> Candidate:
     if not issue.judges_candidates or issue.goal == "give_up":
         raise ValueError(f"{issue.name!r} takes only its listed options; put conditions into the `decision`")
-    start, end = _read_time(part.start, zone), _read_time(part.end, zone)
+    start = _read_time(part.start, zone)
+    end = _read_time(part.end, zone)
     needs_time = issue.subject_kind == "time" and all(each.start for each in issue.candidates)
     if (start or end or needs_time) and not (start and end and start < end):
         raise ValueError(f"{part.label!r} needs a `start` and a later `end`")
@@ -235,12 +238,14 @@ def _read_red_line(proposal: Proposal, refusal: Refusal, result: Option | None) 
     """A condition of the proposal can remove a refusal of what it picks."""
     if not 1 <= refusal.message <= len(proposal.messages):
         raise ValueError(f"the debate has no message {refusal.message}")
-    message, parts = proposal.messages[refusal.message - 1], []
+    message = proposal.messages[refusal.message - 1]
+    parts = []
     for part in refusal.refuses:
         issue = _find_issue(proposal, part)
         if candidate := _find_listed(issue, part):
             parts.append((issue.name, candidate.id))
-    words, judged = copy_quote(refusal.words, message.text), {result.id: refusal.crossed} if result else {}
+    words = copy_quote(refusal.words, message.text)
+    judged = {result.id: refusal.crossed} if result else {}
     return RedLine(person=message.person, message=message.id, words=words, parts=tuple(parts), options=judged)
 
 

@@ -61,7 +61,8 @@ def write_position(history: RoomHistory, person: str, text: str | None = None) -
     """
     _require_debate(history)
     posted = (each for each in history.debate.list_messages() if each.person == person and each.kind == "position")
-    current, id = history.debate.find_unsent(person) or next(posted, None), _derive_next_id(history, person, text)
+    current = history.debate.find_unsent(person) or next(posted, None)
+    id = _derive_next_id(history, person, text)
     if current and text in (None, current.text):
         return current.replace(id=id, by_twin=False) if current.by_twin else current
     if text is None:

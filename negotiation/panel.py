@@ -87,7 +87,8 @@ class RoundContext:
         if self.project is None or record.asked:
             return
         config = history.get_config(record)
-        proposal, sources = config.proposal, await self.project.load_room_sources(config)
+        proposal = config.proposal
+        sources = await self.project.load_room_sources(config)
         if (proposal.project_context.llm_failure or _is_stale(proposal, sources)) and record.context is None:
             read = read_plan_context if proposal.plan else ContextReader.read
             context = await read(self.project.reader, proposal, sources)
@@ -109,7 +110,8 @@ class RoundContext:
         if self.project is None:
             yield
             return
-        history, reader = self.journal.history, self.project.reader
+        history = self.journal.history
+        reader = self.project.reader
         lock = _closing_locks.setdefault(history.get_config().proposal.project, asyncio.Lock())
         readings_left = _MAX_CLOSING_READINGS if reader.model and not history.get_config().proposal.plan else 0
         while True:
@@ -151,7 +153,8 @@ class RoundContext:
 
     async def advise_on_plan(self, count: Count) -> None:
         """Journal an LLM's changes and additions to a plan, unless it has written them since the last ballot."""
-        history, model = self.journal.history, self.project.reader.model if self.project else None
+        history = self.journal.history
+        model = self.project.reader.model if self.project else None
         is_advised = any(each.version > history.current.first_event for each in history.debate.advice)
         if model and history.get_config().proposal.plan and history.current.asked and not is_advised:
             await self.journal.write(await advise_planner(model, history, count))
@@ -163,7 +166,8 @@ class RoundContext:
 
 def _is_stale(proposal: Proposal, sources: Sequence[ContextSource]) -> bool:
     """Whether the notes or the issues have changed, a decision is new, or one that was applied no longer stands."""
-    known, names = proposal.project_context, {issue.name for issue in proposal.issues}
+    known = proposal.project_context
+    names = {issue.name for issue in proposal.issues}
     if known.digest != compute_digest(proposal, sources) or any(set(rule.issues) - names for rule in known.rules):
         return True
     if known.lacks_decisions or not set(list_decision_ids(sources)).issubset(known.checked):
@@ -199,9 +203,14 @@ class Panel:
         context: RoundContext,
         activate: ActivateTwin | None,
     ) -> None:
-        self._activate, self._active = activate, set[str]()
-        self._participants, self._journal, self._context = participants, journal, context
-        self._history, self._record, self._debate = journal.history, journal.history.current, journal.history.debate
+        self._activate = activate
+        self._active = set[str]()
+        self._participants = participants
+        self._journal = journal
+        self._context = context
+        self._history = journal.history
+        self._record = journal.history.current
+        self._debate = journal.history.debate
         self._config = self._history.get_config(self._record)
         self._people = self._config.proposal.participants
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
@@ -213,7 +222,8 @@ class Panel:
 
     async def write_positions(self) -> None:
         """Journal each twin's position and note. Raises LlmUnavailable, once all have answered, after an outage."""
-        asked, running = fill_shortlists(self._config.proposal), self._debate.passes[-1]
+        asked = fill_shortlists(self._config.proposal)
+        running = self._debate.passes[-1]
         may_add = not (running.start.is_closing and self._config.wait_for_people)
 
         async def ask(person: str) -> None:
@@ -334,9 +344,11 @@ class Panel:
 
     async def check(self, draft: Text) -> bool:
         """Have every twin rate a draft and strike lines, and return whether all did. Raises LlmError."""
-        proposed, checks = draft.option if draft.is_proposal else None, self._debate.passes[-1].checks
+        proposed = draft.option if draft.is_proposal else None
+        checks = self._debate.passes[-1].checks
         await self.prepare_options(proposed, may_add=False)
-        proposal, lines = self._ask(proposed), [each.text for each in draft.list_checked()]
+        proposal = self._ask(proposed)
+        lines = [each.text for each in draft.list_checked()]
         bases = self._compute_bases(self._people, proposal)
 
         async def ask(person: str) -> bool:
@@ -428,7 +440,8 @@ class Panel:
             await self._activate(person)
             self._active.add(person)
         async with self._slots:
-            llm_time, left = get_llm_time(), self._ends_at - asyncio.get_running_loop().time()
+            llm_time = get_llm_time()
+            left = self._ends_at - asyncio.get_running_loop().time()
             seconds = min(self._config.answer_s, left) if llm_time is None else llm_time + self._config.answer_s
             if seconds <= 0:
                 raise VoteError("the room's deadline had passed")

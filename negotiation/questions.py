@@ -54,7 +54,9 @@ class Confirmations:
         not_attending: Collection[str],
     ) -> None:
         self._offered = {(each.issue, each.id) for each in members if each.status == "optional"}
-        self._inputs, self._ending, self._submissions = inputs, ending, submissions
+        self._inputs = inputs
+        self._ending = ending
+        self._submissions = submissions
         self._opinions = inputs.opinions
         self._counted = {ballot.person: ballot for ballot in inputs.counted}
         self._votes = {person: votes[person] for person in inputs.proposal.participants}
@@ -107,7 +109,8 @@ class Confirmations:
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
         """A doubt about a combination is asked about all of its parts, even those that are accepted alone."""
-        own, gaps = self._votes[person], set(self._list_gaps(person))
+        own = self._votes[person]
+        gaps = set(self._list_gaps(person))
         whole = self._counted[person].find_rating(option.id) if person in self._counted else None
         doubts = set(whole.unknown_limits if whole else ())
         joint = doubts.intersection(whole.joint_limits if whole else ())
@@ -189,7 +192,8 @@ class Confirmations:
         )
 
     def _explain_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str) -> str:
-        targets, own = [(part.issue, part.candidate) for part in parts], self._votes[person]
+        targets = [(part.issue, part.candidate) for part in parts]
+        own = self._votes[person]
         if not own.unseen_times.isdisjoint(targets):
             return "The options were changed after you answered."
         if all(part.evidence == (NIGHT_EVIDENCE,) for part in parts):
@@ -202,7 +206,8 @@ class Confirmations:
 
     def _name_items(self, person: str, parts: Sequence[QuestionPart]) -> list[str]:
         """Say which items of a plan are in doubt."""
-        plan, ballot = self._inputs.proposal.plan, self._inputs.ballots.get(person)
+        plan = self._inputs.proposal.plan
+        ballot = self._inputs.ballots.get(person)
         if plan is None or ballot is None:
             return []
         doubted = {each.candidate for each in ballot.objections if each.evidence_id in parts[0].evidence}
@@ -285,12 +290,14 @@ def select_questions(
         ratings: Those that could change the result, the most valuable first.
         submissions: Those that the round includes.
     """
-    config, answered = inputs.config, submissions.answered_questions
+    config = inputs.config
+    answered = submissions.answered_questions
     excused = {each.person for each in required} | submissions.skipped_by
     cards = deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
     excused.update(card.person for card in cards)
 
-    found, limit = list[Question](), max(0, _MAX_PLAIN_QUESTIONS - len(required))
+    found = list[Question]()
+    limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
         found += _ask_unknowns(inputs, ending.winner, submissions)
         if not ending.winner.wording:
@@ -331,7 +338,8 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
     """
     proposal = opinions.proposal
     parts = [_build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
-    may_veto, is_no_a_veto = bool(parts), False
+    may_veto = bool(parts)
+    is_no_a_veto = False
     for issue in proposal.issues:
         for id, shown in issue.list_ballot_rows(person, proposal.participants).items():
             if (issue.name, id) in hand:

@@ -92,11 +92,13 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         byline=_write_byline(history),
         headline=_write_headline(shown),
     )
-    sealed, result = shown.round.result, shown.result
+    sealed = shown.round.result
+    result = shown.result
     if sealed is None or result is None or history.is_cancelled or result.outcome != sealed.outcome:
         note = _compare_with_last_closing(history, None) if history.status == "open" else ""
         return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
-    writer, lines = _Writer(shown, result), defaultdict[SectionName, list[str]](list)
+    writer = _Writer(shown, result)
+    lines = defaultdict[SectionName, list[str]](list)
     text = history.debate.find_text(writer.winner) if shown.shows_prose and result.outcome != "failed" else None
     if text:
         for line in text.lines:
@@ -159,7 +161,8 @@ def _write_byline(history: RoomHistory) -> str:
 
 
 def _write_headline(shown: Visibility) -> str:
-    history, result = shown.history, shown.round.result
+    history = shown.history
+    result = shown.round.result
     if history.status == "draft":
         return "This is a draft. Nobody has been asked yet."
     if history.is_cancelled:
@@ -169,7 +172,8 @@ def _write_headline(shown: Visibility) -> str:
         return f"The result is secret until the room closes. {wait}" if history.is_secret else wait
     if result.winner and not shown.publish_option(result.winner):
         return "What led has been withdrawn, so the room counts again."
-    config, is_open = history.get_config(shown.round), history.status == "open"
+    config = history.get_config(shown.round)
+    is_open = history.status == "open"
     headline = _state_lead(history, result) if is_open else _state_outcome(config.proposal, result)
     if result.winner is None or (is_open and result.outcome == "tied"):
         return headline
@@ -202,7 +206,8 @@ def _state_outcome(asked: Proposal, result: Result) -> str:
 
 def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
     """Say what leads in an open room, under another `label` if one is given, and what the room waits for."""
-    asked, winner = history.get_config().proposal, result.winner
+    asked = history.get_config().proposal
+    winner = result.winner
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
     if winner is None or result.outcome == "tied":
@@ -238,7 +243,9 @@ class _Writer:
     """Words a published result. A sentence that does not apply is empty. While a tie is open, it has no `winner`."""
 
     def __init__(self, shown: Visibility, result: PublicResult) -> None:
-        self._shown, self._history, self._result = shown, shown.history, result
+        self._shown = shown
+        self._history = shown.history
+        self._result = result
         self._config = shown.restrict_config(self._history.get_config(shown.round))
         self._asked, self._is_open = self._config.proposal, self._history.status == "open"
         self._tasks = shown.round.pool.tasks if shown.round.pool and result.outcome != "failed" else TaskReport()
@@ -248,7 +255,8 @@ class _Writer:
 
     def state_count(self) -> str:
         """Return one line on the ballots, which says nothing of what a twin has rated."""
-        present, by_hand = self._result.tally.present, len(self._shown.votes.voters)
+        present = self._result.tally.present
+        by_hand = len(self._shown.votes.voters)
         if not present:
             return ""
         counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
@@ -260,7 +268,8 @@ class _Writer:
 
     def write_sections(self) -> dict[SectionName, list[str]]:
         """Return the sections that the mediator would write."""
-        winner, alternatives = self.winner, list(self._list_rejected())
+        winner = self.winner
+        alternatives = list(self._list_rejected())
         if winner is None:
             reasons = [self._explain_no_winner()]
             return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
@@ -279,7 +288,8 @@ class _Writer:
 
     def list_open_points(self) -> Iterator[str]:
         """Yield what keeps the room from a firm result, and then what to do about it."""
-        result, unused = self._result, ", ".join(map(quote_text, self._config.unused))
+        result = self._result
+        unused = ", ".join(map(quote_text, self._config.unused))
         if result.llm_failure:
             yield _LLM_FAILURES[result.llm_failure]
         for reason, sentence in _PENDING.items():
@@ -296,7 +306,8 @@ class _Writer:
 
     def list_notes(self, sealed: Result) -> Iterator[str]:
         """Yield what the result does to earlier ones, and what the count assumed."""
-        config, asked = self._config, self._asked
+        config = self._config
+        asked = self._asked
         yield _compare_with_last_closing(self._history, self.winner)
         if not self._is_open:
             yield from describe_effects(asked.project_context, sealed)
@@ -312,7 +323,8 @@ class _Writer:
             yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
 
     def _state_decision(self, winner: Option) -> Iterator[str]:
-        asked, chosen = self._asked, {each.issue: each for each in winner.choices}
+        asked = self._asked
+        chosen = {each.issue: each for each in winner.choices}
         for issue in () if asked.plan else asked.shared_issues:
             choice = chosen.get(issue.name)
             label = choice.label if choice else "left open, because nobody proposed anything"
@@ -325,7 +337,8 @@ class _Writer:
             yield f"{share.name}{hours}: {'; '.join(tasks)}" if tasks else ""
 
     def _explain_winner(self, winner: Option) -> str:
-        result, asked = self._result, self._asked
+        result = self._result
+        asked = self._asked
         if result.accepted:
             offer = self._format_attendance(result.accepted)
             return f"No time suits everybody, so the organiser accepted the best attended: {offer}."
@@ -349,7 +362,8 @@ class _Writer:
         return _PLAIN_RULES.get(self._config.rule) or describe_win(self._config.rule)
 
     def _explain_no_winner(self) -> str:
-        result, pool = self._result, self._shown.round.pool
+        result = self._result
+        pool = self._shown.round.pool
         if result.outcome == "incomplete" and pool and not (pool.exact or pool.options):
             return "The search reached its limit before it found a plan. There may still be one."
         if result.outcome == "all_vetoed" and self._tasks.shortfall:
@@ -360,7 +374,8 @@ class _Writer:
 
     def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
         """Name who voted by hand for the result, or against it."""
-        rows, subjects = list(self._list_rows(winner)), defaultdict[tuple[str, str], list[str]](list)
+        rows = list(self._list_rows(winner))
+        subjects = defaultdict[tuple[str, str], list[str]](list)
         for answer, sentence in _VOTES.items():
             for subject, is_chosen, scores in rows:
                 people = [person for person, score in scores.items() if find_answer(score) == answer]
@@ -372,10 +387,12 @@ class _Writer:
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
         """Yield what people voted on, whether the result has it, and the scores of those who did not abstain."""
-        votes, asked = self._shown.votes, self._asked
+        votes = self._shown.votes
+        asked = self._asked
         yield "it", True, votes.collect_whole_scores(winner)
         for issue, chosen in [] if winner.wording else asked.list_parts(winner):  # a wording may add conditions
-            scores, subject = votes.collect_scores(issue, chosen), chosen.label
+            scores = votes.collect_scores(issue, chosen)
+            subject = chosen.label
             if issue in asked.tasks:
                 scores = {person: score for person, score in scores.items() if person == chosen.id}
                 subject = f"taking on “{issue.name}”"
@@ -405,7 +422,8 @@ class _Writer:
 
     def _suggest_repair(self) -> str:
         """Say what to do about a count that lacked an answer of the LLM or of a twin."""
-        result, gaps = self._result, {each.kind for each in self._result.pending}
+        result = self._result
+        gaps = {each.kind for each in self._result.pending}
         if result.llm_failure == "unavailable" and self._is_open:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if self._is_open:
@@ -457,7 +475,8 @@ class _Writer:
     def _quote(self, messages: list[Message]) -> list[str]:
         lines = []
         for message in messages[:_MAX_LISTED]:
-            name, text = self._config.format_names([message.person]), " ".join(message.text.split())
+            name = self._config.format_names([message.person])
+            text = " ".join(message.text.split())
             if len(text) > _MAX_QUOTE_LENGTH:
                 text = f"{text[:_MAX_QUOTE_LENGTH].rsplit(' ', 1)[0]}…"
             speaker = f"{name}'s twin" if message.by_twin else name

@@ -68,11 +68,16 @@ class Room:
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
     ) -> None:
-        self._config, self._participants = config, participants
-        self._journal, self._history = journal, journal.history
-        self._chat, self._mediator = chat, mediator
+        self._config = config
+        self._participants = participants
+        self._journal = journal
+        self._history = journal.history
+        self._chat = chat
+        self._mediator = mediator
         self._context = RoundContext(journal, project)
-        self._load_twins, self._activate_twin, self._is_llm_available = load_twins, activate_twin, is_llm_available
+        self._load_twins = load_twins
+        self._activate_twin = activate_twin
+        self._is_llm_available = is_llm_available
 
     # A pass
 
@@ -173,7 +178,8 @@ class Room:
 
     async def _decide(self) -> None:
         """Count what is new, after a pass if one is due. A vote alone calls no twin, unless it closes the room."""
-        history, debate = self._history, self._history.debate
+        history = self._history
+        debate = self._history.debate
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
         is_due = debate.running or debate.is_pass_wanted or (debate.is_postponed and is_closing(history))
@@ -219,7 +225,8 @@ class Room:
             SyncError: Another process took over (`Fenced`), or the journal stayed unavailable.
             RequestError: The stream holds a different configuration (409).
         """
-        journal, history = self._journal, self._history
+        journal = self._journal
+        history = self._history
         await journal.open()
         heartbeat = asyncio.create_task(journal.send_heartbeats())
         try:
@@ -257,7 +264,8 @@ class Room:
         """A round may wait long for the LLM. An organiser who cancels, closes or edits the room does not."""
         history = self._history
         config = history.get_config(history.current)
-        was_closing, edits = is_closing(history), history.get_submissions(history.current).version
+        was_closing = is_closing(history)
+        edits = history.get_submissions(history.current).version
 
         def is_stopped() -> bool:
             is_edited = history.get_submissions().version != edits

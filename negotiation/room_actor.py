@@ -23,7 +23,8 @@ class RoomHost:
     """Runs many rooms in one process, one task per room. All durable state is in the journal."""
 
     def __init__(self, build_room: RoomFactory, sleep: Callable[[float], Awaitable[object]] = asyncio.sleep) -> None:
-        self._build_room, self._sleep = build_room, sleep
+        self._build_room = build_room
+        self._sleep = sleep
         self._activated: dict[str, bool] = {}  # by running room: it was activated again
 
     async def count_rooms(self) -> int:

@@ -298,7 +298,8 @@ class RoomHistory:
             known = max((each for each in self._configs if each < count), default=0)
             later = (each.event.submission for each in self.submissions[known:count])
             self._configs[count] = apply_submissions(self._configs.get(known) or self._get_opening(), later)
-        config, context = self._configs[count], self.get_context(record)
+        config = self._configs[count]
+        context = self.get_context(record)
         if context is config.proposal.project_context:
             return config
         self._configs[count] = config.replace(proposal=config.proposal.with_context(context))
@@ -306,7 +307,8 @@ class RoomHistory:
 
     def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
-        context, confirmations = self._get_opening().proposal.project_context, list[SupersessionConfirmed]()
+        context = self._get_opening().proposal.project_context
+        confirmations = list[SupersessionConfirmed]()
         for each in self.rounds[: (record or self.current).number]:
             context = each.context or context
             confirmations += each.confirmations
@@ -364,7 +366,8 @@ class RoomHistory:
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
-        answered, seated = self.get_submissions().answered_questions, set(self.get_config().proposal.participants)
+        answered = self.get_submissions().answered_questions
+        seated = set(self.get_config().proposal.participants)
         lost = self.find_lost_candidates(self.last_count)
         asked = (x for x in self.last_count.questions.values() if x.person in seated and not _names_any(x, lost))
         return [each for each in asked if person in (None, each.person) and each.id not in answered]
@@ -426,7 +429,8 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     history.last = stored
     history.consents.record(stored)
     history.debate.record(stored)
-    event, record = stored.event, history.current
+    event = stored.event
+    record = history.current
     if not isinstance(event, RoomEvent):  # it has been erased
         return
     _advance_status(history, stored)
@@ -443,11 +447,13 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case CandidatesParsed(issues=issues):
             record.parsed = issues
         case BallotCast(ballot=ballot, basis=basis):
-            record.ballots[ballot.person], record.bases[ballot.person] = ballot, basis
+            record.ballots[ballot.person] = ballot
+            record.bases[ballot.person] = basis
             record.absences.pop(ballot.person, None)
             record.asked.add(ballot.person)
         case TwinAbsent(absence=absence, basis=basis):
-            record.absences[absence.person], record.bases[absence.person] = absence, basis
+            record.absences[absence.person] = absence
+            record.bases[absence.person] = basis
             record.ballots.pop(absence.person, None)
             record.asked.add(absence.person)
         case PoolBuilt(pool=pool):
@@ -478,9 +484,11 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
     match history.status, stored.event:
         case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=IssuesReviewed()):
-            history.status, history.open_since = "open", stored.occurred_at
+            history.status = "open"
+            history.open_since = stored.occurred_at
         case "closed", Submitted(submission=Reopened()):
-            history.status, history.open_since = "open", stored.occurred_at
+            history.status = "open"
+            history.open_since = stored.occurred_at
         case "open", ResultReached(closed_by=str()):
             history.status = "closed"
         case _, Submitted(submission=RoomCancelled()):

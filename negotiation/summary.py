@@ -85,7 +85,8 @@ def _list_voters(history: RoomHistory) -> tuple[str, ...]:
 
 def _locate_unsent(history: RoomHistory) -> dict[str, int]:
     assert history.last is not None
-    debate, now = history.debate, history.last.occurred_at
+    debate = history.debate
+    now = history.last.occurred_at
     versions = {each.content.person: each.version for each in debate.unsent}
     return {
         person: versions[person]

@@ -94,7 +94,8 @@ def count_room(
     unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
     contest = teller.bar_unrated(free, unrated)
     result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
-    pool, counted = contest.whole.pool, {each.person: each for each in contest.counted}
+    pool = contest.whole.pool
+    counted = {each.person: each for each in contest.counted}
     if teller.config.wait_for_people:
         record = replace(history.current, pool=pool, counted=counted)
         turnout = count_turnout(history, record, result, members, teller.votes)
@@ -150,16 +151,20 @@ class _Teller:
     """Gathers the ballots of the current round, and takes them through the steps of a count."""
 
     def __init__(self, history: RoomHistory, now: datetime, draft: Option | None) -> None:
-        self._history, self._record, self._now = history, history.current, now
+        self._history = history
+        self._record = history.current
+        self._now = now
         self._submissions = history.get_submissions(self._record)
         self.config = history.get_config(self._record)
         merged = history.merge_candidates(self._record, draft)
         listed = remove_mediated(merged)
-        self.proposal, self._listed = apply_context(merged), apply_context(listed)
+        self.proposal = apply_context(merged)
+        self._listed = apply_context(listed)
         self._excluded = list_violations(listed) if listed.project_context.rules else []
         self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
         self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
-        self._mediated, self.breach = None, ""
+        self._mediated = None
+        self.breach = ""
         if draft or merged.mediated:
             self._mediated, self.breach = admit_mediated(Opinions(self.proposal, self._ballots, now))
 
@@ -180,7 +185,8 @@ class _Teller:
             cast = self._record.ballots.get(person) or recall_ballot(person, self._submissions, self.proposal)
             if cast is None and not own.is_given:
                 continue
-            cast, is_removed = cast or Ballot(person=person), person in self.config.removed
+            cast = cast or Ballot(person=person)
+            is_removed = person in self.config.removed
             if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
                 cast = _forget_event(cast, self.proposal)
             ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
@@ -190,7 +196,8 @@ class _Teller:
     def hold_contest(self, known: Sequence[Pool], unrated: Collection[Target] = ()) -> _Contest:
         """Apply the voting rule to the listed options, and put the mediator's proposal against their leader."""
         listed = self._count_listed(known, unrated)
-        whole, ending = self._add_mediated(listed), find_winner(listed)
+        whole = self._add_mediated(listed)
+        ending = find_winner(listed)
         offer = self._history.find_accepted(self._record) if ending.outcome == "all_vetoed" else None
         if accepted := offer and confirm_acceptance(listed, offer):
             listed = excuse_absences(listed, accepted)
@@ -252,7 +259,8 @@ class _Teller:
         """
         leading = _list_targets(None if self.config.is_secret else leader)
         skipped = self._submissions.skipped_by
-        issues, awaited = {issue.name: issue for issue in self.proposal.issues}, []
+        issues = {issue.name: issue for issue in self.proposal.issues}
+        awaited = []
         for (name, id), people in unrated.items():
             for person in (each for each in people if each not in skipped):
                 is_late = name != MEDIATED and issues[name].takes_ideas and self.votes[person].has_missed((name, id))
@@ -263,7 +271,10 @@ class _Teller:
 
     def build_result(self, contest: _Contest, awaited: Sequence[UsefulRating]) -> Result:
         """Add who attends, what is still in doubt, and what people are asked."""
-        inputs, whole, ending, winner = contest.deciding, contest.whole, contest.ending, contest.ending.winner
+        inputs = contest.deciding
+        whole = contest.whole
+        ending = contest.ending
+        winner = contest.ending.winner
         members = _list_members(inputs, winner) if winner else ()
         not_attending = list_not_attending(inputs, winner, contest.accepted) if winner else ()
         context = _cite_context(inputs, winner)
@@ -277,7 +288,8 @@ class _Teller:
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
 
-        llm_failure, silent = self._history.find_llm_failure(), list_silent(whole)
+        llm_failure = self._history.find_llm_failure()
+        silent = list_silent(whole)
         is_unheard = any(each.gaps and each.scored_by == "twin" for each in self._ballots.values())
         is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
@@ -304,7 +316,9 @@ class _Teller:
 
     def _list_decisive_guesses(self, contest: _Contest) -> list[UsefulRating]:
         """Whoever has scored whole options is not asked about their parts."""
-        ending, challenge, guesses = contest.ending, contest.challenge, list[UsefulRating]()
+        ending = contest.ending
+        challenge = contest.challenge
+        guesses = list[UsefulRating]()
         if challenge:
             guesses += (
                 UsefulRating(each, (MEDIATED, challenge.option.id)) for each in challenge.list_decisive_guesses()
@@ -416,7 +430,8 @@ def _list_vetoes(inputs: TallyInput) -> Iterator[VetoRecord]:
     for ballot in inputs.counted:
         for rating in ballot.ratings:
             if rating.veto:
-                person, id = ballot.person, rating.option
+                person = ballot.person
+                id = rating.option
                 parts = _list_vetoed_parts(inputs, person, options[id])
                 yield VetoRecord(person=person, option=id, veto=rating.veto, label=inputs.labels[id], parts=parts)
     offered = {part for option in inputs.options for part in option.parts}
@@ -444,7 +459,8 @@ def _is_against(rating: Rating) -> bool:
 
 def _is_disputed(contest: _Contest) -> bool:
     """The conditions of a proposal may have answered what people hold against its parts."""
-    inputs, leader = contest.deciding, contest.ending.winner
+    inputs = contest.deciding
+    leader = contest.ending.winner
     if leader is None:
         return False
     ratings = list(inputs.collect_ratings(leader).values())

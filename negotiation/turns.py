@@ -45,7 +45,8 @@ def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
 
 def draw_heard(history: RoomHistory) -> list[str]:
     """Return the participants whose positions and notes are read. The room's seed fixes the draw."""
-    config, debate = history.get_config(history.current), history.debate
+    config = history.get_config(history.current)
+    debate = history.debate
     posted = {each.person for each in debate.list_messages() if each.kind == "position"}
     people = [x for x in config.proposal.participants if x in posted or debate.find_unsent(x) or debate.get_note(x)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
@@ -54,6 +55,7 @@ def draw_heard(history: RoomHistory) -> list[str]:
 
 def list_heard(history: RoomHistory) -> list[Message]:
     """Return the messages that an LLM reads, oldest first."""
-    drawn, messages = draw_heard(history), history.debate.list_messages()
+    drawn = draw_heard(history)
+    messages = history.debate.list_messages()
     latest = [each.id for each in messages if each.kind != "position"][-_MAX_COMMENTS:]
     return [each for each in messages if each.id in latest or (each.kind == "position" and each.person in drawn)]

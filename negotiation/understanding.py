@@ -89,7 +89,8 @@ def describe_ignored_dates(config: RoomConfig) -> list[str]:
     """Return a sentence for each issue in which the offline parser took a past date for part of a name."""
     if not config.is_read_offline:
         return []
-    proposal, sentences = config.proposal, []
+    proposal = config.proposal
+    sentences = []
     today = proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)).date()
     for issue in proposal.issues:
         for subject in issue.list_subjects():

@@ -112,7 +112,8 @@ def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: Proposal) 
         return ballot
     earlier = _recall_ratings(ballot.person, submissions)
     for target in earlier.keys() & doubtful:
-        veto, unknown = earlier[target].veto, ratings[target].unknown_limits
+        veto = earlier[target].veto
+        unknown = ratings[target].unknown_limits
         if veto and veto.evidence_id in unknown:
             ratings[target] = ratings[target].replace(veto=veto, score=0, evidence=(veto.evidence_id,))
     return _set_ratings(ballot, ratings, proposal)

@@ -74,8 +74,10 @@ class Visibility:
     """
 
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
-        self.history, self.reader = history, reader
-        self._debate, self._config = history.debate, history.get_config()
+        self.history = history
+        self.reader = reader
+        self._debate = history.debate
+        self._config = history.get_config()
         self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
         self.round = history.published or RoundRecord(history.current.number, history.version)
         self.shows_prose = reader.insider and self._is_admitted
@@ -122,7 +124,8 @@ class Visibility:
     def restrict_config(self, config: RoomConfig) -> RoomConfig:
         """Return a configuration without what its context says of hidden options, or without any for a guest."""
         context = config.proposal.project_context
-        rules, precedents = map(self._restrict_rule, context.rules), map(self._restrict_rule, context.precedents)
+        rules = map(self._restrict_rule, context.rules)
+        precedents = map(self._restrict_rule, context.precedents)
         context = context.replace(rules=tuple(rules), precedents=tuple(precedents), judged=None)
         config = config.replace(proposal=config.proposal.with_context(context))
         return hide_context(config) if self.reader.is_guest else config
@@ -133,7 +136,8 @@ class Visibility:
 
     def list_issues(self) -> list[Issue]:
         """Return what the round voted on or, while its count is secret, what is on everybody's ballot."""
-        history, asked = self.history, self.history.get_config(self.round).proposal
+        history = self.history
+        asked = self.history.get_config(self.round).proposal
         if history.is_withheld(self.round):
             return list_ballot_issues(asked, history.build_proposal(history.current).issues)
         issues = {issue.name: issue for issue in asked.issues}
@@ -185,7 +189,8 @@ class Visibility:
     @cached_property
     def _hidden_labels(self) -> set[str]:
         """Those of the candidates that only hidden messages, hidden texts or unchecked drafts have put forward."""
-        proposed, kept = list[Candidate](), list[Candidate]()
+        proposed = list[Candidate]()
+        kept = list[Candidate]()
         for each in self._debate.messages:
             for candidates in each.content.proposed.values():
                 (kept if self._stands(each) else proposed).extend(candidates)
@@ -215,7 +220,8 @@ class Visibility:
 
     def find_own_ballot(self) -> PublicBallot | None:
         """Return the reader's ballot as the round counted it."""
-        ballot, shown = self.round.counted.get(self.reader.person or ""), {each.id for each in self.options}
+        ballot = self.round.counted.get(self.reader.person or "")
+        shown = {each.id for each in self.options}
         if ballot is None or not shown:
             return None
         return PublicBallot.pick(ballot.replace(ratings=[each for each in ballot.ratings if each.option in shown]))
@@ -225,7 +231,8 @@ class Visibility:
         proposal = self.history.get_config(self.round).proposal
         if proposal.tasks:
             return []
-        voters, totals = self.round.counted.keys() & set(proposal.participants), []
+        voters = self.round.counted.keys() & set(proposal.participants)
+        totals = []
         step = self._find_step(voters)
         for option in self.options:
             ratings = {person: each.find_rating(option.id) for person, each in self.round.counted.items()}
@@ -258,7 +265,8 @@ class Visibility:
             return None
         absences = [each for each in result.tally.absences if self._may_name(each.person)]
         tally = PublicTally.pick(result.tally.replace(absences=absences))
-        winner, asked = self.publish_option(result.winner), self.history.get_config(record).proposal
+        winner = self.publish_option(result.winner)
+        asked = self.history.get_config(record).proposal
         if result.winner and winner is None:
             return PublicResult(round=record.number, outcome="incomplete", winner=None, tally=tally)
         hidden = {each.id for each in record.options if self.publish_option(each) is None}
@@ -308,7 +316,8 @@ class Visibility:
         vetoes = result.tally.vetoes
         if not vetoes:
             return ()
-        proposal, labels = self.history.build_proposal(record), set[str]()
+        proposal = self.history.build_proposal(record)
+        labels = set[str]()
         parts = {(part.issue, part.candidate) for veto in vetoes for part in veto.parts}
         for issue in proposal.shared_issues:
             labels.update(x.label for x in issue.candidates if (issue.name, x.id) in parts and self._shows_candidate(x))
@@ -320,7 +329,8 @@ class Visibility:
 
     def _publish_attendance(self, attendance: Attendance, record: RoundRecord) -> PublicAttendance:
         votes = self.votes if record is self.round else HandVotes(self, record)
-        option, absent = self.history.get_option(attendance.option, record), attendance.cannot_come
+        option = self.history.get_option(attendance.option, record)
+        absent = attendance.cannot_come
         named = tuple(person for person in absent if votes.has_refused_time(person, option))
         return PublicAttendance(
             option=option.id, label=attendance.label, cannot_come=named, misses_others=named != absent
@@ -331,7 +341,8 @@ class HandVotes:
     """The scores (0 to 5) that the `voters` of one round gave by hand. Answers to private questions are left out."""
 
     def __init__(self, visibility: Visibility, record: RoundRecord) -> None:
-        self._visibility, self._asked = visibility, visibility.history.get_config(record).proposal
+        self._visibility = visibility
+        self._asked = visibility.history.get_config(record).proposal
         submissions = visibility.history.get_submissions(record)
         self.voters = tuple(filter(submissions.list_votes, self._asked.participants)) if visibility.shows_votes else ()
         self._inputs = {person: OwnVote(person, submissions) for person in self.voters}
@@ -350,7 +361,8 @@ class HandVotes:
 
     def find_mean(self, option: Option) -> float | None:
         """Return an option's mean score if every participant scored it by hand."""
-        parts, scores = self._asked.list_parts(option), self.collect_whole_scores(option)
+        parts = self._asked.list_parts(option)
+        scores = self.collect_whole_scores(option)
         if len(parts) == 1 and not option.wording:
             scores = self.collect_scores(*parts[0])
         return round(fmean(scores.values()), 3) if scores and len(scores) == len(self._asked.participants) else None
@@ -376,7 +388,8 @@ class HandVotes:
         for person, own in self._inputs.items():
             on_ballot = issue.list_ballot_rows(person, self._asked.participants)
             for candidate in (each for each in issue.candidates if not each.is_mediated):
-                shown, score = on_ballot.get(candidate.id), _find_score(own.cast, issue, candidate)
+                shown = on_ballot.get(candidate.id)
+                score = _find_score(own.cast, issue, candidate)
                 cell = {} if score is None else {person: score}
                 if shown:
                     rows[shown.id, shown.label] |= cell
@@ -420,7 +433,8 @@ def _label_whole(option: Option, proposal: Proposal) -> str:
 
 def _list_task_shares(proposal: Proposal, winner: Option) -> Iterator[TaskShare]:
     """Yield a row for everybody who could have got a task."""
-    hours, parts = sum_hours(proposal, winner.choices), winner.parts
+    hours = sum_hours(proposal, winner.choices)
+    parts = winner.parts
     names = {each.id: each.label for task in proposal.tasks for each in task.candidates}
     for person, name in names.items():
         own = [task for task in proposal.tasks if (task.name, person) in parts]
@@ -429,10 +443,12 @@ def _list_task_shares(proposal: Proposal, winner: Option) -> Iterator[TaskShare]
 
 
 def _build_timeline(proposal: Proposal, winner: Option) -> tuple[DatedTask, ...]:
-    tasks, rows = {task.name: task for task in proposal.tasks}, list[DatedTask]()
+    tasks = {task.name: task for task in proposal.tasks}
+    rows = list[DatedTask]()
     for choice in winner.choices:
         if choice.dates and choice.issue in tasks:
-            task, owner = tasks[choice.issue], choice.candidates[0]
+            task = tasks[choice.issue]
+            owner = choice.candidates[0]
             row = DatedTask(
                 task=task.name,
                 person=owner.id,

@@ -51,7 +51,8 @@ def parse_command(text: str) -> Command | None:
     for action, pattern in _COMMANDS:
         if (match := pattern.search(masked)) is None or ": " in masked[: match.start()]:
             continue
-        quote, topic = text[match.start() : match.end()], match.groupdict().get("topic") or ""
+        quote = text[match.start() : match.end()]
+        topic = match.groupdict().get("topic") or ""
         if topic and not match["explicit"] and quote != text:
             continue  # "Forget the pub, I can't come."
         if action == "keep_private" and not topic and text[match.end() :].strip():

@@ -234,9 +234,12 @@ _SENTENCES: dict[ContextStatus, str] = {
 
 def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
     """Return sentences that cite the checks, the most important first."""
-    checks, sentences, cited = list(checks), list[str](), set[str]()
+    checks = list(checks)
+    sentences = list[str]()
+    cited = set[str]()
     for status, sentence in _SENTENCES.items():
-        quotes, labels = defaultdict[str, dict[str, None]](dict), defaultdict[str, list[str]](list)
+        quotes = defaultdict[str, dict[str, None]](dict)
+        labels = defaultdict[str, list[str]](list)
         for check in (each for each in checks if each.status == status):
             quote = f"“{check.quote}”" + (f" ({check.source_file})" if check.source_file else "")
             if "{labels}" in sentence:

@@ -161,11 +161,14 @@ class LinkedDecision(Value):
         decision = self.entry.decision
         if not (self.earlier or self.later):
             return decision
-        end, successor, gaps = decision.invalid_at or END_OF_TIME, None, []
+        end = decision.invalid_at or END_OF_TIME
+        successor = None
+        gaps = []
         for later in reversed([each.entry.decision for each in self.later if each.item is None]):
             later_end = later.invalid_at or END_OF_TIME
             if later.valid_at <= end <= later_end:
-                end, successor = later.valid_at, later.id
+                end = later.valid_at
+                successor = later.id
             elif later.valid_at < later_end < end:
                 gaps.append((later.valid_at, later_end))
         decision = decision.replace(
@@ -178,7 +181,8 @@ class LinkedDecision(Value):
 
     def list_periods(self) -> list[tuple[datetime, datetime | None]]:
         """Return from when until when it held, in order. The last end is None if it stands."""
-        decision, periods = self.resolve(), []
+        decision = self.resolve()
+        periods = []
         start = decision.valid_at
         for gap_start, gap_end in decision.gaps:
             if start < gap_start:
@@ -188,7 +192,8 @@ class LinkedDecision(Value):
 
     def describe_sequel(self, related: Sequence[LogEntry], *, with_quotes: bool) -> str:
         """Say what later decisions have done to it, if anything, given the standing ones that may contradict it."""
-        decision, standing = self.resolve(), [each for each in self.later if each.stands]
+        decision = self.resolve()
+        standing = [each for each in self.later if each.stands]
         if decision.superseded_by:
             text = "This no longer holds. A later decision has replaced it"
             later = [each.entry for each in standing if each.entry.decision.id == decision.superseded_by]

@@ -24,12 +24,14 @@ def batch_by_size[Item](
     items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
 ) -> Iterator[list[Item]]:
     """Group consecutive items whose sizes add up to at most `max_size`. A larger item gets a batch of its own."""
-    batch, total = list[Item](), 0
+    batch = list[Item]()
+    total = 0
     for item in items:
         size = measure(item)
         if batch and (total + size > max_size or len(batch) == max_items):
             yield batch
-            batch, total = [], 0
+            batch = []
+            total = 0
         batch.append(item)
         total += size
     if batch:

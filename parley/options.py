@@ -229,7 +229,8 @@ def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: i
         candidate: What the price is for. Its duration is used to convert prices per unit of time.
         people: The size of the group, at least 1.
     """
-    wants_total, is_total = unit in ("person", "group"), price.per in ("person", "group", None)
+    wants_total = unit in ("person", "group")
+    is_total = price.per in ("person", "group", None)
     if price.per == unit or not price.amount or (price.per is None and wants_total):
         return price.amount, price.amount
     amount = price.amount * (people if unit == "group" else 1) / (people if price.per == "group" else 1)

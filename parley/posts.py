@@ -63,8 +63,10 @@ def build_message_events(
 
 def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
     """Build the events that take a message back from its project, and from its author's twin."""
-    id, person = str(message.id), message.event.by
-    key, event = make_withdrawal_key(id), MessageWithdrawn(message=id, by=person)
+    id = str(message.id)
+    person = message.event.by
+    key = make_withdrawal_key(id)
+    event = MessageWithdrawn(message=id, by=person)
     withdrawn = NewEvent(stream=message.stream, key=key, occurred_at=at, event=event)
     if person is None:
         return [withdrawn]

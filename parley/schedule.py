@@ -150,7 +150,8 @@ def span_hours(day: date, start: time | None, end: time | None, zone: ZoneInfo) 
 
     None is midnight, and an `end` that is not after `start` is on the next day.
     """
-    start, end = start or time(), end or time()
+    start = start or time()
+    end = end or time()
     begins = datetime.combine(day, start, zone)
     ends = datetime.combine(day if end > start else day + _DAY, end, zone)
     if ends.timestamp() <= begins.timestamp():  # the start is in the hour that daylight saving time skips
@@ -212,7 +213,8 @@ def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneI
     """
     if recurrence.first_day is None:
         return []
-    zone, parts = recurrence.get_zone(zone), _split_rule(recurrence.rrule)
+    zone = recurrence.get_zone(zone)
+    parts = _split_rule(recurrence.rrule)
     first = max(recurrence.first_day, after.astimezone(zone).date() - _DAY if after else date.min)
     has_end = recurrence.last_day or "COUNT" in parts or "UNTIL" in parts
     last = min(first + (MAX_WINDOW if has_end else SERIES_HORIZON), recurrence.last_day or date.max)
@@ -225,7 +227,8 @@ def write_rule(recurrence: Recurrence, zone: ZoneInfo) -> str:
     """Write the RRULE of a calendar event, with `last_day` in it. UNTIL is in UTC unless the event takes whole days."""
     parts = _split_rule(recurrence.rrule)
     if (recurrence.last_day or "UNTIL" in parts) and (occurrences := list_occurrences(recurrence, None, zone)):
-        last, has_hours = occurrences[-1].start, recurrence.start_time or recurrence.end_time
+        last = occurrences[-1].start
+        has_hours = recurrence.start_time or recurrence.end_time
         parts.pop("COUNT", None)
         parts["UNTIL"] = f"{last.astimezone(UTC):%Y%m%dT%H%M%SZ}" if has_hours else f"{last:%Y%m%d}"
     return _join_rule(parts)

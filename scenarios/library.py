@@ -138,7 +138,9 @@ class Twin:
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
         with _explain_bad_input():
             person = Person(uid=_derive_uid(name), name=name, aliases=aliases, timezone=timezone)
-        self.name, self.settings, self._notes = person.name, load_settings(), 0
+        self.name = person.name
+        self.settings = load_settings()
+        self._notes = 0
         embedder, model = _connect(self.settings)
         self.core = _run(VolatileTwin(Author(**dict(person)), embedder, self.settings.clock, model).activate())
         self.learn(*sources)
@@ -190,7 +192,8 @@ class Twin:
 
     @override
     def __repr__(self) -> str:
-        profile, lines = self.profile, [f"{self.name}'s twin"]
+        profile = self.profile
+        lines = [f"{self.name}'s twin"]
         for audience, heading in _AUDIENCES.items():
             if entries := [each for each in profile.current if each.audience == audience]:
                 lines += [f"  {heading}:", *(f"    {x.wording or x.describe(profile.timezone)}" for x in entries)]
@@ -227,7 +230,8 @@ class Twin:
             return parse_upload(self.core.person, name, data, self.core.clock.now())
 
     async def _import(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
-        cautions, twin = await self.core.import_files(files), self.core.twin
+        cautions = await self.core.import_files(files)
+        twin = self.core.twin
         await twin.editor.release_entries([each.id for each in (await twin.memory.profile()).current])
         await twin.editor.refresh_values()
         await twin.memory.observe([])
@@ -267,7 +271,8 @@ def decide(
     if len({each.core.person.uid for each in twins}) < len(twins):
         raise ValueError("Give each twin once, and each a name of its own.")
     load_rule(rule)
-    people, settings = [each.core for each in twins], twins[0].settings
+    people = [each.core for each in twins]
+    settings = twins[0].settings
     with _explain_bad_input():
         issues = [IssueRequest(name="choice", options=[OptionRequest(label=x) for x in options])] if options else []
         uids = [each.person.uid for each in people]
@@ -280,7 +285,9 @@ def decide(
 async def _hold_room(
     request: RoomRequest, people: Sequence[VolatileTwin], context: str, settings: Settings
 ) -> RoomHistory:
-    clock, model, leases = settings.clock, people[0].model, VolatileLeases()
+    clock = settings.clock
+    model = people[0].model
+    leases = VolatileLeases()
     environment = RoomEnvironment(
         room=new_transaction(),
         names={each.person.uid: each.person.name for each in people},
@@ -306,7 +313,9 @@ async def _hold_room(
 
 
 def _summarise(history: RoomHistory) -> Decision:
-    reader, proposal, result = Reader(insider=True), history.get_config().proposal, history.current.result
+    reader = Reader(insider=True)
+    proposal = history.get_config().proposal
+    result = history.current.result
     labels = {each.id: format_option(each, proposal.issues) for each in history.current.options}
     ratings: dict[str, dict[str, float | None]] = {}
     for person, ballot in history.current.counted.items():

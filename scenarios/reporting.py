@@ -38,7 +38,8 @@ class Progress:
 
     def begin(self, total: int) -> None:
         """Start a new task of `total` steps."""
-        self._total, self._done = max(1, total), 0
+        self._total = max(1, total)
+        self._done = 0
         self._bar.add_task("", total=total)
 
     def step(self, description: str) -> None:

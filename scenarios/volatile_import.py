@@ -32,7 +32,8 @@ def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> Parse
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:
     """Return a person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError."""
-    events, author = list[NewEvent](), Author(uid=person, name=person.title())
+    events = list[NewEvent]()
+    author = Author(uid=person, name=person.title())
     for name, data in files.items():
         events += build_file_events(*parse_upload(author, name, data, now), load_tokenizer().offsets)
     return events
@@ -50,8 +51,10 @@ def build_file_events(
     def extract(sources: Sequence[SourceText]) -> Sequence[ExtractedStatement]:
         return () if deferred else extractor.extract_sync(sources, upload.person).statements
 
-    extractor, items = OfflineExtractor(), DocumentItems(document, upload, wordpieces)
-    events, sources = build_document_events(document, upload, wordpieces), collect_sources(document, upload)
+    extractor = OfflineExtractor()
+    items = DocumentItems(document, upload, wordpieces)
+    events = build_document_events(document, upload, wordpieces)
+    sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):
             events[index] = new.replace(event=new.event.replace(deferred=True))

@@ -102,9 +102,13 @@ class VolatileTwin:
         graph: FactGraph | None = None,
         memory_store: MemoryStore | None = None,
     ) -> None:
-        leases, discard = VolatileLeases(), cast(Any, Discard())
-        self.person, self.clock, self.model = person, clock, model
-        self.journal, self._extractor = VolatileJournal(clock, leases), build_extractor(model)
+        leases = VolatileLeases()
+        discard = cast(Any, Discard())
+        self.person = person
+        self.clock = clock
+        self.model = model
+        self.journal = VolatileJournal(clock, leases)
+        self._extractor = build_extractor(model)
         self._spoke_at: datetime | None = None
         dependencies = TwinDependencies(
             journal=self.journal,
@@ -146,7 +150,8 @@ class VolatileTwin:
         Raises:
             LlmError: Nothing was imported.
         """
-        now, earlier = self.clock.now(), await self.journal.read_all(twin_address(self.person.uid))
+        now = self.clock.now()
+        earlier = await self.journal.read_all(twin_address(self.person.uid))
         new_events = {
             x.key: x for file in files for x in build_file_events(*file, load_tokenizer().offsets, deferred=True)
         }

@@ -27,14 +27,18 @@ from serving.composition import Adapters
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 from serving.services import Services
 
-_MAX_ROOMS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 24, 50
+_MAX_ROOMS = 20
+_MAX_PARTICIPANTS = 24
+_MAX_NOTIFICATIONS = 50
 
 
 class ChatWorkspace:
     """Implements `Workspace`."""
 
     def __init__(self, adapters: Adapters) -> None:
-        self._postgres, self._journal, self._decisions = adapters.postgres, adapters.journal, adapters.decisions
+        self._postgres = adapters.postgres
+        self._journal = adapters.journal
+        self._decisions = adapters.decisions
         self._services = Services(adapters, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
@@ -48,8 +52,10 @@ class ChatWorkspace:
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
         view = await self._load_room(person, room)
-        state, history = view.build_state(), view.history
-        listed, count = await load_listed_room(self._journal, state.room_id), history.published
+        state = view.build_state()
+        history = view.history
+        listed = await load_listed_room(self._journal, state.room_id)
+        count = history.published
         outcome = state.record.headline
         if count and count.result:
             outcome = f"{state_result(history, count.result, is_open=state.status == 'open')} {state.record.count}"
@@ -70,7 +76,8 @@ class ChatWorkspace:
         """List the person's questions, and then one notification about each other room or invitation."""
         questions = await list_questions(self._services, self._act_as(person), person)
         inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
-        results, seen = await self._cite_questions(questions), {each.room for each in questions}
+        results = await self._cite_questions(questions)
+        seen = {each.room for each in questions}
         for each in sorted(inbox.notifications, key=_needs_reply, reverse=True):
             if (each.room_id or each.project) not in seen and (_needs_reply(each) or not each.read):
                 seen.add(each.room_id or each.project)
@@ -195,14 +202,16 @@ def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person:
     if not history.completed_rounds:
         return options
     record = history.last_count
-    proposal, submissions = history.build_proposal(record), history.get_submissions(record)
+    proposal = history.build_proposal(record)
+    submissions = history.get_submissions(record)
     ballot = record.ballots.get(person)
     has_scores = any(each.scores for each in submissions.list_votes(person))
     if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
         return options
     ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
     labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
-    ratings, lost = ballot.index_ratings(), history.find_lost_candidates(record)
+    ratings = ballot.index_ratings()
+    lost = history.find_lost_candidates(record)
     parts = {label: ratings[key] for key, label in labels.items() if key in ratings and key[1] not in lost}
     explained = {each.veto.evidence_id for each in parts.values() if each.veto}
     return parts | {label: x for label, x in options.items() if x.veto and x.veto.evidence_id not in explained}

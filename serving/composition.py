@@ -120,7 +120,8 @@ def move_originals(settings: Settings) -> None:
         SyncError: The bucket is unavailable.
     """
     if settings.s3.bucket:
-        folder, bucket = FolderStore(settings.folder / "originals"), S3Store(settings.s3)
+        folder = FolderStore(settings.folder / "originals")
+        bucket = S3Store(settings.s3)
         for key, data in iter_originals(folder):
             bucket.put(key, data)
             folder.delete(key)
@@ -179,7 +180,8 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, Grap
 
     configure(settings)
     traffic = RedisTrafficStore(RedisStreams(redis_source(settings)))  # It connects only if it is used.
-    embedder, stores = CachingEmbedder(make_embedder(settings, traffic, threads=settings.ray.cpus)), settings.stores
+    embedder = CachingEmbedder(make_embedder(settings, traffic, threads=settings.ray.cpus))
+    stores = settings.stores
     memory_store = _build_memory_store(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))

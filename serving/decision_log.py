@@ -100,11 +100,13 @@ class ProjectLog(DecisionRows):
         """
         if not query.strip():
             return {}
-        facts, found = list[Fact](), dict[LinkedDecision, list[int]]()
+        facts = list[Fact]()
+        found = dict[LinkedDecision, list[int]]()
         for held_at, count in ((None, limit), (at, limit), (at, limit * _FACTS_PER_RESULT)):
             more = await self._search_facts(query, held_at, count)
             facts += more
-            ids, holds = [each.evidence_id for each in facts], [_holds_at(each, at) for each in facts]
+            ids = [each.evidence_id for each in facts]
+            holds = [_holds_at(each, at) for each in facts]
             found = await self.follow_matches(ids, holds, at, limit)
             if len(found) == limit or len(more) < count:
                 break
@@ -123,7 +125,8 @@ class ProjectLog(DecisionRows):
 
     async def _search_facts(self, query: str, at: datetime | None, limit: int) -> list[Fact]:
         """Search the facts that held at a time, or all. With unprojected decisions, only similarity ranks them all."""
-        group, days = project_group(self.project), 0 if at else (END_OF_TIME - EPOCH).days
+        group = project_group(self.project)
+        days = 0 if at else (END_OF_TIME - EPOCH).days
         facts = await self.graph.search(
             group, query, anchor=None, at=at or END_OF_TIME, grace_days=days, limit=limit, relations=_SEARCHED
         )
@@ -150,7 +153,8 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
     """
     if notes := select(events, NoteAdded):
         return _list_context_entries(*notes)
-    history, entries = RoomHistory(events), list[LogEntry]()
+    history = RoomHistory(events)
+    entries = list[LogEntry]()
     for record in history.closings:
         closing = record.result_event
         assert closing is not None
@@ -190,10 +194,13 @@ def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
 
 
 def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
-    closing, config = record.result_event, history.get_config(record)
+    closing = record.result_event
+    config = history.get_config(record)
     assert closing is not None
-    result, proposal = closing.event.result, config.proposal
-    effects, replaces = list_effects(proposal.project_context, result), list[Supersession]()
+    result = closing.event.result
+    proposal = config.proposal
+    effects = list_effects(proposal.project_context, result)
+    replaces = list[Supersession]()
     for precedent, effect in effects.items():
         if effect == "replaced":
             for id in (precedent.decision, *precedent.predecessors):
@@ -229,7 +236,8 @@ def _list_items(proposal: Proposal, result: Result) -> tuple[str, ...]:
     """Return the parts of a result, each of which can be overturned alone."""
     if result.winner is None:
         return ()
-    choices, items = {choice.issue: choice for choice in result.winner.choices}, list[str]()
+    choices = {choice.issue: choice for choice in result.winner.choices}
+    items = list[str]()
     for issue in _name_owners(proposal):
         if issue.name in choices:
             items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))

@@ -89,7 +89,8 @@ async def require_response(settings: Settings) -> None:
         cause: BaseException = error
         while isinstance(cause, LlmError) and cause.__cause__:
             cause = cause.__cause__
-        detail, key = str(cause), settings.llm.account.api_key
+        detail = str(cause)
+        key = settings.llm.account.api_key
         if key:
             detail = detail.replace(key.get_secret_value(), "[key]")
         advice = "Check the model's name, the API key and any address, which usually ends in /v1."

@@ -102,7 +102,8 @@ class ActiveLlm:
         """Return how much is left of the server's daily budget."""
         if not self.name:
             return "ok"
-        tokens, limit = (await self._ledger.get_server_cost()).tokens, self.settings.model.server_tokens_per_day
+        tokens = (await self._ledger.get_server_cost()).tokens
+        limit = self.settings.model.server_tokens_per_day
         if tokens >= limit:
             return "spent"
         return "low" if tokens >= limit * BUDGET_SHARES[Priority.BACKGROUND] else "ok"
@@ -122,7 +123,8 @@ class ActiveLlm:
         self._checked_at = started
         if encrypted != self._encrypted:
             self.settings = self._decrypt(encrypted) if encrypted else self._environment
-            self._encrypted, self._model = encrypted, None
+            self._encrypted = encrypted
+            self._model = None
 
     async def save(self, connection: LlmConnection | None) -> None:
         """Replace the stored connection, or delete it with None."""

@@ -68,7 +68,8 @@ async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[Decision
         found = [await log.search_standing(text, 2 * _MATCHES_PER_QUERY) for text in query.texts]
         matches = [islice(_cite_standing(each, query), _MATCHES_PER_QUERY) for each in found]
         ranked = interleave(matches)
-    selected, left = dict[str, list[DecisionSource]](), _MAX_CHARACTERS
+    selected = dict[str, list[DecisionSource]]()
+    left = _MAX_CHARACTERS
     for position, (id, sources) in enumerate({each[0].source: each for each in ranked}.items()):
         if position < len(query.texts) or _measure(sources) <= left:  # Each text gets at least its best match.
             selected[id] = sources
@@ -81,7 +82,8 @@ def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Ite
     """Yield the sources of each decision of another room that would stand without the asking room."""
     for linked in found:
         later = [each for each in linked.later if each.entry.decision.room_id != query.room]
-        decision, plan = linked.replace(later=later).resolve(), linked.entry.first_version
+        decision = linked.replace(later=later).resolve()
+        plan = linked.entry.first_version
         is_own = decision.room_id == query.room or (plan is not None and plan == query.first_version)
         if decision.room_id and not (is_own or decision.invalid_at) and (decision.binding or query.with_unsettled):
             yield _cite(decision, linked.entry, query)
@@ -118,8 +120,10 @@ class ProjectContextService:
     """Implements `ProjectRecords`. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, adapters: Adapters) -> None:
-        self._journal, self.store = adapters.journal, ContextStore(adapters.postgres)
-        self._registry, self._decisions = adapters.registry, adapters.decisions
+        self._journal = adapters.journal
+        self.store = ContextStore(adapters.postgres)
+        self._registry = adapters.registry
+        self._decisions = adapters.decisions
         # A person's response cache would keep the text of erased entries.
         self.reader = ContextReader(adapters.model)
 
@@ -156,7 +160,8 @@ class ProjectContextService:
         return await self._search_decisions(config.proposal.project, await self._build_query(config))
 
     async def _build_query(self, config: RoomConfig) -> DecisionQuery:
-        proposal, known = config.proposal, config.proposal.project_context
+        proposal = config.proposal
+        known = config.proposal.project_context
         members = (await self._registry.get_project(proposal.project)).members
         return DecisionQuery(
             texts=_list_search_texts(proposal),

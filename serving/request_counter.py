@@ -28,7 +28,8 @@ class RequestCounter:
     async def flush(self, store: MetricsStore) -> None:
         """Write the buffered counts, or keep them if Postgres is unavailable."""
         async with self._flushing:
-            counts, self._counts = list(self._counts.values()), {}
+            counts = list(self._counts.values())
+            self._counts = {}
             with suppress(SyncError):
                 if counts:
                     await store.add_request_counts(counts)

@@ -28,7 +28,8 @@ from parley.rooms.summary import Closing, Standing
 
 log = logging.getLogger(__name__)
 
-_CLOSINGS, _QUESTIONS = TypeAdapter(tuple[Closing, ...]), TypeAdapter(tuple[Question, ...])
+_CLOSINGS = TypeAdapter(tuple[Closing, ...])
+_QUESTIONS = TypeAdapter(tuple[Question, ...])
 
 
 class Heading(BaseModel, frozen=True):
@@ -59,11 +60,15 @@ class ListedRoom:
     @classmethod
     def from_events(cls, events: Sequence[StoredEvent]) -> "ListedRoom":
         """Summarise a room's whole stream."""
-        history, config = RoomHistory(events), events[0].narrow(RoomOpened).event.config
-        summary, result = summarise_room(history), history.last_count.result_event
-        asked, closings = Heading(**dict(config.proposal), title=config.title), _CLOSINGS.dump_json(summary.closings)
+        history = RoomHistory(events)
+        config = events[0].narrow(RoomOpened).event.config
+        summary = summarise_room(history)
+        result = history.last_count.result_event
+        asked = Heading(**dict(config.proposal), title=config.title)
+        closings = _CLOSINGS.dump_json(summary.closings)
         questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
-        cited, version = result or events[0], result.version if result else None
+        cited = result or events[0]
+        version = result.version if result else None
         return cls(cited.stream, asked, summary, closings, questions, version, str(cited.id), cited.occurred_at)
 
     @cached_property
@@ -84,7 +89,9 @@ class ListedRoom:
         self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
     ) -> RoomConflict | None:
         """Like `find_conflict`. It is replayed only for a vote by hand, or once the twin objects to a decision."""
-        summary, asked, causes = self.summary, None, ()
+        summary = self.summary
+        asked = None
+        causes = ()
         if person not in summary.participants:
             return None
         if summary.status == "closed" and (config := await read_config(journal, self.stream)):
@@ -106,7 +113,8 @@ async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) ->
     for stream, asked, summary, *columns in await journal.read_summaries(streams):
         if summary:
             with suppress(ValidationError):  # Reading its events logs which of them is invalid.
-                heading, standing = Heading.model_validate_json(asked), Standing.model_validate_json(summary)
+                heading = Heading.model_validate_json(asked)
+                standing = Standing.model_validate_json(summary)
                 rooms.append(ListedRoom(stream, heading, standing, *columns))
                 continue
         if events := await read_listed_room(journal, stream):

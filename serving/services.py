@@ -36,12 +36,17 @@ class Services:
 
     def __init__(self, adapters: Adapters, *, listens: bool = True) -> None:
         settings = adapters.settings
-        self.settings, self.adapters = settings, adapters
-        self.hosts, self.directory = Hosts(settings), build_directory(adapters)
-        self.feedback, self.receipts = FeedbackStore(adapters.postgres), ReceiptStore(adapters.postgres)
-        self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
+        self.settings = settings
+        self.adapters = adapters
+        self.hosts = Hosts(settings)
+        self.directory = build_directory(adapters)
+        self.feedback = FeedbackStore(adapters.postgres)
+        self.receipts = ReceiptStore(adapters.postgres)
+        self.sessions = SessionStore(adapters.postgres)
+        self.links = LinkStore(adapters.postgres, adapters.clock)
         self.accounts = AccountStore(adapters.postgres)
-        self.memberships, self.seats = MembershipStore(adapters.postgres), SeatStore(adapters.postgres)
+        self.memberships = MembershipStore(adapters.postgres)
+        self.seats = SeatStore(adapters.postgres)
         self.stores = adapters.stores
         probe = partial(self.stores.memory_store.list_memories, _PROBE_UID)
         self.probe_memories = (

@@ -48,9 +48,11 @@ class HostedTwinFactory:
     """Loads the twins of the host actor named `host`. Implements `TwinFactory`."""
 
     def __init__(self, host: str, adapters: Adapters) -> None:
-        self.host, self.adapters = host, adapters
+        self.host = host
+        self.adapters = adapters
         self.workspace: Workspace | None = None
-        self.shared, self._llm_settings = _build_twin_dependencies(adapters), adapters.llm.settings
+        self.shared = _build_twin_dependencies(adapters)
+        self._llm_settings = adapters.llm.settings
 
     async def refresh(self) -> bool:
         """Follow a change of the LLM, and return whether there was one."""
@@ -58,7 +60,8 @@ class HostedTwinFactory:
         await llm.refresh()
         if llm.settings is self._llm_settings:
             return False
-        self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
+        self.shared = _build_twin_dependencies(self.adapters)
+        self._llm_settings = llm.settings
         return True
 
     async def activate(self, person: str) -> HostedTwin:

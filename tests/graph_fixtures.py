@@ -29,7 +29,8 @@ class WordsEmbedder:
     """A fast, deterministic embedder that hashes words, so texts with shared words are similar."""
 
     def __init__(self, model: str = "words", dimension: int = 64) -> None:
-        self.model, self.dimension = model, dimension
+        self.model = model
+        self.dimension = dimension
         self.calls: list[list[str]] = []
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
@@ -55,7 +56,8 @@ def neo4j_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def neo4j_login(neo4j_folder: Path) -> Iterator[Neo4jLogin]:
-    home, library = neo4j_folder / "home", neo4j_folder / "lib"
+    home = neo4j_folder / "home"
+    library = neo4j_folder / "lib"
     try:
         yield local_neo4j.start(home, library)
     finally:
@@ -67,7 +69,8 @@ async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]
     """A fact graph whose GROUPS are empty."""
     from graph.graphiti_graph import GraphitiGraph
 
-    embedder, clock = WordsEmbedder(), FixedClock(NOW)
+    embedder = WordsEmbedder()
+    clock = FixedClock(NOW)
     if request.param == "neo4j":
         opened = GraphitiGraph(Neo4jBackend(*request.getfixturevalue("neo4j_login")), embedder, clock)
     else:

@@ -162,7 +162,8 @@ def repeat_slice(rng: random.Random, data: bytes) -> bytes:
 
 def splice(rng: random.Random, data: bytes) -> bytes:
     other = rng.choice(SAMPLES)[1]
-    at, there = rng.randrange(len(data) + 1), rng.randrange(len(other) + 1)
+    at = rng.randrange(len(data) + 1)
+    there = rng.randrange(len(other) + 1)
     return data[:at] + other[there:]
 
 

@@ -20,7 +20,8 @@ class MailServer:
     def __init__(self, **options: Any) -> None:
         self.messages: list[EmailMessage] = []
         self.refusals: list[str] = []
-        port, handler = find_free_port(), SimpleNamespace(handle_DATA=self._receive)
+        port = find_free_port()
+        handler = SimpleNamespace(handle_DATA=self._receive)
         self._controller = Controller(handler, "127.0.0.1", port, ready_timeout=60, server_hostname="mail", **options)
         self.settings = {
             "host": "127.0.0.1",

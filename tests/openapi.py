@@ -50,7 +50,8 @@ def list_operations(document: Document) -> Iterator[Operation]:
     for path, methods in document["paths"].items():
         for method, operation in methods.items():
             content = operation.get("requestBody", {}).get("content", {})
-            query, body = _build_query(operation.get("parameters", [])), _build_body(content, document)
+            query = _build_query(operation.get("parameters", []))
+            body = _build_body(content, document)
             if (method, path) == ("get", "/rooms"):  # It needs one of its two optional filters.
                 query["project"] = "described"
             yield Operation(method.upper(), path, query, body, operation["responses"], document)

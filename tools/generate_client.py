@@ -23,7 +23,9 @@ type Schema = dict[str, Any]
 
 _SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
-_JSON, _FORM, _EVENTS = "application/json", "multipart/form-data", "text/event-stream"
+_JSON = "application/json"
+_FORM = "multipart/form-data"
+_EVENTS = "text/event-stream"
 _REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|rooms\.(debate|outcomes))")  # `Person` needs tzdata
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
 """{title}"""
@@ -56,7 +58,8 @@ class ClientGenerator:
     """Renders the operations first, so that only the schemas they use become models."""
 
     def __init__(self, document: Schema) -> None:
-        self._paths, self._schemas = document["paths"], document["components"]["schemas"]
+        self._paths = document["paths"]
+        self._schemas = document["components"]["schemas"]
         self._named: list[str] = []
 
     def render_sources(self) -> dict[str, str]:
@@ -82,10 +85,12 @@ class ClientGenerator:
         """Render a route. One that streams optionally becomes two methods, such as `chat` and `chat_events`."""
         name = operation["summary"].lower().replace(" ", "_")  # FastAPI derives it from the function name.
         arguments = [*self._list_parameters(operation), *self._list_body_arguments(operation)]
-        head, doc = _render_route(verb, path, arguments), _render_docstring(operation, 8)
+        head = _render_route(verb, path, arguments)
+        doc = _render_docstring(operation, 8)
         signature = _render_signature([each for each in arguments if each.name != "stream"])
         responses = [each.get("content", {}) for status, each in operation["responses"].items() if status < "300"]
-        streams, result = any(_EVENTS in each for each in responses), self._render_return_type(responses)
+        streams = any(_EVENTS in each for each in responses)
+        result = self._render_return_type(responses)
         if streams and any(each.name == "stream" for each in arguments):
             yield f"@operation({head}, fixed={{'stream': False}})\ndef {name}({signature}) -> {result}:\n{doc}"
             yield f"@stream({head}, fixed={{'stream': True}})\ndef {name}_events({signature}) -> ServerEvent:\n{doc}"
@@ -113,7 +118,8 @@ class ClientGenerator:
             )
             return
         for name, field in fields.items():
-            annotation, required = self._render_type(field), name in resolved.get("required", ())
+            annotation = self._render_type(field)
+            required = name in resolved.get("required", ())
             if re.search(r"\bFile\b", annotation):
                 yield Argument(name, "files", annotation, required)
             else:
@@ -167,13 +173,15 @@ class ClientGenerator:
         return f"class {_derive_class_name(name)}(Model):\n{_render_docstring(schema, 4)}{''.join(fields)}"
 
     def _render_field(self, name: str, schema: Schema, required: bool) -> str:
-        annotation, default = self._render_type(schema), schema.get("default")
+        annotation = self._render_type(schema)
+        default = schema.get("default")
         if annotation.startswith(("list[", "dict[")) and "anyOf" not in schema:
             value = f"Field(default_factory={annotation.partition('[')[0]})"
         elif required or (default is not None and not annotation.startswith(("models.", "parley."))):
             value = repr(default)
         else:
-            annotation, value = annotation.removesuffix(" | None") + " | None", "None"
+            annotation = annotation.removesuffix(" | None") + " | None"
+            value = "None"
         return f"    {name}: {annotation}{'' if required else f' = {value}'}\n{_render_docstring(schema, 4)}"
 
 

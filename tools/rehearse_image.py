@@ -39,7 +39,8 @@ def rehearse(folder: Path) -> None:
     Raises:
         CalledProcessError: A step failed.
     """
-    python, workdir = folder / "python", folder / "parley"
+    python = folder / "python"
+    workdir = folder / "parley"
     workdir.mkdir(parents=True)
     venv.create(python, with_pip=True)
     for instruction, argument in parse_dockerfile():

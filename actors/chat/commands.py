@@ -76,8 +76,11 @@ _WHICH = {
     "do_not_use": "Nothing has changed yet. Pick what to stop using in decisions, by its number:",
     "share": "Nothing has changed yet. Pick what the group may hear, by its number:",
 }
-_MAX_LISTED, _MAX_PICKABLE, _MAX_LINE_CHARS = 4, 8, 160
-_MAX_SIMILAR, _MAX_COMPARED = 20, 150
+_MAX_LISTED = 4
+_MAX_PICKABLE = 8
+_MAX_LINE_CHARS = 160
+_MAX_SIMILAR = 20
+_MAX_COMPARED = 150
 
 
 class CommandResult(NamedTuple):
@@ -134,7 +137,8 @@ class CommandRunner:
         except RetrievalError:
             if self.command.action == "forget":  # Forgetting only a part would be worse than forgetting nothing.
                 return self._decline(_UNAVAILABLE)
-            sources, similar = [], {}
+            sources = []
+            similar = {}
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, similar)
         selection = Selection()
         if candidates:
@@ -165,7 +169,8 @@ class CommandRunner:
     async def _apply(
         self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[_Source]
     ) -> CommandResult:
-        action, targets = self.command.action, selection.targets
+        action = self.command.action
+        targets = selection.targets
         if targets and selection.certain and action != "share":  # Only a pick lifts a secret.
             return await self._carry_out(targets, candidates, sources)
         if not targets and not self.command.topic and action in ("keep_private", "do_not_use"):
@@ -198,7 +203,8 @@ class CommandRunner:
     def _settle_unread(self, selection: Selection) -> list[NewEvent]:
         """A command such as "Do not use my allergy" states no limit. A secret that names nothing known may."""
         ids = [each.id for each in self.recorded.unread if self._is_command(each)]
-        key, at = f"{self.message.id}:unread", self.message.occurred_at
+        key = f"{self.message.id}:unread"
+        at = self.message.occurred_at
         if not ids or self.command.action == "forget":  # That request goes with all that was recorded from it.
             return []
         if self.command.action == "keep_private" and not (selection.targets and selection.certain):
@@ -234,7 +240,8 @@ class CommandRunner:
     def _list_candidates(
         self, entries: Sequence[ProfileEntry], sources: Sequence[_Source], similar: dict[str, float]
     ) -> list[CommandTarget]:
-        recent, forgets = self._find_recent(), self.command.action == "forget"
+        recent = self._find_recent()
+        forgets = self.command.action == "forget"
         later = set[str]()
         if forgets:
             later = {entry.id for entry in self.recorded.entries if not contains_words(self._lead_in, entry.quote)}
@@ -268,7 +275,8 @@ class CommandRunner:
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
         """List what is closest to the topic first, without questions, ended entries and what would not change."""
-        likeliest, hidden = [], {each.id for each in self.fold.profile.unread if each.confidential}
+        likeliest = []
+        hidden = {each.id for each in self.fold.profile.unread if each.confidential}
         for target in candidates:
             if target.entry is None:
                 is_pointless = target.key in hidden or is_question_sentence(target.text)
@@ -359,7 +367,9 @@ class CommandRunner:
         return contains_words(self.command.quote, list(split_quotable(sentence.quote))[-1])
 
     def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[NewEvent]:
-        key, at, events = self.message.id, self.message.occurred_at, list[NewEvent]()
+        key = self.message.id
+        at = self.message.occurred_at
+        events = list[NewEvent]()
         for number, entry in enumerate(entries):
             events += plan_correction(self.fold, entry.id, change, f"{key}:{number}", at)
         return events
@@ -564,7 +574,8 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
     events: dict[str, list[_Source]] = defaultdict(list)
     for source in sources:
         events[source.event_id].append(source)
-    event_ids, left = list[str](), list[Remainder]()
+    event_ids = list[str]()
+    left = list[Remainder]()
     for event_id, parts in events.items():
         if all(sentences.isdisjoint(part.sentences) for part in parts):
             continue

@@ -200,7 +200,8 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
 
 def _frees_time(new: ProfileEntry, old: ProfileEntry, timezone: str) -> bool:
     """Only repeating times are compared: a single free date is an exception, and ends nothing."""
-    free, busy = new.value, old.value
+    free = new.value
+    busy = old.value
     if not (isinstance(free, Availability) and isinstance(busy, Availability)) or old.stated_at == new.stated_at:
         return False
     if free.state != ("unavailable" if new.is_ending else "available") or busy.state != "unavailable" or busy.routine:

@@ -21,10 +21,12 @@ from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap
 
 MAX_DECISIONS = 40
-BEST, NEWEST = 8, 3
+BEST = 8
+NEWEST = 3
 _MAX_NAMES = 12
 _MAX_CHARS = 300  # of a question, a result or an item
-_FEW_ITEMS, _ALL_ITEMS = 4, 64
+_FEW_ITEMS = 4
+_ALL_ITEMS = 64
 
 
 @dataclass(frozen=True)
@@ -53,7 +55,8 @@ class FoundDecision:
     @classmethod
     def build(cls, linked: LinkedDecision, at: datetime, matched: Sequence[str]) -> "FoundDecision":
         """Describe a decision as it held at a time. `matched` are the texts through which a search found it."""
-        decision, entry = linked.resolve(at), linked.entry
+        decision = linked.resolve(at)
+        entry = linked.entry
         wordings = [*decision.items, entry.search_text, *(x for x in matched if x not in entry.decision.items)]
         for each in linked.earlier:
             replaced = each.entry
@@ -110,7 +113,8 @@ async def merge_projects(
     projects: Sequence[tuple[str, Sequence[FoundDecision]]], load_name: Callable[[str], Awaitable[str]]
 ) -> list[FoundDecision]:
     """Interleave the ranked decisions of projects, given with their titles, and name who made the best ones."""
-    ranked, names = [], dict[str, str]()
+    ranked = []
+    names = dict[str, str]()
     for title, decisions in projects:
         found = [replace(each, project=title if len(projects) > 1 else "") for each in decisions]
         for position, each in enumerate(found[: BEST + NEWEST]):

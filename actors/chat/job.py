@@ -123,7 +123,8 @@ def _build_request(message: str) -> AnswerRequest:
         )
         for name, day, author, text in _NOTES
     ]
-    profile, now = Profile(person="ana", name="Ana"), datetime(2026, 4, 1, tzinfo=UTC)
+    profile = Profile(person="ana", name="Ana")
+    now = datetime(2026, 4, 1, tzinfo=UTC)
     return AnswerRequest(message, "ana", profile, now, passages, command_text=message)
 
 

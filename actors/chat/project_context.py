@@ -23,7 +23,8 @@ from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
 from parley.text.sentences import BlockKind, split_blocks, split_sentences
 
-_MAX_MESSAGES, _MAX_POSTS = 8, 20
+_MAX_MESSAGES = 8
+_MAX_POSTS = 20
 _MAX_POST_CHARS = 700
 _MIN_MESSAGE_TERMS = 2
 _SMALL_PROJECT_TEXTS = 8
@@ -34,7 +35,8 @@ class SharedContext:
     """Searches projects for one person's twin. Each search raises `RetrievalError` if a store fails."""
 
     def __init__(self, person: str, dependencies: TwinDependencies) -> None:
-        self._person, self._dependencies = person, dependencies
+        self._person = person
+        self._dependencies = dependencies
 
     async def search(self, project: str, query: str, limit: int) -> tuple[list[Evidence], bool]:
         """Return up to `limit` keyword matches, best first, or all texts if there are few; and whether that is so."""
@@ -68,7 +70,8 @@ class SharedContext:
             return []
         limit = _MAX_POSTS
         while True:
-            found, posts = await self._find(TextQuery(policy.project, "own", limit, topic)), list[Source]()
+            found = await self._find(TextQuery(policy.project, "own", limit, topic))
+            posts = list[Source]()
             for text in (each for each in found if not each.is_common):
                 withheld = policy.withheld | text.withheld
                 posts += (x for x in _split_posts(text.stored) if remove_withheld(x.text, withheld) == x.text)
@@ -106,7 +109,9 @@ class SharedContext:
 
     def _cite_text(self, found: FoundText, names: Mapping[str, str]) -> Evidence:
         """Leave out the sentences that the author or uploader has since disowned, ended or made private."""
-        text, event, withheld = found.stored, found.stored.event, found.withheld
+        text = found.stored
+        event = found.stored.event
+        withheld = found.withheld
         written_at = None if isinstance(event, PassageShared) and event.dated_by == "upload" else text.occurred_at
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=written_at, score=found.score)
         if isinstance(event, NoteAdded):
@@ -144,9 +149,11 @@ def _find_person(text: ProjectText) -> str | None:
 
 async def search_shared_documents(journal: ChatJournal, project: str, query: str, limit: int) -> list[ContextSource]:
     """Return up to `limit` passages, oldest first: the best matches, then the newest. Raises SyncError."""
-    found, sources = await journal.search_texts(TextQuery(project, "passages", limit, query)), []
+    found = await journal.search_texts(TextQuery(project, "passages", limit, query))
+    sources = []
     for each in sorted(found, key=lambda each: (each.stored.occurred_at, each.stored.version)):
-        id, passage = str(each.stored.id), each.stored.narrow(PassageShared).event
+        id = str(each.stored.id)
+        passage = each.stored.narrow(PassageShared).event
         if text := remove_withheld(_read_passage(passage), each.withheld):
             sources.append(ContextSource(source=id, quote=text, origin="document", source_file=passage.name))
     return sources

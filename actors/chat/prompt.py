@@ -94,9 +94,11 @@ vote, say that only your person can do that, and add the tag [chat]."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4
-_RESULT_SHARE, _DECISION_SHARE = 0.5, 0.25
+_RESULT_SHARE = 0.5
+_DECISION_SHARE = 0.25
 _ENTRY_SHARE, _VALUE_SHARE, _CALENDAR_SHARE = 0.4, 0.15, 0.2  # of the budget, at most; passages get the rest
-_MAX_QUOTE_CHARS, _MAX_TEXT_CHARS = 300, 2_000
+_MAX_QUOTE_CHARS = 300
+_MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
 
 
@@ -135,7 +137,8 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
 
 def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> list[ChatMessage]:
     """Build the prompt. Items are numbered from 1. What is the same for everybody comes first, to be cached."""
-    profile, now = request.profile, request.now.astimezone(request.zone)
+    profile = request.profile
+    now = request.now.astimezone(request.zone)
     audience = _OWNER if request.is_owner else _GUEST
     if request.command_text:
         audience += _COMMANDS
@@ -191,7 +194,8 @@ def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceI
 
 def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
     """Order by: health limits, retrieved entries, other limits, newest. Old entries must be retrieved."""
-    profile, ranks = request.profile, request.entry_ranks
+    profile = request.profile
+    ranks = request.entry_ranks
 
     def rank(entry: ProfileEntry) -> tuple[bool, float, bool]:
         is_vital = entry.superseded_at is None and entry.value.type in ("allergy", "diet", "access_need")
@@ -255,7 +259,8 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
 
 
 def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> EvidenceItem:
-    first, later = dates[0], dates[_MAX_SERIES_DATES:]
+    first = dates[0]
+    later = dates[_MAX_SERIES_DATES:]
     fields = {
         "calendar": (request.is_owner and first.busy.title[:_MAX_QUOTE_CHARS]) or "busy",
         "times": [format_period(each.busy.start, each.busy.end, request.zone) for each in dates[:_MAX_SERIES_DATES]],

@@ -24,7 +24,8 @@ def list_exchange_ids(message: StoredEvent[MessageSent]) -> list[str]:
 
 def build_forgetting_events(message: StoredEvent[MessageSent], forgotten: Forgotten) -> list[NewEvent]:
     """Build the twin's event for what a message takes back, and a notice for each project that may have a copy."""
-    key, at = f"forgotten:{message.id}", message.occurred_at
+    key = f"forgotten:{message.id}"
+    at = message.occurred_at
     own = NewEvent(stream=message.stream, key=key, occurred_at=at, event=forgotten)
     notice = SentencesWithheld(
         person=parse_owner(own.stream), cause=forgotten.undoes or str(own.id), fingerprints=forgotten.silenced
@@ -50,7 +51,8 @@ def preview_events(
         new.to_stored(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
         for version, new in enumerate(own, fold.position + 1)
     ]
-    state, profile = fold.state, fold.profile
+    state = fold.state
+    profile = fold.profile
     stored = chain(*(each.values() for each in (state.statements, state.decisions, state.busy, state.bookings)))
     immutable = (profile, *profile.entries, *profile.busy, *stored)
     after = deepcopy(fold, memo={id(each): each for each in immutable})

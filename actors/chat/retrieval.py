@@ -32,7 +32,10 @@ log = logging.getLogger(__name__)
 MAX_MEMORIES = 30
 """On unseen questions, the best 5 memories hold the answer 68 % of the time, 12 hold it 83 %, and 24 hold it 91 %."""
 
-_MAX_TURNS, _MAX_FACTS, _MAX_SHARED, _MAX_SURROUNDING = 6, 5, 3, 300
+_MAX_TURNS = 6
+_MAX_FACTS = 5
+_MAX_SHARED = 3
+_MAX_SURROUNDING = 300
 _MAX_CHARS = 9_000  # of the best memories together
 _INDEX_BATCH_SIZE = 200
 _GRACE_DAYS = 90  # for which a fact that has ended is still found
@@ -111,7 +114,8 @@ class Retrieval:
     """Holds the keyword index of one person's memories, and queries the stores for the rest."""
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
-        self._principal, self._dependencies = principal, dependencies
+        self._principal = principal
+        self._dependencies = dependencies
         self._names = [principal.name, *principal.aliases]
         self.shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
@@ -123,7 +127,8 @@ class Retrieval:
         """Return the index, which is built on first use. Raises `RetrievalError`."""
         async with self._indexing:
             if self._namespace is None:
-                uid, memory_store = self._principal.uid, self._dependencies.memory_store
+                uid = self._principal.uid
+                memory_store = self._dependencies.memory_store
                 newest_first = await memory_store.list_memories(uid)
                 oldest_first = reversed(newest_first)  # A file's passages then arrive in order.
                 self._namespace = await asyncio.to_thread(Namespace, uid, memory_store, oldest_first)
@@ -179,7 +184,8 @@ class Retrieval:
 
     async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
-        found, started = Retrieved(), time.perf_counter()
+        found = Retrieved()
+        started = time.perf_counter()
         own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
         searches = [self._search_memories(request, found), self._search_projects(request, shared)]
         if request.projects is None:
@@ -235,7 +241,8 @@ class Retrieval:
 
     async def _find_entities(self, question: str) -> list[str]:
         """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""
-        group, query = person_group(self._principal.uid), to_first_person(question, self._names)
+        group = person_group(self._principal.uid)
+        query = to_first_person(question, self._names)
         try:
             return [each.name for each in await self._dependencies.graph.search_entities(group, query)]
         except RetrievalError:

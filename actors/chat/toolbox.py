@@ -34,7 +34,8 @@ from parley.rooms.ballots import Rating
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 
-_MAX_OPTIONS, _MAX_QUOTE_CHARS = 24, 120
+_MAX_OPTIONS = 24
+_MAX_QUOTE_CHARS = 120
 _MAX_MATCHES, _MAX_LISTED = 8, 20  # decisions, with a query and without
 
 
@@ -104,7 +105,8 @@ class Toolbox:
             return [ToolResult(reply.text, reply.evidence) for reply in replies]
         if isinstance(tool, SearchDecisions):
             return await self._list_decisions(tool, request)
-        workspace, person = await self.dependencies.open_workspace(), request.asker
+        workspace = await self.dependencies.open_workspace()
+        person = request.asker
         match tool:
             case ExplainDecision():
                 report = await workspace.report_room(person, tool.room)
@@ -117,9 +119,11 @@ class Toolbox:
                 raise TypeError(f"{tool.get_name()} is not a tool of the chat")
 
     async def _list_decisions(self, tool: SearchDecisions, request: AnswerRequest) -> list[ToolResult]:
-        at, held = request.now, "hold now"
+        at = request.now
+        held = "hold now"
         if tool.as_of and tool.as_of < request.now.astimezone(request.zone).date():
-            at, held = datetime.combine(tool.as_of, time.max, request.zone), f"held on {format_day(tool.as_of)}"
+            at = datetime.combine(tool.as_of, time.max, request.zone)
+            held = f"held on {format_day(tool.as_of)}"
         found = await self.search_decisions(tool.query, at)
         if not found:
             return [ToolResult(f"The log has no decisions that {held}.")]
@@ -148,7 +152,8 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
 
 def _find_reasons(rating: Rating, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
     """Look the rating's evidence up in the request, which has nothing that was forgotten since the vote."""
-    profile, ids = request.profile, {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
+    profile = request.profile
+    ids = {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
     for entry in profile.entries:
         if entry.id in ids:
             yield describe_entry(entry, profile), cite_entries([entry])[0]

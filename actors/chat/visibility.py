@@ -53,7 +53,8 @@ class _View:
     """What one sender may see. `projects` is None for the owner."""
 
     def __init__(self, fold: ProfileFold, projects: frozenset[str] | None) -> None:
-        self._fold, self._is_owner = fold, projects is None
+        self._fold = fold
+        self._is_owner = projects is None
         self._hidden = [x for x in fold.profile.entries if fold.profile.corrected.get(x.id) == "not_any_more"]
         if projects is not None:
             self._hidden += [x for x in fold.profile.entries if x.private or x.scope.project not in (None, *projects)]

@@ -25,7 +25,8 @@ ENTRY_CHARS, PASSAGE_CHARS, CHOICE_CHARS, CALENDAR_CHARS, PROJECT_CHARS = 10_000
 
 DEBATE_CHARS = 16_000
 
-MAX_QUOTE_CHARS, MAX_TEXT_CHARS = 400, 2_000
+MAX_QUOTE_CHARS = 400
+MAX_TEXT_CHARS = 2_000
 
 _CALENDAR_MARGIN = timedelta(hours=12)
 
@@ -54,10 +55,12 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
     Args:
         share: Scales the budgets for entries, passages and choices.
     """
-    profile, scale = request.profile, share * (PLAN_EVIDENCE_SCALE if request.plan_title else 1)
+    profile = request.profile
+    scale = share * (PLAN_EVIDENCE_SCALE if request.plan_title else 1)
     lines = request.check.lines if request.check else ()
     topic = " ".join([request.question, *lines, *(f"{each.issue} {each.candidate.description}" for each in options)])
-    hard, soft = list[PromptEvidence](), list[PromptEvidence]()
+    hard = list[PromptEvidence]()
+    soft = list[PromptEvidence]()
     for entry in restore_reasons(profile).current:
         (hard if entry.value.is_hard else soft).append(_present_entry(entry, request))
     retrieved = "\n".join(passage.evidence.quote for passage in request.passages)
@@ -135,7 +138,8 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:
     timezone = request.profile.timezone
-    value, description = entry.value, entry.scope.qualify(entry.value.describe(timezone))
+    value = entry.value
+    description = entry.scope.qualify(entry.value.describe(timezone))
     fields: dict[str, object] = {"constraint" if value.is_hard else "entry": description}
     if isinstance(value, Preference | Opinion):
         fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
@@ -221,7 +225,8 @@ def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> 
     for known in request.profile.busy:
         busy = known.busy
         if any(busy.start - _CALENDAR_MARGIN < time.end and time.start < busy.end + _CALENDAR_MARGIN for time in times):
-            start, end = _format_time(busy.start, request.timezone), _format_time(busy.end, request.timezone)
+            start = _format_time(busy.start, request.timezone)
+            end = _format_time(busy.end, request.timezone)
             title = "" if has_credentials(busy.title) else busy.title[:MAX_QUOTE_CHARS]
             yield PromptEvidence((), {"appointment": title, "start": start, "end": end})
 

@@ -107,7 +107,9 @@ def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Scre
 async def _judge_batches(
     model: ChatModel, request: MatchRequest, batches: Iterable[Sequence[_Screened]]
 ) -> MatchResult:
-    assessments, struck, errors = list[Assessment](), set[int](), list[BaseException]()
+    assessments = list[Assessment]()
+    struck = set[int]()
+    errors = list[BaseException]()
     for result in await asyncio.gather(*(_judge_or_split(model, request, x) for x in batches), return_exceptions=True):
         if isinstance(result, BaseException):
             errors.append(result)
@@ -155,7 +157,8 @@ def _present_batch(
 ) -> dict[str, object]:
     numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
     has_one_issue = len({each.option.issue for each in batch}) == 1
-    data, options = dict[str, object](), list[dict[str, object]]()
+    data = dict[str, object]()
+    options = list[dict[str, object]]()
     for each in batch:
         fields = present_option(each.option, request)
         if has_one_issue and not each.option.is_wording:
@@ -170,7 +173,8 @@ class _AnswerReader:
     """Reads the answer to one prompt, which showed this `evidence` by number."""
 
     def __init__(self, request: MatchRequest, evidence: Mapping[int, PromptEvidence]) -> None:
-        self._request, self._evidence = request, evidence
+        self._request = request
+        self._evidence = evidence
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 
     def read(self, batch: Mapping[int, _Screened], answer: Judgements | CheckedText) -> MatchResult:
@@ -209,7 +213,9 @@ class _AnswerReader:
 
     def _reconcile(self, entry: ProfileEntry, judged: LimitStatus, table: LimitStatus, screened: _Screened) -> Finding:
         """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
-        value, candidate, is_confirmed = entry.value, screened.option.candidate, entry.status == "confirmed"
+        value = entry.value
+        candidate = screened.option.candidate
+        is_confirmed = entry.status == "confirmed"
         is_eaten = value.disclosure == "food" and "food" in self._request.topics.get(screened.option.issue, ())
         if screened.option.is_wording and not (is_eaten or isinstance(value, Allergy)):
             return judged  # The tables would find stairs in "next steps", and gluten in "a cookie banner".
@@ -240,8 +246,10 @@ class _AnswerReader:
         return found
 
     def _estimate(self, judgement: Judgement) -> Estimate:
-        supporting, opposing = self._resolve(judgement.supporting), self._resolve(judgement.opposing)
-        score, basis = judgement.rating, judgement.basis
+        supporting = self._resolve(judgement.supporting)
+        opposing = self._resolve(judgement.opposing)
+        score = judgement.rating
+        basis = judgement.basis
         if basis == "stated" and all(source.is_summary for source in (*supporting, *opposing)):
             basis = "inferred"
 

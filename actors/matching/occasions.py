@@ -51,7 +51,8 @@ async def judge_occasions(profile: Profile, proposal: Proposal, model: ChatModel
 
 
 async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposal) -> Fits:
-    subjects, options = dict[int, str](), dict[int, str]()
+    subjects = dict[int, str]()
+    options = dict[int, str]()
     for issue in proposal.issues:
         for number, each in enumerate(issue.list_subjects(), len(subjects) + 1):
             start = f" ({each.start:%a %H:%M})" if each.start and each.start.hour else ""

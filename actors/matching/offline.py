@@ -80,7 +80,8 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
     """Return an estimate for each entry that is about the option. Times are rated by arithmetic, not here."""
     if is_only_a_time(option):
         return []
-    estimates, matches = list[Estimate](), list[tuple[float, _Subject]]()
+    estimates = list[Estimate]()
+    matches = list[tuple[float, _Subject]]()
     cues = _collect_cues(option.candidate.label) | _collect_cues(option.candidate.description) | PROFILE_STEMS
     for entry in request.profile.current:
         if not (_may_concern(entry.value, cues) and is_in_force(entry, option.candidate, request.asked_at)):
@@ -124,7 +125,8 @@ def _derive_preferences(value: ProfileValue) -> list[Preference]:
         return [_reduce_to_field(value)]
     if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
         return []
-    preferences, score = list[Preference](), 0.6 * value.agreement
+    preferences = list[Preference]()
+    score = 0.6 * value.agreement
     for phrase in (part.phrase for part in read_label(value.statement).parts):
         if phrase.negated:  # it carries over to the rest of a list
             score = -0.6 * value.agreement
@@ -137,7 +139,8 @@ def _derive_preferences(value: ProfileValue) -> list[Preference]:
 
 def _reduce_to_field(preference: Preference) -> Preference:
     """Read "photos on the profile" as "photos", so that it does not become a second option."""
-    subject, tables = preference.subject, load_tables()
+    subject = preference.subject
+    tables = load_tables()
     if not PROFILE_STEMS & collect_stems(subject):
         return preference
     rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
@@ -168,7 +171,8 @@ def _measure_fit(subject: _Subject, option: MatchOption) -> float:
 
 @lru_cache(maxsize=4096)
 def _compare(subject: str, option: str, *, is_task: bool) -> float:
-    wanted, offered = read_label(subject), read_label(option)
+    wanted = read_label(subject)
+    offered = read_label(option)
     terms = wanted.terms - {"food", "anything"} or wanted.terms
     is_denied = any(part.absent & {*terms, *wanted.unrecognised} for part in offered.parts)
     if is_denied and not terms & offered.contents.certain:
@@ -204,7 +208,8 @@ def _rate_by_opinion(entry: ProfileEntry, option: MatchOption) -> Estimate | Non
     opinion = entry.value
     if not isinstance(opinion, Opinion) or not opinion.agreement:
         return None
-    held, offered = _reduce(opinion.statement), _reduce(option.candidate.label)
+    held = _reduce(opinion.statement)
+    offered = _reduce(option.candidate.label)
     if [word for word in held if word != "not"] != [word for word in offered if word != "not"]:
         return None
     sign = 1 if held == offered else -1
@@ -239,7 +244,8 @@ def _weigh_soft_limits(request: MatchRequest, option: MatchOption) -> Iterator[E
     for entry in request.profile.soft_limits:
         weight = _weigh(entry, request, option)
         if weight and is_in_force(entry, option.candidate, request.asked_at):
-            reason, explanation = entry.value.explain_score(weight), quote_person(entry.quote)
+            reason = entry.value.explain_score(weight)
+            explanation = quote_person(entry.quote)
             yield cite(entry.id, weight, reason, explanation, confidence=(1 - weight) / 2)._replace(basis="inferred")
 
 
@@ -271,7 +277,8 @@ def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question:
         worded: Entries, each with the words that state it.
         issue: The issue's name.
     """
-    asked, liked = find_issue_categories(issue, question), []
+    asked = find_issue_categories(issue, question)
+    liked = []
     if asked & TRIPS:  # "where" asks for a destination, not for a kind of trip
         asked |= find_categories(question) & {"place"}
     for entry, words in worded:
@@ -299,7 +306,8 @@ def select_candidates(
 
 def _name_like(subject: str) -> Candidate:
     """Give "grilled halloumi" the ID of "halloumi", so that a room merges them, but keep "hot dog" apart from "dog"."""
-    candidate, terms = build_candidate(subject), read_label(subject).terms
+    candidate = build_candidate(subject)
+    terms = read_label(subject).terms
     plain = " ".join(word for word in subject.split() if load_tables().roles.get(normalise(word)) != "neutral")
     is_same_food = categorise_terms(terms) == {"food"} and read_label(plain).terms == terms
     return candidate.replace(id=build_candidate(plain).id) if is_same_food else candidate

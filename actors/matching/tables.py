@@ -77,13 +77,16 @@ class _Checker:
     """One option, read once and checked against any number of limits."""
 
     def __init__(self, request: MatchRequest, option: MatchOption) -> None:
-        self._tables, self._option, self._group_size = load_tables(), option, request.group_size
+        self._tables = load_tables()
+        self._option = option
+        self._group_size = request.group_size
         candidate = option.candidate
         self._attributes = attributes = candidate.attributes
         self._text = ", ".join((candidate.description, *attributes.contains))
         self.label: ParsedLabel = read_label(self._text)
         self._is_prose = self.label.is_prose
-        self._is_task, self._is_time = option.kind == "task", is_only_a_time(option)
+        self._is_task = option.kind == "task"
+        self._is_time = is_only_a_time(option)
         self._is_delegated = candidate.owner not in (None, request.profile.person)
         self._is_item = bool(request.plan_title)
         kinds = set(attributes.categories) or ({"task"} if candidate.owner else set())
@@ -100,7 +103,8 @@ class _Checker:
 
     def check(self, entry: ProfileEntry) -> LimitCheck:
         """Check one hard limit."""
-        candidate, disputed = self._option.candidate, False
+        candidate = self._option.candidate
+        disputed = False
         match value := entry.value:
             case Allergy():
                 substances = _resolve_substances(value.allergen)
@@ -242,7 +246,8 @@ class _Checker:
         return _find_worst_status(statuses)
 
     def _check_food(self, substance: _Substance, *, allergy: bool = False) -> LimitStatus:
-        name, parts = substance.name, self.label.parts
+        name = substance.name
+        parts = self.label.parts
         if hits := [part for part in parts if self._contains(part, name, allergy=allergy)]:
             eaten = bool((self._asked | self._stated) & MEALS) or self._is_prose
             is_place_name = bool(self._asked & TRIPS) and all(map(self._has_only_ingredients, hits))
@@ -311,7 +316,8 @@ class _Checker:
     # Everything else
 
     def _check_access(self, need: AccessNeed) -> LimitStatus:
-        rule, parts = self._tables.access[need.need], self.label.parts
+        rule = self._tables.access[need.need]
+        parts = self.label.parts
         absent = {term for part in parts for term in part.phrase.absent}
         missing = {term for term in absent if rule.feature & self._tables.expand(term).certain}
         claims = [part for part in parts if rule.feature & part.contents.certain]
@@ -403,7 +409,8 @@ class _Checker:
         return "met" if is_clear else "unknown"
 
     def _check_thing(self, thing: _Substance, *, relevant: bool) -> LimitStatus:
-        name, known = thing.name, thing.name in self._tables.sections
+        name = thing.name
+        known = thing.name in self._tables.sections
         if hits := [part for part in self.label.parts if self._contains(part, name)]:
             in_a_name = (
                 known

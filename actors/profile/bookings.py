@@ -55,7 +55,8 @@ def list_competing(
 def select_other_plans(bookings: dict[str, Booking], proposal: Proposal) -> dict[str, Booking]:
     """Return the bookings of work that count in a room: not its own, nor what it or a later one replaces."""
     revisited = [each for each in proposal.project_context.precedents if each.is_revisited and not each.is_protected]
-    replaced, plans = {proposal.room, *proposal.list_replaced(revisited)}, dict[str, Booking]()
+    replaced = {proposal.room, *proposal.list_replaced(revisited)}
+    plans = dict[str, Booking]()
     for id, booking in reversed(bookings.items()):
         if booking.work and replaced.isdisjoint([booking.room, *booking.replaces]):
             plans[id] = booking

@@ -84,7 +84,8 @@ def cite_calendar(calendar: CalendarSpan, zone: ZoneInfo) -> Evidence:
 
 def describe_entry(entry: ProfileEntry, profile: Profile) -> str:
     """Describe an entry's value, scope and validity dates, with the time zone and titles of its `profile`."""
-    text, zone = entry.describe(profile.timezone, profile.titles).rstrip("."), ZoneInfo(profile.timezone)
+    text = entry.describe(profile.timezone, profile.titles).rstrip(".")
+    zone = ZoneInfo(profile.timezone)
     if entry.is_ending:
         return f"{text} (no longer)"
     if entry.begins_later:

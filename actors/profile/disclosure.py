@@ -73,11 +73,16 @@ class DisclosurePolicy:
         proposal: Proposal | None = None,
         occasions: Fits | None = None,
     ) -> None:
-        self._fold, self._proposal, self._occasions = fold, proposal, occasions or {}
+        self._fold = fold
+        self._proposal = proposal
+        self._occasions = occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
-        self.project, self.is_guest = project, is_guest
-        self.posts, self.conversation = list[Source](), list[Evidence]()
-        self.position, self.booking_version = fold.position, fold.state.booking_version
+        self.project = project
+        self.is_guest = is_guest
+        self.posts = list[Source]()
+        self.conversation = list[Evidence]()
+        self.position = fold.position
+        self.booking_version = fold.state.booking_version
         self.mode: SpeakingMode = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
@@ -92,7 +97,8 @@ class DisclosurePolicy:
     @cached_property
     def profile(self) -> Profile:
         """The profile for sealed ballots and checks. It has every audience, so no words may be written from it."""
-        profile, state = self.whole, self._fold.state
+        profile = self.whole
+        state = self._fold.state
         unused = {entry.id for entry in self.unused}
         usable = Profile(
             person=profile.person,
@@ -161,7 +167,8 @@ class DisclosurePolicy:
 
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
     """Return the fingerprints of the sentences that are forgotten, confided, out of use, or no longer shared."""
-    policy, state = DisclosurePolicy(fold, ""), fold.state
+    policy = DisclosurePolicy(fold, "")
+    state = fold.state
     confided = [each for each in policy.whole.entries if each.confidential]
     shared = [x for x in fold.profile.entries if x.id in state.projects and (x.span or x.id in state.corrected)]
     recalled = [each for each in shared if each.private or state.corrected.get(each.id) == "not_any_more"]
@@ -172,8 +179,10 @@ def find_restricted(
     fold: ProfileFold, project: str, posts: Mapping[str, str], withheld: frozenset[str]
 ) -> DisclosureWithdrawn:
     """Return what has to leave a project's rooms. `posts` are the texts, by ID, that may have `withheld` sentences."""
-    policy, forgotten = DisclosurePolicy(fold, project), fold.state.forgotten
-    entries, unused = {each.id: each for each in policy.whole.entries}, {each.id for each in policy.unused}
+    policy = DisclosurePolicy(fold, project)
+    forgotten = fold.state.forgotten
+    entries = {each.id: each for each in policy.whole.entries}
+    unused = {each.id for each in policy.unused}
 
     def find_allowed(id: str, told: Told) -> Reach:
         if id in forgotten or id in unused or told.post in forgotten:

@@ -166,8 +166,11 @@ class ProfileFold:
     """Reads a person's journal, and gives their profile as they or a guest may see it."""
 
     def __init__(self, person: str, name: str, timezone: str) -> None:
-        self.person, self.name, self.timezone = person, name, timezone
-        self.state, self.writing = FoldState(), WritingSample()
+        self.person = person
+        self.name = name
+        self.timezone = timezone
+        self.state = FoldState()
+        self.writing = WritingSample()
         self.is_importing = True  # if so, extraction may still find that a deferred item is private
         self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
@@ -177,12 +180,16 @@ class ProfileFold:
 
     def rename(self, name: str, timezone: str) -> None:
         """Set the person's display name and IANA time zone."""
-        self.name, self.timezone, self._profile, self._resolved = name, timezone, None, {}
+        self.name = name
+        self.timezone = timezone
+        self._profile = None
+        self._resolved = {}
 
     def name_projects(self, titles: dict[str, str]) -> None:
         """Set the `titles` of the owner's profile."""
         if titles != self._titles:
-            self._titles, self._profile = titles, None
+            self._titles = titles
+            self._profile = None
 
     def take_snapshot(self) -> tuple[Snapshot, set[str]]:
         """Return what `restore` needs: a snapshot, and the IDs of the events to read again (log compaction)."""
@@ -203,18 +210,22 @@ class ProfileFold:
 
     def restore(self, snapshot: Snapshot, events: Sequence[StoredEvent]) -> None:
         """Bring a new fold to a snapshot. `events` are its events as they are now, oldest first."""
-        state, found = self.state, {str(each.id) for each in events}
+        state = self.state
+        found = {str(each.id) for each in events}
         for stored in events:
             state.last_message = None  # These messages were not neighbours.
             self.read([stored])
         for transaction in snapshot.unconfided.values():
             self._confide(transaction)
-        state.last_message, state.unconfided = snapshot.last_message, snapshot.unconfided
-        state.position, state.read_at = snapshot.position, snapshot.read_at
+        state.last_message = snapshot.last_message
+        state.unconfided = snapshot.unconfided
+        state.position = snapshot.position
+        state.read_at = snapshot.read_at
         state.unanswered = {key: each for key, each in state.unanswered.items() if str(each.id) in snapshot.unanswered}
         state.unextracted = tuple(id for id in state.unextracted if id in snapshot.unextracted)
         state.set_aside = {id: count for id, count in snapshot.set_aside.items() if id in found}
-        state.shared_with, state.has_deferred_items = snapshot.shared_with, snapshot.has_deferred_items
+        state.shared_with = snapshot.shared_with
+        state.has_deferred_items = snapshot.has_deferred_items
         state.told.checked_version = snapshot.checked_version
 
     def read(self, events: Iterable[StoredEvent]) -> None:
@@ -223,7 +234,8 @@ class ProfileFold:
         for stored in events:
             if stored.version <= state.position:
                 continue
-            event_id, event = str(stored.id), stored.event
+            event_id = str(stored.id)
+            event = stored.event
             is_about_profile = not isinstance(event, _Texts | _Reports | _RoomReports)
             if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
                 state.lasting.add(event_id)
@@ -252,7 +264,8 @@ class ProfileFold:
     def profile(self) -> Profile:
         """The whole profile, for its owner."""
         if self._profile is None:
-            state, profile = self.state, self._build_profile(lambda _: True)
+            state = self.state
+            profile = self._build_profile(lambda _: True)
             self._next_expiry = min((x.valid_until for x in profile.current if x.valid_until), default=None)
             self._profile = profile.replace(
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
@@ -270,7 +283,8 @@ class ProfileFold:
 
         It has their appointments and unread sentences, and all statements on their subjects. Files are SHA-256 hashes.
         """
-        keys, shown = set[str](), set[str]()
+        keys = set[str]()
+        shown = set[str]()
         for each in self.statements.values():
             if each.span and each.span.document in files:
                 keys.update([each.key, *each.supersedes])
@@ -380,7 +394,8 @@ class ProfileFold:
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
     def _apply(self, event_id: str, stored: StoredEvent) -> None:
-        state, event = self.state, stored.event
+        state = self.state
+        event = stored.event
         match event:
             case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
                 self._unpost({event_id})
@@ -464,11 +479,13 @@ class ProfileFold:
         """It is not shared with its project, since it can reveal an optional person's ballot."""
         state = self.state
         others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
-        state.bookings, state.booking_version = others | {str(stored.id): booking}, stored.version
+        state.bookings = others | {str(stored.id): booking}
+        state.booking_version = stored.version
         state.booked_uids.update(booking.uids)
 
     def _add_statement(self, stored: StoredEvent, statement: Statement) -> None:
-        state, entry_id = self.state, str(stored.id)
+        state = self.state
+        entry_id = str(stored.id)
         state.statements[entry_id] = statement
         if statement.scope.project:
             state.scoped_to.add(statement.scope.project)
@@ -481,7 +498,9 @@ class ProfileFold:
 
     def _add_message(self, stored: StoredEvent, message: MessageSent) -> None:
         """A request for confidentiality applies to the previous message or, if there is none, to the next."""
-        state, event_id, session = self.state, str(stored.id), derive_id("session", message.session_id)
+        state = self.state
+        event_id = str(stored.id)
+        session = derive_id("session", message.session_id)
         if message.needs_extraction:
             state.unextracted += (event_id,)
         if state.undo_buffer and state.undo_buffer.next_message is None:
@@ -525,7 +544,8 @@ class ProfileFold:
         self._advance_time(at)  # Message times run ahead of a frozen clock.
 
     def _undo_forgetting(self, request: Forgotten) -> None:
-        state, buffer = self.state, self.state.undo_buffer
+        state = self.state
+        buffer = self.state.undo_buffer
         if buffer and request.undoes == buffer.event:
             restored = frozenset(request.restores)
             state.statements |= {key: each for key, each in buffer.preferences.items() if key in restored}
@@ -536,7 +556,8 @@ class ProfileFold:
             state.undo_buffer = None
 
     def _forget(self, event_id: str, request: Forgotten) -> None:
-        state, ids = self.state, frozenset(request.ids)
+        state = self.state
+        ids = frozenset(request.ids)
         if request.is_undoable:
             state.undo_buffer = UndoBuffer(
                 event=event_id,

@@ -64,5 +64,6 @@ def _build_fact(entry: ProfileEntry, timezone: str) -> GoldenFact:
     """The question names the subject, never the person's attitude to it."""
     edge = entry.value.to_edge(timezone)
     question = _QUESTIONS.get(edge.kind, "What do you think of {}?").format(edge.object)
-    ended, from_form = entry.superseded_at is not None, entry.origin == "form"
+    ended = entry.superseded_at is not None
+    from_form = entry.origin == "form"
     return GoldenFact(question=question[:1_000], said=entry.quote[:8_000], ended=ended, from_form=from_form)

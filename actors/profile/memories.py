@@ -123,7 +123,8 @@ def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
 
 
 def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated) -> NewMemory:
-    statement, span = event.statement, event.statement.span
+    statement = event.statement
+    span = event.statement.span
     edge = statement.value.to_edge()
     extra = _omit_none(
         sender=person,

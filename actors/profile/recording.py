@@ -46,8 +46,11 @@ class Recorder:
     """Extracts one person's pending events, and reports what each of them changed."""
 
     def __init__(self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold) -> None:
-        self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
-        self._journal, self._extractor = dependencies.journal, dependencies.extractor
+        self._person = person
+        self._fold = fold
+        self._stream = twin_address(person.uid)
+        self._journal = dependencies.journal
+        self._extractor = dependencies.extractor
         self._dependencies = dependencies
         self._last_report: StoredEvent | None = None
 
@@ -73,7 +76,8 @@ class Recorder:
             Fenced: Another instance of the twin has taken over, or an erasure is under way.
         """
         first = await self._load(event_ids[0])
-        pending, known = [first], drop_credential_entries(self._fold.profile).current
+        pending = [first]
+        known = drop_credential_entries(self._fold.profile).current
         projects = await self._dependencies.people.list_person_projects(self._person.uid)
         if isinstance(first.event, WordsPosted):
             pending = await self._list_posts(first, event_ids)
@@ -129,7 +133,8 @@ class Recorder:
 
     async def _build_sources(self, pending: Sequence[_Message]) -> list[SourceText]:
         """Leave out the sentences that were forgotten while a message was waiting."""
-        context, sources = PostContext(self._dependencies), list[SourceText]()
+        context = PostContext(self._dependencies)
+        sources = list[SourceText]()
         for each in pending:
             if isinstance(each.event, WordsPosted):
                 source = await context.build_source(each.narrow(WordsPosted))
@@ -143,7 +148,8 @@ class Recorder:
     def _build_events(
         self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
     ) -> list[NewEvent]:
-        name, events = report.source + (_SET_ASIDE if report.is_set_aside else ""), dict[str, TwinEvent]()
+        name = report.source + (_SET_ASIDE if report.is_set_aside else "")
+        events = dict[str, TwinEvent]()
         for number, statement in enumerate(statements):
             marked = _inherit_privacy(release_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
@@ -166,18 +172,21 @@ class Recorder:
 
     async def retract_unposted(self, fence: Fence) -> list[StoredEvent]:
         """Tell the projections which entries have gone with their posts, and return that event. Raises Fenced."""
-        transaction, now = new_transaction(), self._dependencies.clock.now()
+        transaction = new_transaction()
+        now = self._dependencies.clock.now()
         event = Retracted(ids=tuple(sorted(self._fold.state.unposted)))
         new = NewEvent(stream=self._stream, key=f"unposted:{transaction}", occurred_at=now, event=event)
         return await self._journal.append([new], transaction, fence=fence)
 
     async def report(self, event_id: str) -> ProfileUpdate:
         """Return what was recorded from an event. The result is empty if the event was never extracted."""
-        key, last = _make_report_key(event_id), self._last_report
+        key = _make_report_key(event_id)
+        last = self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
         if stored is None or not isinstance(stored.event, ExtractionFinished):
             return ProfileUpdate(is_waiting=bool(self.list_unread([event_id])))
-        report, profile = stored.event, self._fold.profile
+        report = stored.event
+        profile = self._fold.profile
         ids = self._list_statement_ids(event_id, report.statements)
         by_id = {entry.id: entry for entry in profile.entries}
         entries = tuple(by_id.pop(id) for id in ids if id in by_id)
@@ -280,7 +289,8 @@ class PostContext:
     """Reads the context of a batch of posts, each line once."""
 
     def __init__(self, dependencies: TwinDependencies) -> None:
-        self._journal, self._people = dependencies.journal, dependencies.people
+        self._journal = dependencies.journal
+        self._people = dependencies.people
         self._lines: dict[str, _Line | None] = {}
 
     async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:

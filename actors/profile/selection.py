@@ -29,7 +29,8 @@ from parley.text.sentences import split_sentences
 from parley.text.times import parse_times
 from parley.text.words import collect_stems
 
-_EARLIEST, _LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
+_EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
+_LATEST = datetime(9000, 1, 1, tzinfo=UTC)
 _INSTANT = timedelta(microseconds=1)
 
 type _Period = tuple[datetime, datetime]
@@ -65,7 +66,8 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
     likely = _guess_period(proposal)
     guessed = [each._replace(period=each.period or likely) for each in subjects]
     fits = {each.id: _find_fits(each, profile, proposal, subjects, judged) for each in profile.current}
-    exceptions, entries = _list_exceptions(profile.entries), list[ProfileEntry]()
+    exceptions = _list_exceptions(profile.entries)
+    entries = list[ProfileEntry]()
     for entry in profile.entries:
         if entry.superseded_at:
             entries.append(entry)
@@ -125,7 +127,8 @@ def _find_fits(
     entry: ProfileEntry, profile: Profile, proposal: Proposal, subjects: Sequence[_Subject], judged: Fits
 ) -> dict[str, Fit]:
     """Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion."""
-    occasion, fits = entry.scope.occasion, dict[str, Fit]()
+    occasion = entry.scope.occasion
+    fits = dict[str, Fit]()
     if not occasion:
         return {each.candidate.id: "yes" for each in subjects}
     rivals = {x.scope.occasion for x in profile.current if x.scope.occasion and x.value.type == entry.value.type}
@@ -151,8 +154,10 @@ def _match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue
         sentences = [question[start:end] for start, end in split_sentences(question, 0, len(question))]
         question = " ".join(each for each in sentences if read_heading(each).lower() not in names)
     heading = read_heading(question)
-    option, asked = collect_stems(f"{issue} {subject.description}"), collect_stems(heading)
-    own, others = collect_stems(occasion), [collect_stems(each) for each in rivals]
+    option = collect_stems(f"{issue} {subject.description}")
+    asked = collect_stems(heading)
+    own = collect_stems(occasion)
+    others = [collect_stems(each) for each in rivals]
     others = [each for each in others if not (each <= own or own <= each)]
     if own <= asked and not any(each <= asked for each in others):
         return "yes"
@@ -164,7 +169,8 @@ def _match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue
             return "yes"
         if any(each <= words for each in others):
             return "no"
-    kinds, asked_kinds = _find_kinds(occasion), _find_kinds(f"{heading} {issue}")
+    kinds = _find_kinds(occasion)
+    asked_kinds = _find_kinds(f"{heading} {issue}")
     return "no" if kinds and asked_kinds and kinds.isdisjoint(asked_kinds) else "unclear"
 
 
@@ -187,7 +193,8 @@ def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
 
 def _guess_period(proposal: Proposal) -> _Period:
     """Return the days that a question mentions ("in March"), or else its moment. No limit is lifted on such a guess."""
-    zone, now = load_zone(proposal.timezone), proposal.asked_at
+    zone = load_zone(proposal.timezone)
+    now = proposal.asked_at
     named = parse_times(read_heading(proposal.question), now.astimezone(zone).date(), zone).intervals
     return next(((max(now, each.start), each.end) for each in named if each.end > now), (now, now + _INSTANT))
 
@@ -200,7 +207,8 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
 
 def _find_period(proposal: Proposal) -> _Period | None:
     """Return the time that spans its tasks, its plan, and each issue whose subjects all have a time."""
-    periods, now = list[_Period | None](), proposal.asked_at
+    periods = list[_Period | None]()
+    now = proposal.asked_at
     if work := proposal.plan.period if proposal.plan else proposal.period:
         days = span_days(work.start, work.end, load_zone(proposal.timezone))
         periods.append((days.start, days.end))

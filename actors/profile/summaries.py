@@ -275,7 +275,8 @@ def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], 
         raise ValueError("write a summary, and cite its lines")
     if added := set(_NUMBER_OR_LINK.findall(text.lower())) - known:
         raise ValueError(f"{min(added)!r} is not in the lines")
-    first, last = _format_day(cited[0].at), _format_day(cited[-1].at)
+    first = _format_day(cited[0].at)
+    last = _format_day(cited[-1].at)
     when = f"on {first}" if first == last else f"between {first} and {last}"
     return SessionSummary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))
 

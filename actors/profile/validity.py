@@ -128,7 +128,8 @@ def _resolve_entry(
     entry_id: str, statement: Statement, successors: Sequence[Statement], now: datetime | None
 ) -> ProfileEntry:
     """Find when a statement ends. `successors` are the later statements that name its key, newest first."""
-    valid_until, replaced_at = statement.valid_until, None
+    valid_until = statement.valid_until
+    replaced_at = None
     for later in reversed(successors):
         if _is_protected(statement, later) or not _replaces(later, statement):
             continue

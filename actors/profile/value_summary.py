@@ -72,11 +72,14 @@ class ValueSummaryState(BaseModel):
     def apply(self, event_id: str, event: Event) -> None:
         """Read the next event of the person's journal."""
         if self._takes_back(event):
-            self.written, self.rejected_texts = None, ()
+            self.written = None
+            self.rejected_texts = ()
             self.epoch += 1
         match event:
             case ValuesWritten() if event.epoch == self.epoch:
-                self.written, self.written_id, self.has_begun = event, event_id, True
+                self.written = event
+                self.written_id = event_id
+                self.has_begun = True
             case Corrected(change="confirm") if self.written and self.written_id in event.ids:
                 confirmed = [each.replace(confirmed=True) for each in self.written.statements]
                 self.written = self.written.replace(statements=confirmed)
@@ -167,7 +170,8 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
 def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
     """Yield a few sentences, each with its entries: the strongest, and then the newest, that are lasting and open."""
     usable = [x for x in reversed(current) if not (x.private or x.unused or x.is_narrow or x.begins_later)]
-    facts, views = list[ProfileEntry](), list[ProfileEntry]()
+    facts = list[ProfileEntry]()
+    views = list[ProfileEntry]()
     named: dict[str, list[tuple[str, ProfileEntry]]] = {"I am good at": [], "I like": [], "I do not like": []}
     for entry in sorted(usable, key=_measure_strength, reverse=True):
         match value := entry.value:

@@ -20,7 +20,8 @@ from parley.records import Evidence
 from parley.text.quotation import split_by_author, split_quotable
 from parley.text.style import StyleTally, describe_style, measure_formality, measure_median_length
 
-_MAX_SAMPLE_TEXTS, _MAX_SAMPLE_CHARS = 100, 10_000
+_MAX_SAMPLE_TEXTS = 100
+_MAX_SAMPLE_CHARS = 10_000
 _MIN_QUOTES = 5
 _MIN_SENTENCES = 10  # from which offline answers imitate the style
 _TRAIT_THRESHOLD = 0.5  # weaker traits have no effect
@@ -52,7 +53,8 @@ class WritingSample:
 
     def __init__(self) -> None:
         self._texts: dict[object, _Text] = {}  # by their place in a file, or else by journal ID
-        self._counted, self._tally = set[_Text](), StyleTally()
+        self._counted = set[_Text]()
+        self._tally = StyleTally()
 
     def add(self, event_id: str, stored: StoredEvent) -> None:
         """Read the next event of the person's journal. A sentence that states several things counts once."""

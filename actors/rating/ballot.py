@@ -48,10 +48,12 @@ async def cast_ballot(
     The listed candidates are judged without that text and without the person's votes in the room. So their call
     repeats the earlier one, and the cache answers it.
     """
-    evaluator, profile = replace(evaluator, policy=policy), _exclude_room_votes(policy.profile, proposal.room)
+    evaluator = replace(evaluator, policy=policy)
+    profile = _exclude_room_votes(policy.profile, proposal.room)
     listed = await evaluator.evaluate(profile, select_listed(proposal))
     checked = await evaluator.check_text(listed, proposal, lines) if lines or proposal.mediated else Checked(listed)
-    explanations, unmet = dict[str, dict[str, str]](), set[str]()
+    explanations = dict[str, dict[str, str]]()
+    unmet = set[str]()
     for name, scores in listed.scores.items():
         if explained := {id: each.explanation for id, each in scores.ratings.items() if each.explanation}:
             explanations[name] = explained
@@ -75,7 +77,8 @@ def _exclude_room_votes(profile: Profile, room: str) -> Profile:
 
 
 def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Ballot:
-    whole, ratings = checked.evaluation, list[IssueRatings]()
+    whole = checked.evaluation
+    ratings = list[IssueRatings]()
     for name, issue in whole.issues.items():
         sealed = []
         for each in issue.candidates:
@@ -143,7 +146,9 @@ def propose_days(profile: Profile, proposal: Proposal) -> dict[str, tuple[Candid
     """Return the person's best days by the name of each open time issue, or none if their time is unknown."""
     if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
         return {}
-    builder, request, proposed = RatingBuilder(profile), build_bare_request(profile, proposal), {}
+    builder = RatingBuilder(profile)
+    request = build_bare_request(profile, proposal)
+    proposed = {}
     for issue in proposal.open_issues:
         if not isinstance(issue, TimeIssue):
             continue

@@ -43,7 +43,8 @@ type Checks = Sequence[LimitCheck]
 
 def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
     """Return each of an issue's subjects with the form in which the matcher gets it."""
-    name, options = _name_for_matcher(issue), {}
+    name = _name_for_matcher(issue)
+    options = {}
     for each in issue.list_subjects():
         goal = "give_up" if issue.gives_up(each) else "take"
         options[each] = MatchOption(issue=name, kind=issue.subject_kind, candidate=each.original, goal=goal)
@@ -85,7 +86,8 @@ def check_issue(
         for_owner: The person chose the options themselves, so no night is assumed.
         disclosed: The IDs of the entries that others may know.
     """
-    options, checks = list_match_options(issue), dict[Candidate, list[LimitCheck]]()
+    options = list_match_options(issue)
+    checks = dict[Candidate, list[LimitCheck]]()
     for subject, option in options.items():
         elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
         own = [x for x in matches[option].checks if x.status != "unknown" or x.evidence_id not in elsewhere]
@@ -131,7 +133,8 @@ def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate |
     """Return an optional person's checks without those of time, and the lowest score if they are not free."""
     about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
     about_time |= {entry.id for entry in profile.limits if entry.value.disclosure == "time"}
-    kept, missed = list[LimitCheck](), list[Estimate]()
+    kept = list[LimitCheck]()
+    missed = list[Estimate]()
     for check in checks:
         if check.evidence_id not in about_time:
             kept.append(check)
@@ -157,7 +160,8 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
 
 def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: Proposal) -> list[LimitCheck]:
     """It can show that the option is closed or violates a limit, but never clears one."""
-    candidate, found = option.candidate, list(checks)
+    candidate = option.candidate
+    found = list(checks)
     for entry in profile.current:
         fact = entry.value
         if not (isinstance(fact, Knowledge) and names_candidate(fact.subject, candidate)):
@@ -185,7 +189,8 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: Proposal) -> boo
     """Whether an obstacle holds always, or for the candidate's whole time."""
     if not (fact.intervals or fact.recurrences):
         return True
-    zone, rule = load_zone(proposal.timezone), candidate.attributes.recurrence
+    zone = load_zone(proposal.timezone)
+    rule = candidate.attributes.recurrence
     times = candidate.list_times(zone, proposal.asked_at)
     if not times and rule:
         times = expand(rule, Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD), zone) or []
@@ -242,7 +247,8 @@ def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged
     """
     if not find_topics(proposal):
         return []
-    parts, checks = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)], list[LimitCheck]()
+    parts = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)]
+    checks = list[LimitCheck]()
     if not any(each.attributes.prices or each.price is not None or each.ceiling is not None for each in parts):
         checks += _check_written_prices(profile, proposal, mediated)
     if not any(each.is_dated for each in parts):
@@ -261,7 +267,9 @@ def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option
 
 
 def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[LimitCheck]:
-    text, now, zone = mediated.wording, proposal.asked_at, load_zone(proposal.timezone)
+    text = mediated.wording
+    now = proposal.asked_at
+    zone = load_zone(proposal.timezone)
     for start, end in split_sentences(text, 0, len(text)):
         for span in parse_times(text[start:end], now.astimezone(zone).date(), zone).intervals:
             if span.start > now:  # "by 14 June" starts today, and is a deadline
@@ -274,7 +282,8 @@ def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option)
 
 def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
     """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
-    parts, hours = list[tuple[Issue, Candidate]](), list[tuple[Issue, Candidate, Recurrence]]()
+    parts = list[tuple[Issue, Candidate]]()
+    hours = list[tuple[Issue, Candidate, Recurrence]]()
     for issue in proposal.issues:
         parts += [(issue, x) for x in issue.candidates if issue.commits(profile.person, x)]
     for issue, candidate in parts:
@@ -283,7 +292,8 @@ def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
             hours.append((issue, candidate, rule))
     if not hours:
         return
-    request, must_attend = build_bare_request(profile, proposal), profile.person not in proposal.optional
+    request = build_bare_request(profile, proposal)
+    must_attend = profile.person not in proposal.optional
     for (issue, day), (other, hour, rule) in product(parts, hours):
         moment = _join_day_and_hours(issue.find_subject(day), rule, proposal)
         if moment is None or (issue is other and day is not hour and not issue.picks_several):
@@ -309,7 +319,8 @@ def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
 
 
 def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: Proposal) -> Candidate | None:
-    zone, rule = load_zone(proposal.timezone), day.attributes.recurrence
+    zone = load_zone(proposal.timezone)
+    rule = day.attributes.recurrence
     if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
         span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))
         return Candidate(id=day.id, label=day.label, start=span.start, end=span.end)

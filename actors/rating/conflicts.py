@@ -114,7 +114,8 @@ def _is_strong_dislike(value: ProfileValue | Unread) -> bool:
 
 
 def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue, candidate: Candidate) -> _Findings:
-    rating, profile = evaluation.get_rating(issue, candidate), evaluation.profile
+    rating = evaluation.get_rating(issue, candidate)
+    profile = evaluation.profile
     findings: _Findings = {}
     if rating.veto:
         for subject in issue.list_checked(candidate):
@@ -132,7 +133,9 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
 
 def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     """Check what only the whole breaks: a day with its hour, a total price, a menu, or the person's workload."""
-    profile, proposal, issues = evaluation.profile, query.proposal, evaluation.issues.values()
+    profile = evaluation.profile
+    proposal = query.proposal
+    issues = evaluation.issues.values()
     findings: _Findings = {}
     for clash in find_clashes(profile, evaluation.proposal):
         for id in clash.limits:

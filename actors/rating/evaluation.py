@@ -121,7 +121,9 @@ class Evaluator:
 
     async def evaluate(self, profile: Profile, proposal: Proposal) -> Evaluation:
         """Rate every candidate."""
-        options, matches, plan = list[MatchOption](), dict[MatchOption, Assessment](), proposal.plan
+        options = list[MatchOption]()
+        matches = dict[MatchOption, Assessment]()
+        plan = proposal.plan
         for option in _list_options(proposal):
             if plan and option.candidate == plan.total:
                 matches[option] = assess_total(plan, option.candidate, profile, len(proposal.participants))
@@ -135,7 +137,8 @@ class Evaluator:
 
     async def check_text(self, listed: Evaluation, proposal: Proposal, lines: Sequence[str]) -> Checked:
         """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
-        profile, mediated = listed.profile, proposal.mediated
+        profile = listed.profile
+        mediated = proposal.mediated
         options = [each for each in _list_options(proposal) if each not in listed.matches]
         if mediated:
             options.insert(0, _build_wording(proposal, mediated))
@@ -151,11 +154,13 @@ class Evaluator:
         self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption], check: TextCheck | None = None
     ) -> MatchRequest:
         """Gather what a matcher needs for these options. The `check` of a text gets nobody else's messages."""
-        policy, passages = self.policy, ()
+        policy = self.policy
+        passages = ()
         unused = policy.unused if policy else ()
         if self.load_namespace is not None:
             queries = [proposal.question, *(x.candidate.description for x in options), *(check.lines if check else ())]
-            use, scale = "advice" if self.for_owner else "ballot", PLAN_EVIDENCE_SCALE if proposal.plan else 1
+            use = "advice" if self.for_owner else "ballot"
+            scale = PLAN_EVIDENCE_SCALE if proposal.plan else 1
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
             )
@@ -190,10 +195,13 @@ class Evaluator:
         matches: Mapping[MatchOption, Assessment],
         failure: LlmFailure | None,
     ) -> Evaluation:
-        policy, disclosed = self.policy, set[str]()
+        policy = self.policy
+        disclosed = set[str]()
         if proposal.plan and policy and policy.mode == "speak_for_me":
             disclosed = {each.id for each in policy.list_entries("group")}
-        scorer, checks, scores = Scorer(profile, proposal, self.uses_choices, failure is not None), {}, {}
+        scorer = Scorer(profile, proposal, self.uses_choices, failure is not None)
+        checks = {}
+        scores = {}
         for issue in proposal.issues:
             found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
             checks[issue.name], scores[issue.name] = found, await scorer.score_issue(issue, found)
@@ -229,7 +237,9 @@ def _build_wording(proposal: Proposal, mediated: Option) -> MatchOption:
 
 def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
     """Unless an LLM has read it, a proposal is worth the mean of its choices."""
-    profile, proposal, builder = evaluation.profile, evaluation.proposal, RatingBuilder(evaluation.profile)
+    profile = evaluation.profile
+    proposal = evaluation.proposal
+    builder = RatingBuilder(evaluation.profile)
     checks = [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)]
     estimate = assessment.estimate
     if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.

@@ -86,7 +86,8 @@ def measure_faithfulness(
         estimate_top_probability([one.expected for one in each.options if one.expected is not None]) for each in judged
     ]
     split = len(hits) - min(RECENT_WINDOW, len(hits) // 2)
-    earlier, recent = hits[:split], hits[split:]
+    earlier = hits[:split]
+    recent = hits[split:]
     alerts = {_DRIFT_ALERT: _has_fallen(earlier, recent), _LIKENESS_ALERT: (likeness or 0) > MAX_LIKENESS}
     history = [
         Agreement(at=each.at, top1=fmean(hits[max(0, n - RECENT_WINDOW) : n])) for n, each in enumerate(judged, 1)
@@ -156,7 +157,8 @@ def list_likenesses(person: str, rooms: Iterable[Scores]) -> list[float]:
 
 def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:
     """Test for a drop in accuracy with Fisher's one-sided exact test."""
-    recent_hits, hits = round(sum(recent)), round(sum(earlier)) + round(sum(recent))
+    recent_hits = round(sum(recent))
+    hits = round(sum(earlier)) + round(sum(recent))
     tail = sum(math.comb(len(recent), k) * math.comb(len(earlier), hits - k) for k in range(recent_hits + 1))
     return tail / math.comb(len(earlier) + len(recent), hits) < DRIFT_SIGNIFICANCE
 
@@ -180,7 +182,8 @@ async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: Proposa
     own = {each.subject: each for each in evaluator.fold.profile.precedents.values()}
     votes = {}
     for issue in proposal.issues:
-        vote, labels = own.get(f"room/{proposal.room}#{issue.name}"), {each.label for each in issue.candidates}
+        vote = own.get(f"room/{proposal.room}#{issue.name}")
+        labels = {each.label for each in issue.candidates}
         if vote and vote.goal == issue.goal and len({x.score for x in vote.options if x.label in labels}) > 1:
             votes[issue] = vote
     if not votes:

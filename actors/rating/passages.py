@@ -66,7 +66,8 @@ async def retrieve_passages(
         unused: Entries that must not count. Paragraphs that state one are left out.
         scale: Multiplies the limits on searches, passages and characters.
     """
-    max_passages, max_chars = scale * MAX_PASSAGES, scale * MAX_CHARS
+    max_passages = scale * MAX_PASSAGES
+    max_chars = scale * MAX_CHARS
     visible = _VisibleText(fold, unused, use)
     try:
         namespace = await load_namespace()
@@ -79,7 +80,8 @@ async def retrieve_passages(
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
-    passages, size = list[Passage](), 0
+    passages = list[Passage]()
+    size = 0
     for memory in islice(filter(visible.is_own, memories), max_passages):
         if size < max_chars and (quote := visible.read(memory)):
             previous = namespace.find_question(memory, visible.is_searchable)
@@ -101,7 +103,8 @@ class _VisibleText:
 
     def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], use: Use) -> None:
         profile = fold.profile
-        self._use, self._forgotten = use, fold.state.forgotten
+        self._use = use
+        self._forgotten = fold.state.forgotten
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
         self._withdrawn = fold.state.silenced | fingerprint_statements([*settled, *narrow])
@@ -163,7 +166,8 @@ class _VisibleText:
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
         data = memory.metadata
-        start, has_private = data.get("start", 0), data.get("private") and self._use == "value_summary"
+        start = data.get("start", 0)
+        has_private = data.get("private") and self._use == "value_summary"
         for paragraph in memory.text.split("\n\n"):
             end = start + len(paragraph.encode())
             private = has_private and data.get("private_from", start) <= end and start <= data.get("private_to", end)

@@ -61,7 +61,8 @@ def drop_settled_doubts(
             checked_items.setdefault(check.evidence_id, []).append(item)
 
     def is_settled(item: Candidate, check: LimitCheck) -> bool:
-        value, others = values.get(check.evidence_id), checked_items[check.evidence_id]
+        value = values.get(check.evidence_id)
+        others = checked_items[check.evidence_id]
         if check.status != "unknown" or value is None:
             return False
         if value.disclosure == "money":

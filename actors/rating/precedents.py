@@ -16,7 +16,8 @@ from parley.text.times import parse_times
 from parley.text.words import collect_stems, list_content_words, split_words
 
 _MAX_EARLIER_CHOICES = 3
-_RATED_CONFIDENCE, _PASSED_OVER_CONFIDENCE = 0.95, 0.7
+_RATED_CONFIDENCE = 0.95
+_PASSED_OVER_CONFIDENCE = 0.7
 _RATED_WEIGHT, _PASSED_OVER_WEIGHT = 0.8, 0.25  # for another question
 _NEGLIGIBLE_WEIGHT = 1e-4  # It cannot move a score, which has three decimals.
 _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passed it over before"}
@@ -77,7 +78,8 @@ def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, la
     Args:
         label: The option's label, which is compared with those of earlier decisions, ignoring case.
     """
-    applied, remaining_weight = [], 1.0
+    applied = []
+    remaining_weight = 1.0
     for precedent in _find_precedents(profile, question, label, is_descriptive(label) and not estimate.by_llm):
         if not _is_outdated(precedent, estimate, profile):
             applied.append(precedent)
@@ -89,7 +91,9 @@ def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, la
 
 def _find_precedents(profile: Profile, question: str, label: str, carries_over: bool) -> Iterator[_Precedent]:
     """Yield those for the same question and then, if the option `carries_over`, the others, each newest first."""
-    decisions, stems, words = profile.precedents, collect_stems(question), split_words(question)
+    decisions = profile.precedents
+    stems = collect_stems(question)
+    words = split_words(question)
     similar = (id for id, each in reversed(decisions.items()) if collect_stems(each.question) == stems)
     same = dict.fromkeys(id for id in similar if split_words(decisions[id].question) == words)
     others = (id for id, each in reversed(decisions.items()) if each.goal == "take" and id not in same)
@@ -107,7 +111,8 @@ def _is_outdated(precedent: _Precedent, estimate: Estimate, profile: Profile) ->
 
 def _apply_precedent(estimate: Estimate, precedent: _Precedent) -> Estimate:
     """Take the weighted mean. The words and the basis are those of whichever is on its side."""
-    own, weight = _cite_precedent(precedent), precedent.weight
+    own = _cite_precedent(precedent)
+    weight = precedent.weight
     score = round(estimate.score + weight * (own.score - estimate.score), 3)
     in_favour = estimate.in_favour + weight * (own.in_favour - estimate.in_favour)
     confidence = in_favour if score > NO_OPINION else 1 - in_favour
@@ -128,11 +133,14 @@ def _apply_precedent(estimate: Estimate, precedent: _Precedent) -> Estimate:
 def _cite_precedent(precedent: _Precedent) -> Estimate:
     decision = precedent.decision
     if precedent.is_passed_over:
-        action, confidence = f"chose {quote_briefly(decision.best.label)} instead", _PASSED_OVER_CONFIDENCE
+        action = f"chose {quote_briefly(decision.best.label)} instead"
+        confidence = _PASSED_OVER_CONFIDENCE
     elif precedent.score == CHOSEN_SCORE:
-        action, confidence = "chose it", _RATED_CONFIDENCE
+        action = "chose it"
+        confidence = _RATED_CONFIDENCE
     else:
-        action, confidence = f"gave it {precedent.score:g} of 5", _RATED_CONFIDENCE
+        action = f"gave it {precedent.score:g} of 5"
+        confidence = _RATED_CONFIDENCE
     reason = _REASONS[score_to_polarity(precedent.score)]
     return Estimate(
         score=precedent.score,

@@ -41,9 +41,12 @@ from parley.text.labels import TRIPS, find_categories
 from parley.text.times import parse_times
 
 ISSUE_NAME = "choice"
-_MAX_IDEAS, _MAX_LIKES = 3, 4
-_MAX_PROPOSAL_CHARS, _MAX_NOTE_CHARS = 1_500, 24_000
-_DAYS_AHEAD, _TRIP_DAYS = 120, 7
+_MAX_IDEAS = 3
+_MAX_LIKES = 4
+_MAX_PROPOSAL_CHARS = 1_500
+_MAX_NOTE_CHARS = 24_000
+_DAYS_AHEAD = 120
+_TRIP_DAYS = 7
 _NEEDS_CALENDAR = "a calendar that shows enough free time then"
 _NEEDS_LIKE = "a like or an earlier choice of yours that I can match to {} without an LLM"
 _NEEDS_LLM = "an LLM to work this out. To split work by everybody's skills and hours, list the tasks in a room"
@@ -124,7 +127,8 @@ class Adviser:
     """Ranks options for the twin's own person, without writing anything. Rating raises LlmError."""
 
     def __init__(self, evaluator: Evaluator, model: ChatModel | None) -> None:
-        self._evaluator, self._model = replace(evaluator, for_owner=True), model
+        self._evaluator = replace(evaluator, for_owner=True)
+        self._model = model
 
     async def suggest(self, profile: Profile, request: RecommendationRequest, issues: Sequence[Issue]) -> Suggestions:
         """Propose answers to the request's question. Without an LLM, its `issues` say what it asks for."""
@@ -155,7 +159,8 @@ class Adviser:
         unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
         if not unused:
             return []
-        person, chosen = policy.profile.person, {choice.issue: choice.candidates for choice in winner.choices}
+        person = policy.profile.person
+        chosen = {choice.issue: choice.candidates for choice in winner.choices}
         own = (
             (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
             for issue in proposal.issues
@@ -207,7 +212,8 @@ async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestio
     }
 
     def read(answer: Ideas) -> Suggestions:
-        candidates, cited = {}, {}
+        candidates = {}
+        cited = {}
         for idea in answer.ideas[:_MAX_IDEAS]:
             require_numbers(idea.builds_on, notes, "project note")
             candidate = _read_idea(idea, request)
@@ -223,7 +229,8 @@ SUGGEST = Job("match", llm=_write_proposals)
 
 def _describe_days(request: MatchRequest, days: Sequence[Candidate]) -> dict[str, str]:
     """Say for each run of like days whether the person is free."""
-    zone, described = load_zone(request.timezone), {}
+    zone = load_zone(request.timezone)
+    described = {}
     spans = [span for day in days for span in day.list_times(zone)]
     for status, run in groupby(spans, lambda span: check_interval(request.profile, span).status):
         alike = list(run)
@@ -258,17 +265,20 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
     """
     if not issues or any(each.subject_kind == "task" for each in issues):
         return Suggestions(lacking=(_NEEDS_LLM,))
-    parts, needs = dict[str, Sequence[Candidate]](), dict[str, str]()
+    parts = dict[str, Sequence[Candidate]]()
+    needs = dict[str, str]()
     for issue in sorted(issues, key=lambda each: each.subject_kind != "time"):
         if isinstance(issue, TimeIssue):
             days = issue.candidates or issue.list_days(request.asked_at, request.timezone, _DAYS_AHEAD)
-            parts[issue.name], needs[issue.name] = _select_free(request, days), _NEEDS_CALENDAR
+            parts[issue.name] = _select_free(request, days)
+            needs[issue.name] = _NEEDS_CALENDAR
         else:
             asked = "this question" if len(issues) == 1 else f"the {issue.name}"
             parts[issue.name], needs[issue.name] = _list_liked(request, issue), _NEEDS_LIKE.format(asked)
     is_undated = all(each.subject_kind != "time" for each in issues)
     if is_undated and find_categories(request.question) & TRIPS and (weeks := _list_weeks(request)):
-        parts["dates"], needs["dates"] = _select_free(request, weeks), _NEEDS_CALENDAR
+        parts["dates"] = _select_free(request, weeks)
+        needs["dates"] = _NEEDS_CALENDAR
 
     answered = [name for name in parts if parts[name]]
     candidates = list(parts[answered[0]]) if answered else []
@@ -292,7 +302,8 @@ def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
 
 def _list_weeks(request: MatchRequest) -> list[Candidate]:
     """List every week of the period that the question names, or all of a shorter one."""
-    zone, spans = load_zone(request.timezone), list[Interval]()
+    zone = load_zone(request.timezone)
+    spans = list[Interval]()
     for named in parse_times(request.question, request.asked_at.astimezone(zone).date(), zone).intervals:
         window = TimeIssue(name="day", not_before=max(named.start, request.asked_at), not_after=named.end)
         days = [x.start.date() for x in window.list_days(request.asked_at, request.timezone, _DAYS_AHEAD) if x.start]

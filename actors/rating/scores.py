@@ -80,7 +80,9 @@ class Scorer:
             if not candidate.is_choice:  # only the person abstains
                 ratings[candidate.id] = _build_rating(candidate.id, NOTHING_KNOWN, Obstacles())
                 continue
-            obstacles, unknowns, doubts = Obstacles(), (), 0
+            obstacles = Obstacles()
+            unknowns = ()
+            doubts = 0
             if issue.commits(self.profile.person, candidate):
                 obstacles = self._find_obstacles(issue, candidate, assessment)
                 unknowns = _list_unknowns(issue, candidate, own, obstacles)
@@ -125,7 +127,8 @@ class Scorer:
         """Giving something up commits nobody, so nothing is vetoed, refused or left to check."""
         ratings = dict[str, PrivateRating]()
         for candidate in filter(issue.gives_up, issue.candidates):
-            subject, estimate = issue.find_subject(candidate), NOTHING_KNOWN
+            subject = issue.find_subject(candidate)
+            estimate = NOTHING_KNOWN
             if candidate.is_choice:
                 estimate = self._estimate_drop(subject.original, assessments[subject])
             if issue.declines(candidate):
@@ -274,7 +277,8 @@ def _estimate_delegation(own: Estimate) -> Estimate:
     if own.basis == "unknown":
         return NOTHING_KNOWN
     shift = SPILLOVER * (NO_OPINION - own.score)
-    score, confidence = round(NO_OPINION + shift, 3), round(EVEN_ODDS + 0.6 * (own.confidence - EVEN_ODDS), 3)
+    score = round(NO_OPINION + shift, 3)
+    confidence = round(EVEN_ODDS + 0.6 * (own.confidence - EVEN_ODDS), 3)
     if abs(shift) <= 0.2:
         return Estimate(score, confidence, basis=own.basis)
     return Estimate(score, confidence, evidence=own.evidence, basis=own.basis, explanation=own.explanation)

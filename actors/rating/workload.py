@@ -64,14 +64,16 @@ def list_exceeded(
     profile: Profile, proposal: Proposal, choices: Sequence[Choice]
 ) -> Iterator[tuple[str, Literal["violated", "unknown"]]]:
     """Yield the ID of whatever leaves the person too little time for their tasks in `choices`, or may."""
-    period, hours = proposal.period, {task.name: task.hours or 0 for task in proposal.tasks}
+    period = proposal.period
+    hours = {task.name: task.hours or 0 for task in proposal.tasks}
     own = [hours[each.issue] for each in choices if each.issue in hours and each.candidates[0].id == profile.person]
     for entry, capacity in list_capacities(profile, period, proposal):
         load = len(own) if capacity.unit == "tasks" else 0 if period else sum(own)
         if load > _scale(capacity, period):
             yield entry.id, "unknown" if entry.doubt else "violated"
     if period:
-        sure, work = compute_working_hours(profile, period), proposal.list_work(choices, profile.person)
+        sure = compute_working_hours(profile, period)
+        work = proposal.list_work(choices, profile.person)
         if sure.is_exceeded(work):
             finding = "violated" if (sure.if_need_be or sure).is_exceeded(work) else "unknown"
             yield from ((id, finding) for id in sure.evidence)
@@ -131,14 +133,16 @@ def _group_by_period(plan: Plan, person: str, timezone: str) -> dict[Period | No
 
 
 def _span(periods: Collection[Period]) -> Period | None:
-    start, end = min(each.start for each in periods), max(each.end for each in periods)
+    start = min(each.start for each in periods)
+    end = max(each.end for each in periods)
     return Period(start=start, end=end) if end - start <= SERIES_HORIZON else None
 
 
 def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None) -> Finding:
     """Compare a number of tasks, or hours without a period, with a limit."""
     days = len(period.list_days()) if period else FEWEST_DAYS["week"]
-    units, rate = days / FEWEST_DAYS.get(limit.per, days), sum(each.weekly_hours or 0 for each in items)
+    units = days / FEWEST_DAYS.get(limit.per, days)
+    rate = sum(each.weekly_hours or 0 for each in items)
     if not limit.amount or (limit.unit == "hours" and rate > limit.amount * units):
         return "violated"
     needed = len(items) / ceil(units) if limit.unit == "tasks" else rate + sum(each.hours or 0 for each in items)
@@ -169,7 +173,8 @@ def _count_hours(item: Candidate, period: Period, unlimited: Profile) -> float:
     """Weekly work pauses while its owner is away."""
     if item.hours or not item.weekly_hours:
         return item.hours or 0
-    rate, since = Capacity(amount=1, per="week"), datetime.fromtimestamp(0, UTC)
+    rate = Capacity(amount=1, per="week")
+    since = datetime.fromtimestamp(0, UTC)
     entry = ProfileEntry(id="rate", value=rate, quote="", origin="form", stated_at=since, valid_from=since)
     one_hour = unlimited.replace(entries=(*unlimited.entries, entry), plans={})
     weeks = compute_working_hours(one_hour, find_days(item, load_zone(unlimited.timezone)) or period)

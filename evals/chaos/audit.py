@@ -40,7 +40,8 @@ def audit(api: Client, accepted: AcceptedRequests) -> list[str]:
 
 
 def _compare(what: str, expected: Iterable[Hashable], found: Iterable[Hashable]) -> Iterator[str]:
-    wanted, actual = Counter(expected), Counter(found)
+    wanted = Counter(expected)
+    actual = Counter(found)
     yield from (f"lost: {what} {each}" for each in wanted - actual)
     yield from (f"doubled, or never accepted: {what} {each}" for each in actual - wanted)
 
@@ -63,7 +64,8 @@ def _audit_uploads(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
         if (states := [file.state for file in api.get_upload(upload.id).files]) != ["ingested"]:
             yield f"not ingested: upload {upload.id} is {states}"
     for uid in PEOPLE:
-        words, stats = [each.word for each in accepted.uploads if each.person == uid], api.get_profile(uid).stats
+        words = [each.word for each in accepted.uploads if each.person == uid]
+        stats = api.get_profile(uid).stats
         yield from _compare(f"{uid}'s document", range(len(words)), range(stats.documents))
         yield from _compare(f"{uid}'s text", words, _list_markers(api, uid))
     if (health := api.get_health()).status != "ok" or health.lag.rows:
@@ -86,7 +88,8 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
         if not is_room_done(api, room):
             yield f"never ended: room {room}"
             continue
-        state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
+        state = api.get_room(room)
+        votes = [each for each in accepted.votes if each.room == room]
         ballots = list(filter(None, (api.get_room(room, person=uid).you.ballot for uid in state.people.participants)))
         yield from _compare(f"ballot in {room} of", state.people.participants, (each.person for each in ballots))
         best = {each.person: max(each.ratings, key=lambda rating: rating.score) for each in ballots if each.own}

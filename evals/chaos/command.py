@@ -49,7 +49,8 @@ def run(kinds: Sequence[str], minutes: float, seed: int) -> tuple[list[Kill], li
         seed: Seeds the workload and the order of the kills.
     """
     with chaos_server() as server:
-        workload, kills = ChaosWorkload(server.api, seed), list[Kill]()
+        workload = ChaosWorkload(server.api, seed)
+        kills = list[Kill]()
         try:
             kills += inject_faults(server, workload, kinds, minutes, seed)
             problems = audit(server.api, workload.accepted)
@@ -90,7 +91,8 @@ def inject_faults(
         ValueError: The server did not recover in time.
         ClientError: A request was rejected, or kept failing.
     """
-    rng, started = random.Random(seed), time.monotonic()
+    rng = random.Random(seed)
+    started = time.monotonic()
     with _run_in_background(workload, pausing=bool(minutes)):
         for number, kind in enumerate(cycle_shuffled(kinds, rng), start=1):
             time.sleep(rng.uniform(2, 8) if minutes else 0)
@@ -167,10 +169,8 @@ def _print_report(kills: Sequence[Kill], accepted: AcceptedRequests, problems: S
     for kind in VICTIMS:
         if matching := [each for each in kills if each.kind == kind]:
             target = "reached" if all(each.outage_s <= TARGET_OUTAGE_S for each in matching) else "missed"
-            outages, wholes = (
-                (f"{each.outage_s:.1f}" for each in matching),
-                (f"{each.whole_s:.1f}" for each in matching),
-            )
+            outages = (f"{each.outage_s:.1f}" for each in matching)
+            wholes = (f"{each.whole_s:.1f}" for each in matching)
             table.add_row(kind, " ".join(outages), "(all of Ray)" if kind in RESTARTS_RAY else target, " ".join(wholes))
     Console().print(table)
     print(f"{len(kills)} kills, {len(accepted.messages)} messages, {len(accepted.uploads)} uploads,", end=" ")

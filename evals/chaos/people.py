@@ -82,7 +82,10 @@ class ChaosWorkload:
 
     def __init__(self, api: Client, seed: int) -> None:
         self.accepted = AcceptedRequests()
-        self._api, self._prose, self._rng, self._numbers = api, ProseGenerator(seed), random.Random(seed), count()
+        self._api = api
+        self._prose = ProseGenerator(seed)
+        self._rng = random.Random(seed)
+        self._numbers = count()
         self._dishes = self._prose.pick_dishes(len(PEOPLE))
         api.http.event_hooks["response"].append(self._check_response)
         for uid in PEOPLE:
@@ -101,12 +104,11 @@ class ChaosWorkload:
 
     def chat(self, person: str = "", text: str = "") -> ChatOut:
         """Send a chat message and return the reply. The person and the text are random if omitted."""
-        number, person, text = (
-            next(self._numbers),
-            person or self._rng.choice(PEOPLE),
-            text or self._prose.make_question(),
-        )
-        session, id = f"s{number // _MESSAGES_PER_SESSION}", f"m{number}"
+        number = next(self._numbers)
+        person = person or self._rng.choice(PEOPLE)
+        text = text or self._prose.make_question()
+        session = f"s{number // _MESSAGES_PER_SESSION}"
+        id = f"m{number}"
         reply = retry_request(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
         answer = reply.answer.removesuffix(reply.reasons)
         self.accepted.messages.append(AcceptedMessage(person, session, id, text, answer))
@@ -114,7 +116,8 @@ class ChaosWorkload:
 
     def upload(self) -> str:
         """Upload a generated document for a random person, and return the upload's id."""
-        person, word = self._rng.choice(PEOPLE), f"zq{next(self._numbers)}x"
+        person = self._rng.choice(PEOPLE)
+        word = f"zq{next(self._numbers)}x"
         files = [(f"{word}.md", f"The parcel {word} has come.\n\n{self._prose.make_document(1500)}".encode())]
         id = str(retry_request(lambda: self._api.upload(person=person, files=[*files])).upload_id)
         self.accepted.uploads.append(AcceptedUpload(person, id, word))
@@ -122,7 +125,8 @@ class ChaosWorkload:
 
     def decide(self) -> str:
         """Open a room for three people, cast one person's own vote in it, and return its id."""
-        key, participants = f"r{next(self._numbers)}", self._rng.sample(PEOPLE, 3)
+        key = f"r{next(self._numbers)}"
+        participants = self._rng.sample(PEOPLE, 3)
         dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
         issues = [IssueRequest.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
         opened = retry_request(

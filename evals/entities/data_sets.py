@@ -48,7 +48,8 @@ class LabelledSentence:
     @property
     def token_offsets(self) -> list[tuple[int, int]]:
         """Each token's character range [start, end) in `text`."""
-        position, offsets = 0, list[tuple[int, int]]()
+        position = 0
+        offsets = list[tuple[int, int]]()
         for token in self.tokens:
             offsets.append((position, position + len(token)))
             position += len(token) + 1
@@ -131,12 +132,14 @@ def read_split(folder: Path, dataset: NerDataset, split: str) -> list[LabelledSe
 
 def parse_conll(text: str, dataset: NerDataset, name: str = "") -> Iterator[LabelledSentence]:
     """Yield the sentences of a CoNLL text. Raise `ValueError`, citing file `name`, for a short line."""
-    tokens, labels = list[str](), list[str]()
+    tokens = list[str]()
+    labels = list[str]()
     for number, line in enumerate([*text.split("\n"), ""], start=1):
         if not line.strip():
             if tokens:
                 yield _build_sentence(tokens, labels, dataset)
-            tokens, labels = [], []
+            tokens = []
+            labels = []
             continue
         if dataset.token and line.startswith("#"):  # a comment, where lines are numbered
             continue

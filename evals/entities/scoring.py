@@ -61,7 +61,9 @@ class SpanCounts:
         """Return precision, recall and F1 in percent, and the gold count, for each labelled type."""
         figures: Figures = {}
         for kind in _REPORTED_TYPES:
-            correct, found, expected = self.correct[kind], self.predicted[kind], self.gold[kind]
+            correct = self.correct[kind]
+            found = self.predicted[kind]
+            expected = self.gold[kind]
             if expected:
                 figures[f"{kind} precision"] = _percent(correct / found if found else None)
                 figures[f"{kind} recall"] = _percent(compute_ratio(correct, expected))
@@ -99,10 +101,12 @@ def score_mentions(sentences: Sequence[LabelledSentence], mentions: Sequence[Seq
     Returns:
         The figures under the key "". If handles were split, also those without them under `NO_HANDLES`.
     """
-    overall, others = SpanCounts(), SpanCounts()
+    overall = SpanCounts()
+    others = SpanCounts()
     has_handles = False
     for sentence, found in zip(sentences, mentions, strict=True):
-        gold, predicted = set(sentence.spans), to_token_spans(sentence, found)
+        gold = set(sentence.spans)
+        predicted = to_token_spans(sentence, found)
         overall.add(gold, predicted)
         apart = find_split_handles(sentence)
         has_handles = has_handles or bool(apart)

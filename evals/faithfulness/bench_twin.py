@@ -61,7 +61,8 @@ class BenchTwin(VolatileTwin):
         uid: str = "me",
     ) -> None:
         super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, memory_store)
-        self._now, self._requests = now, 0
+        self._now = now
+        self._requests = 0
 
     async def send_message(self, text: str) -> None:
         """Record a chat message from the person in a new session, without answering it."""

@@ -59,10 +59,12 @@ class Dialogue(NamedTuple):
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Measure the first `bench.limit` conversations. Raise `ValueError` for missing or malformed data."""
-    dialogues, embedder = _read_dialogues(bench.data)[: bench.limit], BenchEmbedder()
+    dialogues = _read_dialogues(bench.data)[: bench.limit]
+    embedder = BenchEmbedder()
     answerable = [each for dialogue in dialogues for each in dialogue.questions if each.category in _CATEGORIES]
     progress.begin(len(answerable))
-    found, abstained = defaultdict[str, list[list[str]]](list), defaultdict[str, list[bool]](list)
+    found = defaultdict[str, list[list[str]]](list)
+    abstained = defaultdict[str, list[bool]](list)
 
     async def play(dialogue: Dialogue) -> None:
         speakers = list(dict.fromkeys(each.author for each in dialogue.turns))
@@ -138,7 +140,8 @@ class _Baselines:
     """Simple retrievers over "speaker: text"."""
 
     def __init__(self, turns: Sequence[Item], embedder: BenchEmbedder) -> None:
-        self._texts, self._embedder = {each.key: f"{each.author}: {each.text}" for each in turns}, embedder
+        self._texts = {each.key: f"{each.author}: {each.text}" for each in turns}
+        self._embedder = embedder
         self._index = KeywordIndex(k1=1.2, b=0.75)
         for key, text in self._texts.items():
             self._index.add(key, text)
@@ -147,7 +150,8 @@ class _Baselines:
         vectors = await self._embedder.embed_matrix([question, *self._texts.values()])
         cosines = dict(zip(self._texts, (vectors[1:] @ vectors[0]).tolist(), strict=True))
         bm25 = self._index.search(question)
-        dense, keyword = _normalise(cosines, min(cosines.values())), _normalise(bm25, 0.0)
+        dense = _normalise(cosines, min(cosines.values()))
+        keyword = _normalise(bm25, 0.0)
         scores = {
             "cosine": dense,
             "BM25": keyword,
@@ -191,12 +195,14 @@ def _read_dialogues(data: Path) -> list[Dialogue]:
 
 def _parse_dialogue(record: dict[str, Any]) -> Dialogue:
     """Repair malformed evidence IDs ("D:11:26", "D30:05") and drop questions without evidence."""
-    conversation, turns = record["conversation"], list[Item]()
+    conversation = record["conversation"]
+    turns = list[Item]()
     for session in (key for key in conversation if re.fullmatch(r"session_\d+", key)):
         began = datetime.strptime(conversation[f"{session}_date_time"], "%I:%M %p on %d %B, %Y").replace(tzinfo=UTC)
         for second, turn in enumerate(conversation[session]):
             text = turn["text"] + (f" [{turn['blip_caption']}]" if turn.get("blip_caption") else "")
-            start, at = turns[-1].end + 1 if turns else 0, began + timedelta(seconds=second)
+            start = turns[-1].end + 1 if turns else 0
+            at = began + timedelta(seconds=second)
             turns.append(
                 Item(
                     key=turn["dia_id"],
@@ -208,7 +214,8 @@ def _parse_dialogue(record: dict[str, Any]) -> Dialogue:
                     at=at,
                 )
             )
-    keys, questions = frozenset(each.key for each in turns), list[LocomoQuestion]()
+    keys = frozenset(each.key for each in turns)
+    questions = list[LocomoQuestion]()
     for each in record["qa"]:
         if evidence := keys & {
             f"D{int(a)}:{int(b)}" for a, b in re.findall(r"D:?(\d+):(\d+)", " ".join(each["evidence"]))

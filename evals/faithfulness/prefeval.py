@@ -31,7 +31,8 @@ class PrefEvalCase(NamedTuple):
 
 def read_cases(folder: Path, seed: int, limit: int | None) -> list[PrefEvalCase]:
     """Read `limit` cases per topic, shuffled. Raise `ValueError` for missing or malformed data."""
-    rng, cases = random.Random(seed), list[PrefEvalCase]()
+    rng = random.Random(seed)
+    cases = list[PrefEvalCase]()
     try:
         for file in sorted(each for each in folder.rglob("mcq_options/*.json") if " copy" not in each.name):
             for stated in json.loads(file.read_bytes())[:limit]:
@@ -57,10 +58,12 @@ def run_recall(bench: Bench, progress: Progress) -> Result:
 
 
 async def _collect_hits(cases: Sequence[PrefEvalCase], progress: Progress) -> dict[str, list[list[bool]]]:
-    embedder, found = BenchEmbedder(), defaultdict[str, list[list[bool]]](list)
+    embedder = BenchEmbedder()
+    found = defaultdict[str, list[list[bool]]](list)
     for start in range(0, len(cases), PREFERENCES_PER_PERSON):
         preferences = [case.preference for case in cases[: start + PREFERENCES_PER_PERSON][-PREFERENCES_PER_PERSON:]]
-        person, index = await BenchTwin(embedder).activate(), KeywordIndex()
+        person = await BenchTwin(embedder).activate()
+        index = KeywordIndex()
         for text in preferences:
             await person.send_message(text)
             index.add(text, text)

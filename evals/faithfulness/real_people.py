@@ -68,7 +68,8 @@ def read_cases(file: Path) -> list[RealPersonCase]:
 def run(bench: Bench, progress: Progress) -> Result:
     """Run the first `bench.limit` people of each task on a temporary server. Raises ValueError."""
     tasks = {task: read_cases(bench.data / f"{task}.jsonl")[: bench.limit] for task in bench.options["task"]}
-    with_model, concurrency = bench.options["with_model"], bench.options["concurrency"]
+    with_model = bench.options["with_model"]
+    concurrency = bench.options["concurrency"]
     if with_model and not load_settings().has_model:
         raise ValueError(NO_LLM)
     settings = {"NOW": NOW.isoformat(), "INGESTION__ENTITIES": "false"}

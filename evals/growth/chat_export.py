@@ -32,7 +32,8 @@ def generate_export(size: int, end: datetime, seed: int = 0) -> bytes:
         seed: Seed for all random choices.
     """
     rng = random.Random(seed)
-    small_talk, lines = _SmallTalk(rng), list[_ExportLine]()
+    small_talk = _SmallTalk(rng)
+    lines = list[_ExportLine]()
     while len(lines) < size:
         lines += small_talk.make_conversation(end - timedelta(hours=12) - rng.random() * _PERIOD)
     del lines[size:]
@@ -45,10 +46,13 @@ class _SmallTalk:
 
     def __init__(self, rng: random.Random) -> None:
         grammar = yaml.safe_load(Path(__file__).with_name("small_talk.yaml").read_bytes())
-        self._rng, self._topics, self._words = rng, grammar["topics"], grammar["words"]
+        self._rng = rng
+        self._topics = grammar["topics"]
+        self._words = grammar["words"]
 
     def make_conversation(self, at: datetime) -> Iterator[_ExportLine]:
-        rng, topic = self._rng, self._rng.choice(self._topics)
+        rng = self._rng
+        topic = self._rng.choice(self._topics)
         for _ in range(1 + int(rng.expovariate(1 / _MEAN_CONVERSATION))):
             at += timedelta(seconds=rng.uniform(5, 180))
             if rng.random() < 0.15:

@@ -90,7 +90,8 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
 
 async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None:
     """Append each pair of a UID and a text to the project's stream, with the copy for its author's twin."""
-    clock, ids = SystemClock(), list[str]()
+    clock = SystemClock()
+    ids = list[str]()
     async with Postgres(conninfo) as postgres:
         for batch in batched(posts, 100):
             events = []

@@ -97,10 +97,12 @@ class Meter:
         """Return what an action and its background work use, less what the idle server uses in that time."""
         self._sql.execute("SELECT pg_stat_statements_reset()")
         self._graph.config_resetstat()
-        before, started = self._read_cpu_clocks(), time.monotonic()
+        before = self._read_cpu_clocks()
+        started = time.monotonic()
         action()
         self.settle()
-        after, seconds = self._read_cpu_clocks(), time.monotonic() - started
+        after = self._read_cpu_clocks()
+        seconds = time.monotonic() - started
         usage = self._read_counts()
         usage["cpu_ms", ""] = 1000 * sum(used - before.get(pid, 0) for pid, used in after.items())
         for key in usage:

@@ -49,7 +49,8 @@ END:VCALENDAR
 def run(bench: Bench, _: Progress) -> Result:
     """Return the figures by visit, such as `fresh_rows` and `aged_rows`. A tour that fails has `failed: 1`."""
     options = bench.options
-    is_stepped, tours = options["stepped"], list(dict.fromkeys(map(find_tour, options["only"]))) or TOURS
+    is_stepped = options["stepped"]
+    tours = list(dict.fromkeys(map(find_tour, options["only"]))) or TOURS
     has_sign_in = tours != [everyday]
     settings = _SETTINGS | ({"AUTH__ISSUER": "local"} if has_sign_in else {})
     with (

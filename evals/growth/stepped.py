@@ -92,7 +92,8 @@ class SteppedMeter(Meter):
 
     def __init__(self, state: Path, host: Actor[SteppedHost]) -> None:
         super().__init__(state, os.getpid())
-        self._host, self._plans = host, state / "postgres/postgres.log"
+        self._host = host
+        self._plans = state / "postgres/postgres.log"
         self._sql.execute("SET auto_explain.log_min_duration = -1")
 
     @override

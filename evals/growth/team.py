@@ -67,7 +67,8 @@ class Team:
 
     def visit_in_a_row(self, name: str, calls: Sequence[dict[str, Any]]) -> Any:
         """Measure the mean of several calls, which share their background work. Return the first response."""
-        operation, responses = name.partition(":")[0], []
+        operation = name.partition(":")[0]
+        responses = []
         usage = self.meter.measure(lambda: responses.extend(self.send(operation, **each) for each in calls))
         self.samples[name].append(defaultdict(float, {key: amount / len(calls) for key, amount in usage.items()}))
         self.meter.skip_purges()

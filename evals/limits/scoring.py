@@ -71,7 +71,8 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
-    robin, sam = server.create_person(f"robin-{index}", name="Robin"), server.create_person(f"sam-{index}", name="Sam")
+    robin = server.create_person(f"robin-{index}", name="Robin")
+    sam = server.create_person(f"sam-{index}", name="Sam")
     reply: dict[str, Any] = {}
     if case.form is not None:
         entries = [{"value": case.form.model_dump(mode="json")}]

@@ -16,8 +16,11 @@ from evals.opinions.data import Respondent, Statement
 from evals.opinions.rooms import read_export
 from parley.rooms.submissions import MAX_SCORE
 
-_MIN_VOTES, _MAX_VOTES, _MAX_COMMENTS = 4, 8, 10
-_MIN_AGREEMENT, _MAX_AGREEMENT = 0.2, 0.8
+_MIN_VOTES = 4
+_MAX_VOTES = 8
+_MAX_COMMENTS = 10
+_MIN_AGREEMENT = 0.2
+_MAX_AGREEMENT = 0.8
 
 
 class DataRepository(NamedTuple):
@@ -91,7 +94,8 @@ def _draw_commenters(data: Path) -> Iterator[Respondent]:
             options = []
             for id, score in votes[author].items():
                 if id in means and score in (0, MAX_SCORE) and texts[id] not in comments[author]:
-                    rating, count = score / MAX_SCORE, len(ratings[id])
+                    rating = score / MAX_SCORE
+                    count = len(ratings[id])
                     others = (means[id] * count - rating) / (count - 1)
                     if _MIN_AGREEMENT <= others <= _MAX_AGREEMENT:
                         options.append(Statement(text=texts[id], rating=rating, others=others))

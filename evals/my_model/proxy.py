@@ -35,7 +35,9 @@ class ReplayingProxy(LocalEndpoint):
     def __init__(self, settings: Settings, folder: Path) -> None:
         super().__init__()
         folder.mkdir(parents=True, exist_ok=True)
-        self._settings, self._folder, self._lock = settings, folder, threading.Lock()
+        self._settings = settings
+        self._folder = folder
+        self._lock = threading.Lock()
         self.usage = PaidUsage()
 
     @override

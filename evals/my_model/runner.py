@@ -61,7 +61,9 @@ class SuiteRun:
     """The benchmarks of one model. A saved result holds for the same commit and arguments."""
 
     def __init__(self, settings: Settings, suite: Mapping[str, SuiteBenchmark], data: Path, out: Path) -> None:
-        self._settings, self._suite, self._data = settings, suite, data
+        self._settings = settings
+        self._suite = suite
+        self._data = data
         if settings.llm is None:
             raise ValueError(NO_LLM)
         self._model = model = settings.llm
@@ -82,7 +84,8 @@ class SuiteRun:
 
     def print_estimate(self) -> None:
         """Print what the pending benchmarks will cost, and what they will download."""
-        pending, total = self.list_pending(), PaidUsage()
+        pending = self.list_pending()
+        total = PaidUsage()
         table = Table("Benchmark", "Estimate", title=self._title)
         for name, benchmark in self._suite.items():
             if name in pending:

@@ -22,9 +22,11 @@ def load_patient_settings(**model: str) -> Settings:
 @asynccontextmanager
 async def open_writer_and_judge(judge_name: str) -> AsyncGenerator[tuple[ProviderModel, ProviderModel]]:
     """Yield the configured model, and the model of this name at the same endpoint."""
-    settings, judging = load_patient_settings(), load_patient_settings(name=judge_name)
+    settings = load_patient_settings()
+    judging = load_patient_settings(name=judge_name)
     async with AsyncExitStack() as stack:
-        writer, judge = ProviderModel.from_settings(settings), ProviderModel.from_settings(judging)
+        writer = ProviderModel.from_settings(settings)
+        judge = ProviderModel.from_settings(judging)
         stack.push_async_callback(writer.close)
         stack.push_async_callback(judge.close)
         yield writer, judge

@@ -83,7 +83,8 @@ def run(bench: Bench, progress: Progress) -> Result:
         ValueError: No LLM is configured, or the server failed.
     """
     splits = {split: read_rooms(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
-    is_slow, results = bench.options["slow_model"], {split: list[RoomResult]() for split in splits}
+    is_slow = bench.options["slow_model"]
+    results = {split: list[RoomResult]() for split in splits}
     progress.begin(sum(map(len, splits.values())))
     with (
         temporary_server(PATIENT_SERVER, with_model=True, wait_s=PATIENCE_S) as server,
@@ -119,7 +120,9 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
 
 
 def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unread: bool) -> RoomResult:
-    api, project, members = server.api, f"{room.id}-{mode}", list(map(room.get_uid, room.people))
+    api = server.api
+    project = f"{room.id}-{mode}"
+    members = list(map(room.get_uid, room.people))
     opened = api.open_room(
         project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=PATIENCE_S
     )

@@ -36,7 +36,10 @@ from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import PROJECT
 
 _PEOPLE = ("alex", "casey", "jamie", "robin", "sam")
-_STATEMENTS, _MAX_RATINGS, _MAX_LABEL_CHARS, _MAX_ATTEMPTS = 6, 3, 300, 20_000
+_STATEMENTS = 6
+_MAX_RATINGS = 3
+_MAX_LABEL_CHARS = 300
+_MAX_ATTEMPTS = 20_000
 _CONVERSATIONS = {"dev": slice(0, None, 2), "test": slice(1, None, 2), "both": slice(None)}
 _QUESTION = "Which of these statements do we agree with most?"
 
@@ -84,7 +87,8 @@ async def run(
     """
     files = sorted(folder.rglob("participants-votes.csv"))[_CONVERSATIONS[split]]
     in_turn = chain.from_iterable(zip_longest(*(_draw_panels(file, seed) for file in files)))
-    panels, embedder = list(islice(filter(None, in_turn), count)), BenchEmbedder()
+    panels = list(islice(filter(None, in_turn), count))
+    embedder = BenchEmbedder()
     if not panels:
         raise ValueError(f"no Polis export below {folder} has five authors who voted on the same six statements")
     progress.begin(len(panels))
@@ -98,7 +102,9 @@ def read_export(file: Path) -> tuple[dict[str, list[str]], dict[str, str], dict[
     Args:
         file: The `participants-votes.csv` of a Polis export.
     """
-    comments, texts, votes = defaultdict[str, list[str]](list), dict[str, str](), dict[str, dict[str, float]]()
+    comments = defaultdict[str, list[str]](list)
+    texts = dict[str, str]()
+    votes = dict[str, dict[str, float]]()
     for row in _read_rows(file.with_name("comments.csv")):
         text = " ".join(row["comment-body"].split())
         comments[row["author-id"]].append(text)
@@ -112,7 +118,8 @@ def read_export(file: Path) -> tuple[dict[str, list[str]], dict[str, str], dict[
 def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
     """Yield random rooms of one conversation in which the choice matters."""
     comments, texts, votes = read_export(file)
-    authors, rng = sorted(comments.keys() & votes.keys()), Random(f"{seed}:{file.parent.name}")
+    authors = sorted(comments.keys() & votes.keys())
+    rng = Random(f"{seed}:{file.parent.name}")
     for _ in range(_MAX_ATTEMPTS if len(authors) >= len(_PEOPLE) else 0):
         drawn = rng.sample(authors, len(_PEOPLE))
         shared = sorted(texts)
@@ -120,7 +127,8 @@ def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
             shared = [id for id in shared if id in votes[author] and texts[id] not in comments[author]]
         if len(shared) < _STATEMENTS:
             continue
-        ids, others = rng.sample(shared, _STATEMENTS), [own for voter, own in votes.items() if voter not in drawn]
+        ids = rng.sample(shared, _STATEMENTS)
+        others = [own for voter, own in votes.items() if voter not in drawn]
         panel = Panel(
             comments={person: comments[author] for person, author in zip(_PEOPLE, drawn, strict=True)},
             texts={id: texts[id] for id in ids},
@@ -175,9 +183,13 @@ class _Poll:
         if model:
             self._config = self._config.replace(model="benchmark")
         self._paper = BallotPaper(self._config.proposal.issues, ())
-        self._panel, self._twins, self._mediator = panel, dict(zip(_PEOPLE, twins, strict=True)), build_mediator(model)
-        self._clock, self._leases = FixedClock(NOW), VolatileLeases()
-        self._journal, self._history = VolatileJournal(self._clock, self._leases), RoomHistory()
+        self._panel = panel
+        self._twins = dict(zip(_PEOPLE, twins, strict=True))
+        self._mediator = build_mediator(model)
+        self._clock = FixedClock(NOW)
+        self._leases = VolatileLeases()
+        self._journal = VolatileJournal(self._clock, self._leases)
+        self._history = RoomHistory()
         self._given = Counter[str]()
 
     async def count(self) -> _Result:
@@ -218,7 +230,8 @@ class _Poll:
         """No statement is impossible for anybody."""
         if question.kind == "unknown":
             return self._paper.parse_answer(question, YES)
-        scores, left = self._panel.scores[question.person], _MAX_RATINGS - self._given[question.person]
+        scores = self._panel.scores[question.person]
+        left = _MAX_RATINGS - self._given[question.person]
         ids = [part.candidate for part in question.parts if part.candidate in self._panel.texts][:left]
         if not ids:  # the debate added them
             return self._paper.parse_answer(question, SKIP_CARD)

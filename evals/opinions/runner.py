@@ -24,7 +24,8 @@ from scenarios.reporting import Figures, Progress, print_table
 
 PARTS = ("words", "ratings", "rooms")
 
-TWIN, POPULARITY = "twin", "other people's mean"
+TWIN = "twin"
+POPULARITY = "other people's mean"
 
 _DEFAULT_ROOMS = 60
 
@@ -53,7 +54,8 @@ def print_results(title: str, result: Result, stream: TextIO) -> None:
 
 
 async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
-    parts, model = bench.options["only"], None
+    parts = bench.options["only"]
+    model = None
     tables: Tables = {}
     async with AsyncExitStack() as stack:
         if bench.options["with_model"]:
@@ -62,7 +64,8 @@ async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
         if "words" in parts or "ratings" in parts:
             tables |= await _measure_people(bench, Twins(BenchEmbedder(), model), progress)
         if "rooms" in parts:
-            folder, count = bench.data / "polis_votes", bench.limit or _DEFAULT_ROOMS
+            folder = bench.data / "polis_votes"
+            count = bench.limit or _DEFAULT_ROOMS
             tables["rooms"] = await rooms.run(folder, bench.options["split"], count, bench.seed, model, progress)
     return tables
 
@@ -71,7 +74,8 @@ async def _measure_people(bench: Bench, twins: Twins, progress: Progress) -> Tab
     sets = read_respondents(bench.data / "opinions", bench.options["split"], bench.limit)
     people = list(chain(*sets.values()))
     slots = asyncio.Semaphore(bench.options["concurrency"])
-    words, ratings = dict[str, Trial](), dict[str, Trial]()
+    words = dict[str, Trial]()
+    ratings = dict[str, Trial]()
 
     async def measure(person: Respondent) -> None:
         async with slots:

@@ -34,9 +34,12 @@ class Trial(NamedTuple):
 
 def grade_order(trials: Sequence[Trial], predictor: str, twin: str) -> Figures:
     """Return how well a predictor orders pairs, and how far the predictor named `twin` is ahead of it."""
-    order, lead, unusual = [], [], []
+    order = []
+    lead = []
+    unusual = []
     for person, predictions in trials:
-        own, popularity = predictions[predictor], person.popularity
+        own = predictions[predictor]
+        popularity = person.popularity
         pairs = person.list_preferences(own)
         right = _count_ordered(own, pairs)
         order.append((right, len(pairs)))
@@ -53,7 +56,8 @@ def grade_order(trials: Sequence[Trial], predictor: str, twin: str) -> Figures:
 
 def grade_confidence(trials: Sequence[Trial], predictor: str) -> Figures:
     """Return how often a predictor is confident, and how often it is then right."""
-    right, coverage = [], []
+    right = []
+    coverage = []
     for trial in trials:
         graded = _grade_sides(trial, predictor)
         confident = [is_right for estimate, is_right in graded if estimate.confidence >= CONFIDENT]
@@ -71,7 +75,8 @@ def grade_calibration(trials: Sequence[Trial], predictor: str, basis: Basis) -> 
 
     `slope` is the factor on their log odds with the highest likelihood (Cox 1958). Below 1, they are overconfident.
     """
-    confidences, hits = list[float](), list[bool]()
+    confidences = list[float]()
+    hits = list[bool]()
     for trial in trials:
         for estimate, is_right in _grade_sides(trial, predictor):
             if estimate.basis == basis and EVEN_ODDS < estimate.confidence < 1:

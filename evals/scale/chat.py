@@ -31,7 +31,9 @@ RATES = (5, 10, 15, 25, 40)
 
 _PEOPLE = [f"asker{number}" for number in range(16)]
 _WARM_UP = 48  # requests
-_CHAT_S, _PLAIN_S, _IDLE_S = 8, 4, 4
+_CHAT_S = 8
+_PLAIN_S = 4
+_IDLE_S = 4
 
 
 def build_chat_request(person: str, message: str) -> JsonRequest:
@@ -58,7 +60,8 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict
         ValueError: The server does not run on Ray, or plain Mem0 did not start.
         aiohttp.ClientError: A request failed.
     """
-    prose, rng = ProseGenerator(seed), random.Random(seed)
+    prose = ProseGenerator(seed)
+    rng = random.Random(seed)
     for upload in [server.upload(server.create_person(uid), {"notes.md": _write_notes(prose)}) for uid in _PEOPLE]:
         server.wait_for_upload(upload)
     server.call("PUT", "/projects/askers", json={"title": "Askers", "members": _PEOPLE})

@@ -41,7 +41,8 @@ class ServerStopwatch:
         stores = (file for name in ("postgres", "graph") for file in (server.state / name).glob("*.pid"))
         self._roots = [server.pid, *(int(file.read_text().split()[0]) for file in stores)]
         self._cpu: dict[psutil.Process, float] = {}
-        self._lock, self._stopped = threading.Lock(), threading.Event()
+        self._lock = threading.Lock()
+        self._stopped = threading.Event()
         self._start = Elapsed(0, 0)
 
     def __enter__(self) -> Self:

@@ -49,7 +49,8 @@ def _serve(address: str) -> None:
 
     def create_app() -> FastAPI:
         bind_serve_replica_to_loopback()
-        app, memory = FastAPI(), open_plain_mem0(conninfo, make_embedder(load_settings()))
+        app = FastAPI()
+        memory = open_plain_mem0(conninfo, make_embedder(load_settings()))
 
         @app.post("/{person}")
         def search(person: str, body: dict[str, str]) -> list[str]:

@@ -48,9 +48,12 @@ from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
 from parley.records import Fact
 
-_TYPICAL_MEMORIES, _TYPICAL_ASKERS, _SENTENCES = 100, 20, 1000
+_TYPICAL_MEMORIES = 100
+_TYPICAL_ASKERS = 20
+_SENTENCES = 1000
 _MEMORIES_PER_FACT, _MAX_FACTS = 10, 500  # each comes with one named entity
-_QUESTIONS, _LONG_QUESTIONS = 200, 60
+_QUESTIONS = 200
+_LONG_QUESTIONS = 60
 _ROWS_PER_COMMIT = 1000
 _LONG = "long"
 _WRITTEN_AT = datetime(2025, 1, 1, tzinfo=UTC)
@@ -81,7 +84,9 @@ def measure_retrieval(memories: int, seed: int) -> dict[str, float]:
 
 
 async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict[str, float]:
-    prose, clock, embedder = ProseGenerator(seed), SystemClock(), CachingEmbedder(LocalEmbedder())
+    prose = ProseGenerator(seed)
+    clock = SystemClock()
+    embedder = CachingEmbedder(LocalEmbedder())
     typical = [f"p{number}" for number in range(max(1, memories // 2 // _TYPICAL_MEMORIES))]
     sizes = dict.fromkeys(typical, _TYPICAL_MEMORIES) | {_LONG: max(_TYPICAL_MEMORIES, memories // 2)}
     askers = typical[:_TYPICAL_ASKERS]
@@ -163,7 +168,8 @@ async def _copy_memories(
     async def copy_rows(owners: Sequence[str], connection: Connection) -> None:
         async with connection.cursor().copy("COPY memory (id, vector, payload) FROM STDIN") as copy:
             for person in owners:
-                id, pair = str(uuid.UUID(int=rng.getrandbits(128))), rng.sample(range(_SENTENCES), 2)
+                id = str(uuid.UUID(int=rng.getrandbits(128)))
+                pair = rng.sample(range(_SENTENCES), 2)
                 total = vectors[pair].sum(axis=0)
                 vector = (total / np.linalg.norm(total)).astype(float).round(5).tolist()
                 payload = _build_payload(person, id, " ".join(sentences[index] for index in pair))
@@ -191,10 +197,13 @@ def _build_payload(person: str, id: str, text: str) -> dict[str, Any]:
 def _make_facts(person: str, count: int, prose: ProseGenerator) -> list[Fact]:
     """Return `count` preferences and as many mentions of names."""
     make = partial(Fact, group=person_group(person), slot="", valid_at=_WRITTEN_AT, evidence_id="bench")
-    owner, notes, facts = twin(person, "Sam"), document("0" * 64, "notes.md"), list[Fact]()
+    owner = twin(person, "Sam")
+    notes = document("0" * 64, "notes.md")
+    facts = list[Fact]()
     for _ in range(count):
         name = prose.make_word().title()
-        dish, entity = topic(f"{name} {prose.pick_dishes(1)[0]}"), named_entity(name, "PERSON")
+        dish = topic(f"{name} {prose.pick_dishes(1)[0]}")
+        entity = named_entity(name, "PERSON")
         facts.append(make(source=owner, relation=Relation.LIKES, target=dish, text=f"Sam likes {dish.name}"))
         facts.append(make(source=notes, relation=Relation.MENTIONS, target=entity, text=f"notes.md mentions {name}"))
     return facts

@@ -71,7 +71,8 @@ def _select_worlds(bench: Bench) -> dict[str, list[Path]]:
 
 
 def _run_world(folder: Path, bench: Bench) -> list[CheckResult]:
-    world, slow_model = read_world(folder), bench.options["slow_model"]
+    world = read_world(folder)
+    slow_model = bench.options["slow_model"]
     settings = {"NOW": world.now.isoformat()} | (_SLOW_MODEL_SETTINGS if slow_model else {})
     with temporary_server(settings, with_model=bench.options["with_model"]) as server:
         world_run = _WorldRun(server, world, folder, _CONCURRENCY if slow_model else 1)
@@ -113,7 +114,10 @@ class _WorldRun:
     """One world on one server."""
 
     def __init__(self, server: TemporaryServer, world: World, folder: Path, concurrency: int = 1) -> None:
-        self._server, self._world, self._folder, self._concurrency = server, world, folder, concurrency
+        self._server = server
+        self._world = world
+        self._folder = folder
+        self._concurrency = concurrency
         self._llm_failures: list[str] = []
 
     def list_llm_failures(self) -> list[CheckResult]:
@@ -138,7 +142,8 @@ class _WorldRun:
 
     def set_up(self) -> list[CheckResult]:
         """Create the people and upload their files. Only error codes are printed, to keep test data unseen."""
-        world, server = self._world, self._server
+        world = self._world
+        server = self._server
         for person in world.people:
             zone = person.timezone or world.timezone
             server.create_person(person.id, name=person.name, aliases=list(person.aliases), timezone=zone)

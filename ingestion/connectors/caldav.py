@@ -48,7 +48,8 @@ class CalDavConnector:
     kind = "caldav"
 
     def __init__(self, settings: CalendarSettings, clock: Clock) -> None:
-        self._settings, self._clock = settings, clock
+        self._settings = settings
+        self._clock = clock
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the config is invalid. Plain HTTP needs a server with private networks."""
@@ -90,7 +91,8 @@ class _GuardedDavClient(DAVClient):
     """Sends all of the library's requests through the SSRF guard. Use it in a thread without an event loop."""
 
     def __init__(self, settings: CalendarSettings, config: CalDavConfig) -> None:
-        self._settings, self._root = settings, parse_url(config.url.get_secret_value())
+        self._settings = settings
+        self._root = parse_url(config.url.get_secret_value())
         self._login = b64encode(f"{config.username}:{config.password.get_secret_value()}".encode()).decode()
         self._deadline = time.monotonic() + _SESSION_S
         super().__init__(str(self._root), enable_rfc6764=False)  # That discovery would bypass `request`.
@@ -139,7 +141,8 @@ def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) 
     """A property on each copy identifies its person and contents, so no state is kept and a retry is safe."""
     if len(calendars) > 1:
         raise RejectedInputError("bad_connection", "Write-back needs a single calendar.", _advise_choice(calendars))
-    calendar, marker = calendars[0], f"X-PARLEY-COPY:{_hash_text(person)}-"
+    calendar = calendars[0]
+    marker = f"X-PARLEY-COPY:{_hash_text(person)}-"
     stored = {str(each.id): each for each in calendar.get_events()}
     for uid, copy in stored.items():
         if uid not in events and marker in copy.data:

@@ -31,7 +31,9 @@ from parley.settings import CalendarSettings
 _TIMEOUT_S = 60.0
 silence_loggers("httpcore")
 
-_MAX_URL_LENGTH, _MAX_REDIRECTS, _MAX_MB = 2000, 5, 20
+_MAX_URL_LENGTH = 2000
+_MAX_REDIRECTS = 5
+_MAX_MB = 20
 
 
 class IcalConnector:
@@ -40,7 +42,8 @@ class IcalConnector:
     kind = "ical"
 
     def __init__(self, settings: CalendarSettings, clock: Clock) -> None:
-        self._settings, self._clock = settings, clock
+        self._settings = settings
+        self._clock = clock
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the name or the URL is invalid."""

@@ -37,7 +37,8 @@ _POLL_TIMEOUT_S = 120.0
 _FULL_SYNC_INTERVAL = timedelta(days=7)
 silence_loggers("googleapiclient", "google", "google_auth_httplib2")
 
-_PAGE_SIZE, _MAX_PAGES = 2500, 200
+_PAGE_SIZE = 2500
+_MAX_PAGES = 200
 _FIELDS = (
     "kind,summary,timeZone,updated,nextPageToken,nextSyncToken,items(id,status,iCalUID,recurringEventId,"
     "originalStartTime,start,end,summary,location,updated,transparency,visibility,eventType,"
@@ -69,7 +70,8 @@ class GoogleCalendarConnector:
     kind = "google_calendar"
 
     def __init__(self, settings: GoogleSettings, clock: Clock) -> None:
-        self._settings, self._clock = settings, clock
+        self._settings = settings
+        self._clock = clock
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the config is invalid."""
@@ -126,7 +128,8 @@ class _Sync:
             "calendar", "v3", http=http, client_options=options, static_discovery=True, cache_discovery=False
         )
         self._events = service.events()  # pyrefly: ignore[missing-attribute]  Generated at run time.
-        self._calendar, self._deadline = calendar, deadline
+        self._calendar = calendar
+        self._deadline = deadline
 
     def fetch_all(self, now: datetime) -> FetchResult:
         start, end = ParseOptions(now=now).window

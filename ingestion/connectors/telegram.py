@@ -92,7 +92,9 @@ class TelegramConnector:
     kind = "telegram"
 
     def __init__(self, settings: TelegramSettings, clock: Clock, server: str | None = None) -> None:
-        self._settings, self._clock, self._server = settings, clock, server
+        self._settings = settings
+        self._clock = clock
+        self._server = server
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the chat name or the session is invalid or missing."""
@@ -118,7 +120,8 @@ class TelegramConnector:
 
     @asynccontextmanager
     async def _connect(self, config: TelegramConfig) -> AsyncGenerator[TelegramClient]:
-        settings, session = self._settings, self._load_session(config)
+        settings = self._settings
+        session = self._load_session(config)
         assert settings.api_hash is not None
         client = TelegramClient(
             session,
@@ -182,7 +185,9 @@ class _Poll:
     """One poll of a chat. The cursor's `changes` maps recent message IDs to their last edit times."""
 
     def __init__(self, client: TelegramClient, entity: Any, cursor: Mapping[str, Any], now: datetime) -> None:
-        self._client, self._entity, self._now = client, entity, now
+        self._client = client
+        self._entity = entity
+        self._now = now
         is_same_chat = cursor.get("peer") == _serialize_peer(entity)
         self._last: int = cursor.get("last", 0) if is_same_chat else 0
         self._changes: dict[str, int] = dict(cursor.get("changes", {})) if is_same_chat else {}
@@ -204,7 +209,8 @@ class _Poll:
 
     async def fetch_edits(self) -> None:
         """Fetch earlier messages that were edited since the last poll."""
-        until, known = self._now - _EDIT_WINDOW, self._changes
+        until = self._now - _EDIT_WINDOW
+        known = self._changes
         self._changes = {}
         first = min(self._messages, default=self._last + 1)
         for number, message in self._messages.items():
@@ -352,11 +358,13 @@ def serialize_message(message: Any) -> dict[str, Any]:
 
 def serialize_text(message: Any) -> str | list[str | dict[str, str]]:
     """Return a message's text, as a list of pieces if it has block quotes (located in UTF-16 units)."""
-    text, offset = add_surrogate(message.message or ""), 0
+    text = add_surrogate(message.message or "")
+    offset = 0
     pieces: list[str | dict[str, str]] = []
     for entity in message.entities or ():
         if isinstance(entity, types.MessageEntityBlockquote):
-            before, offset = text[offset : entity.offset], entity.offset + entity.length
+            before = text[offset : entity.offset]
+            offset = entity.offset + entity.length
             pieces += [
                 del_surrogate(before),
                 {"type": "blockquote", "text": del_surrogate(text[entity.offset : offset])},

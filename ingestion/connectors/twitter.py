@@ -95,7 +95,9 @@ class TwitterConnector:
     kind = "twitter"
 
     def __init__(self, settings: TwitterSettings, clock: Clock, base_url: str = "https://api.x.com") -> None:
-        self._settings, self._clock, self._base_url = settings, clock, base_url
+        self._settings = settings
+        self._clock = clock
+        self._base_url = base_url
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the handle is invalid."""
@@ -190,7 +192,9 @@ def _check_response(response: Any, handle: str) -> dict[str, Any]:
 
 
 def _validate_schema(response: dict[str, Any]) -> dict[str, Any]:
-    data, includes, meta = response.get("data") or [], response.get("includes") or {}, response.get("meta") or {}
+    data = response.get("data") or []
+    includes = response.get("includes") or {}
+    meta = response.get("meta") or {}
     users = includes.get("users") or [] if isinstance(includes, dict) else None
     records = [*(data if isinstance(data, list) else [data]), *(users if isinstance(users, list) else [None])]
     if not isinstance(meta, dict) or not all(
@@ -223,7 +227,8 @@ class _BaseUrlAdapter(HTTPAdapter):
     """Sends X requests to `base_url`. As the session's only adapter, it also blocks redirects."""
 
     def __init__(self, base_url: str, timeout_s: float) -> None:
-        self._base, self._timeout_s = base_url.rstrip("/"), timeout_s
+        self._base = base_url.rstrip("/")
+        self._timeout_s = timeout_s
         super().__init__(max_retries=0)
 
     @override

@@ -40,7 +40,8 @@ class WebsiteConnector:
         resolve: Resolver = resolve,
         pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
-        self._limits, self._pause = limits, pause
+        self._limits = limits
+        self._pause = pause
         guard = AddressGuard.from_networks(settings.networks)
         self._http_config = WebClientConfig(guard, resolve, USER_AGENT, limits.timeout_s)
         self._ports = frozenset(int(port) for port in settings.ports.split(","))
@@ -51,7 +52,8 @@ class WebsiteConnector:
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
-        start, limits = self._parse_address(config), self._limits
+        start = self._parse_address(config)
+        limits = self._limits
         timeout_s = 2 * BATCH_S + 10 * limits.timeout_s
         async with WebClient(self._http_config) as client:
             crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, cursor, limits, self._ports, self._pause)

@@ -118,7 +118,8 @@ async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list
 
 def _locate_names(text: str, offset: int, names: Sequence[_Name]) -> list[Mention]:
     """Where names overlap, the longer one wins."""
-    taken, mentions = set[int](), list[Mention]()
+    taken = set[int]()
+    mentions = list[Mention]()
     for entity in sorted(names, key=lambda each: -len(each.text)):
         name = entity.text.strip()
         for start in _find_whole_words(text, name):

@@ -66,7 +66,8 @@ class SpacyExtractor:
         for (index, offset, _), document in zip(parts, documents, strict=True):
             for entity in document.ents:
                 if entity.label_ in TYPES and entity.text:
-                    start, end = offset + entity.start_char, offset + entity.end_char
+                    start = offset + entity.start_char
+                    end = offset + entity.end_char
                     mentions[index].append(Mention(type=entity.label_, text=entity.text, start=start, end=end))
         return mentions
 
@@ -103,7 +104,8 @@ async def _run_backend(
     backend: EntityBackend, texts: Sequence[str], pending: Sequence[int]
 ) -> dict[int, EntityExtraction]:
     """Return the results by text index, omitting failed batches."""
-    slots, results = asyncio.Semaphore(backend.parallel), dict[int, EntityExtraction]()
+    slots = asyncio.Semaphore(backend.parallel)
+    results = dict[int, EntityExtraction]()
 
     async def run_batch(batch: Sequence[int]) -> None:
         try:

@@ -33,7 +33,8 @@ _GENERATED_LABEL = re.compile(
 """What meeting and transcription programs call somebody whose name they do not know."""
 
 _MAX_DICTATION_CHARS = 2_500  # About three minutes.
-_SKETCHED_CHARS, _SKETCH_SIZE = 20_000, 16
+_SKETCHED_CHARS = 20_000
+_SKETCH_SIZE = 16
 _SAMPLE_CHARS = 60  # The first message of this length says enough to be recognised.
 
 
@@ -102,7 +103,9 @@ def _match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[st
     """Match authors by name. If both "Ana" and "~Ana" match, keep only the exact spelling."""
     keys = {author: set(map(_exact_name_key, split_author(author))) for author in authors}
     exact = set(map(_exact_name_key, names)) & {key for each in keys.values() for key in each}
-    wanted, taken, matches = set(map(normalize_name, names)), {name for _, name in exact}, set[str]()
+    wanted = set(map(normalize_name, names))
+    taken = {name for _, name in exact}
+    matches = set[str]()
     for author, own in keys.items():
         spellings = {name for _, name in own}
         if own & exact or (spellings & wanted and not spellings & taken):
@@ -133,7 +136,8 @@ class DocumentAuthorship:
     """
 
     def __init__(self, document: ParsedDocument, upload: UploadContext) -> None:
-        self._document, self._upload = document, upload
+        self._document = document
+        self._upload = upload
         found = self._find_speakers() if document.items else self._find_writer()
         if len(found.authors) == 1:
             hashes = sorted(each[:4] for each in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
@@ -177,7 +181,8 @@ class DocumentAuthorship:
         return None
 
     def _find_speakers(self) -> FileAuthors:
-        document, person = self._document, self._upload.person
+        document = self._document
+        person = self._upload.person
         by_speaker = defaultdict[str, list[Item]](list)
         for item in document.items:
             by_speaker[self._get_speaker(item)].append(item)
@@ -249,7 +254,8 @@ class DocumentAuthorship:
 
     def _find_writer(self) -> FileAuthors:
         """Return the one author of a continuous text. Tables, calendars and lists of fields have none."""
-        document, person = self._document, self._upload.person
+        document = self._document
+        person = self._upload.person
         if document.is_records or document.calendar or document.stated:
             return FileAuthors()
         name, is_declared = find_byline(document.text, person)
@@ -264,7 +270,8 @@ class DocumentAuthorship:
 
     def _is_saved_by_somebody_else(self) -> bool:
         """Metadata counts only for a full name, unlike "Microsoft Office User" or "admin"."""
-        name, person = self._document.saved_by, self._upload.person
+        name = self._document.saved_by
+        person = self._upload.person
         is_full_name = " " in name and any(map(is_person_name, name.split(",")))
         names_uploader = person.name.casefold() in self._document.text.casefold()
         return is_full_name and not (names_uploader or may_be_person(name, person))
@@ -326,7 +333,8 @@ def _infer(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[
     certain = {author.name for author in speakers.authors if author.match == "certain"}
     likely = {author.name for author in speakers.authors if author.match == "likely"}
     unasked = {author.name for author in speakers.authors if author.match != "excluded"}
-    lasting, remembered = speakers.lasting_names, set[str]()
+    lasting = speakers.lasting_names
+    remembered = set[str]()
     for answer in answers:
         if not answer.names and 2 * len({*answer.speakers.sketch} & {*speakers.sketch}) > len(answer.speakers.sketch):
             return set(), bool(certain or likely)  # It repeats most of a document that they have disowned.
@@ -334,7 +342,8 @@ def _infer(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[
         if is_sole_writer and not speakers.names <= answer.names:  # "Rose" and "Thorn" were the prompts of a journal.
             continue
         common = lasting & {author.name for author in answer.speakers.authors if not author.is_label}
-        chosen, declined = common & answer.names, common - answer.names
+        chosen = common & answer.names
+        declined = common - answer.names
         remembered |= chosen
         unasked -= declined
         is_same_group = len(common) > 1 and 2 * len(common) >= len(lasting)

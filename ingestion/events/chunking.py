@@ -64,7 +64,8 @@ def split_chunks(
     offsets = ByteOffsets(text)
     result: list[Chunk] = []
     for number, units in _group_units(text, offsets, previous_ends):
-        start, end = units[0][0], units[-1][1]
+        start = units[0][0]
+        end = units[-1][1]
         result.append(
             Chunk(
                 number=number,
@@ -149,7 +150,8 @@ def _pack_units(text: str, units: list[Unit]) -> Iterator[list[Unit]]:
         while group and sum(sizes) + tokens > CHUNK_TOKENS:
             cut = _choose_cut(group, unit)
             yield group[:cut]
-            group, sizes = group[cut:], sizes[cut:]
+            group = group[cut:]
+            sizes = sizes[cut:]
         group.append(unit)
         sizes.append(tokens)
     if group:
@@ -189,7 +191,8 @@ def _split_long_units(text: str, units: list[Unit], wordpieces: Wordpieces) -> I
             cut = _find_word_boundary(text, left, pieces)
             middle = left + pieces[cut][0]
             yield left, _trim_end(text, left, middle), cut
-            left, pieces = middle, list(wordpieces(text[middle:right]))
+            left = middle
+            pieces = list(wordpieces(text[middle:right]))
         if pieces:
             yield left, right, len(pieces)
 

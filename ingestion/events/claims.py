@@ -27,12 +27,15 @@ class ClaimHistory:
     """What a person has stated and corrected, from the `events` of `FileQueries.read_claims`."""
 
     def __init__(self, author: Author, events: Sequence[StoredEvent], now: datetime) -> None:
-        self._author, self._now = author, now
+        self._author = author
+        self._now = now
         self._stated, self._corrected = dict[str, Statement](), dict[str, Statement]()  # by journal ID
-        self._requests, self._discarded = dict[str, StoredEvent[Forgotten]](), set[str]()
+        self._requests = dict[str, StoredEvent[Forgotten]]()
+        self._discarded = set[str]()
         for stored in events:
             self._apply(stored)
-        self._silenced, self._newly_silenced = dict[str, datetime](), dict[str, datetime]()
+        self._silenced = dict[str, datetime]()
+        self._newly_silenced = dict[str, datetime]()
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
         self._unshared = dict[str, datetime]()  # like `_silenced`, for what was ended or made private
@@ -136,13 +139,15 @@ class ClaimHistory:
         """A date may have moved. So a sentence is new only if it also stands under a date before its correction."""
         dates = [(0, NEVER if source.dated_by == "upload" else source.written_at)]
         dates += find_provenance(source, self._author, self._now.date()).entries
-        places, days = {each.fingerprint: each for each in settled}, defaultdict[str, list[datetime]](list)
+        places = {each.fingerprint: each for each in settled}
+        days = defaultdict[str, list[datetime]](list)
         for each in settled:
             days[each.fingerprint].append(next(day for start, day in reversed(dates) if start <= each.start))
         entries = {(identify_claim(x), x.wording): (x, places[key]) for key in places for x in self._list_entries(key)}
         for entry, place in entries.values():
             copy = entry.hide_words(self._author.timezone) if place.fingerprint in self._silenced else entry
-            first, last = min(days[place.fingerprint]), max(days[place.fingerprint])
+            first = min(days[place.fingerprint])
+            last = max(days[place.fingerprint])
             copies = [] if _is_removed(entry) else [_date_like(copy, entry, max(source.written_at, last))]
             is_lasting = entry.was_ended or not entry.valid_until
             if is_lasting and self._is_lifted(entry) and first < self._find_correction_time(entry) < last:
@@ -164,7 +169,8 @@ class ClaimHistory:
 
     def apply_corrections(self, statement: Statement) -> Statement | None:
         """Return a file's statement as its claim stands. None if that was taken back, and this does not say it anew."""
-        known, sentences = self._by_claim.get(identify_claim(statement), []), fingerprint_statements([statement])
+        known = self._by_claim.get(identify_claim(statement), [])
+        sentences = fingerprint_statements([statement])
         unchanged = [each for each in known if each.span and sentences & fingerprint_statements([each])]
         since = _get_known_time(statement.stated_at, statement.dated_by)
         if statement.is_dated and not unchanged:
@@ -176,7 +182,8 @@ class ClaimHistory:
             is_redated = statement.is_dated and self._needs_question(last, statement.stated_at)
             may_be_new = statement.dated_by != "message" and (is_reworded or is_redated)
             return _ask_about(statement) if may_be_new else self._follow(statement, last)
-        line, claim = max(statement.sentences[-1:] or sentences, default=""), fingerprint_claim(statement)
+        line = max(statement.sentences[-1:] or sentences, default="")
+        claim = fingerprint_claim(statement)
         silenced = [self._silenced.get(each, NEVER) for each in (line, claim)]
         if not known and max(silenced) > since:
             is_doubtful = statement.is_vital and min(silenced) <= since  # Either the words or the claim are new.
@@ -206,7 +213,8 @@ class ClaimHistory:
         """Build the event that withholds the sentences in which this reading has found a removed claim, if any."""
         if not (sentences := sorted(self._newly_silenced)):
             return []
-        key, at = f"silenced:{hash_parts(*sentences)}", max(self._newly_silenced.values())
+        key = f"silenced:{hash_parts(*sentences)}"
+        at = max(self._newly_silenced.values())
         return [build_event(self._author, key, at, Forgotten(silenced=tuple(sentences)))]
 
     def blank_text(self, text: str, written_at: datetime, dated_by: DatedBy) -> str:
@@ -215,7 +223,8 @@ class ClaimHistory:
 
     def blank_event[D: NewEvent](self, new: D, *, is_shared: bool = False) -> D:
         """Blank those sentences in a chunk's or a message's event and, if it `is_shared`, ended and private ones."""
-        event, hidden = new.event, ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
+        event = new.event
+        hidden = ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
         if not (hidden and isinstance(event, TextImported)):
             return new
         since = _get_known_time(new.occurred_at, event.dated_by)

@@ -33,10 +33,13 @@ class DocumentItems:
     """The authorship, extraction input and journal version of each item in a document."""
 
     def __init__(self, document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces) -> None:
-        self._document, self._upload, self._wordpieces = document, upload, wordpieces
+        self._document = document
+        self._upload = upload
+        self._wordpieces = wordpieces
         self._written_at = build_document_source(document, upload).written_at
         self.authorship = DocumentAuthorship(document, upload)
-        self._stored_as_own, self._stored_as_context = set[str](), set[str]()
+        self._stored_as_own = set[str]()
+        self._stored_as_context = set[str]()
         self._requests_secrecy = cache(opens_with_secrecy_request)
         self._neighbours = self._index_neighbours()
         self._links = link_replies(document.items, build_item_id)
@@ -80,7 +83,8 @@ class DocumentItems:
         self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False, is_bulk: bool = False
     ) -> ItemVersion:
         """Build the events for an item and its statements. See `ItemImported` for the flags."""
-        upload, confidential = self._upload, self._is_confidential(item)
+        upload = self._upload
+        confidential = self._is_confidential(item)
         if item.is_direct:
             upload = upload.replace(project=None)
         name, digest = self.identify(item)
@@ -180,7 +184,8 @@ def build_fact_versions(
     """Yield a version for each structured fact, as corrected in `claims`. A later import of its field replaces it."""
     if not (document.stated and DocumentAuthorship(document, upload).owns_fields):
         return
-    data, whole = document.text.encode(), build_document_source(document, upload)
+    data = document.text.encode()
+    whole = build_document_source(document, upload)
     for fact in document.stated:
         quote = data[fact.start : fact.end].decode()
         name = f"stated:{document.source}:{fact.slot}"

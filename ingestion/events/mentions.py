@@ -41,7 +41,9 @@ class MentionTagger:
         extract: ExtractEntities,
         extract_bulk: ExtractEntities | None = None,
     ) -> None:
-        self._journal, self._names, self._extract = journal, names, extract
+        self._journal = journal
+        self._names = names
+        self._extract = extract
         self._extract_bulk = extract_bulk or extract
 
     async def tag_next_batch(self, person: str) -> bool:
@@ -83,7 +85,8 @@ def _make_key(source: NewEvent[TextImported]) -> str:
 def _take_batch(events: Sequence[StoredEvent]) -> tuple[list[StoredEvent[TextImported]], int]:
     """Return the first events to tag and the last stream version that they cover."""
     taggable = [each for each in select(events, ChunkImported, ItemImported) if _is_taggable(each.event)]
-    texts, is_bulk = select_texts(taggable), _is_bulk(taggable)
+    texts = select_texts(taggable)
+    is_bulk = _is_bulk(taggable)
     counted = [each for each in texts if not (is_bulk and _is_message(each))]
     last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else events[-1]).version
     return [each for each in texts if each.version <= last], last
@@ -98,7 +101,8 @@ def select_texts[T: NewEvent[TextImported]](sources: Sequence[T]) -> list[T]:
     if not _is_bulk(sources):
         return list(sources)
     words = [set(_WORD.findall(each.event.text)) if _is_message(each) else set[str]() for each in sources]
-    seen, selected = {word for each in words for word in each if word.islower()}, list[T]()
+    seen = {word for each in words for word in each if word.islower()}
+    selected = list[T]()
     for source, own in zip(sources, words, strict=True):
         if (new := {word.lower() for word in own} - seen) or not _is_message(source):
             selected.append(source)
@@ -139,7 +143,8 @@ def _build_mention_event(source: NewEvent[TextImported], extraction: EntityExtra
     offsets = ByteOffsets(text.text)
     mentions: list[LocatedEntity] = []
     for mention in extraction.mentions:
-        start, end = text.start + offsets[mention.start], text.start + offsets[mention.end]
+        start = text.start + offsets[mention.start]
+        end = text.start + offsets[mention.end]
         mentions.append(LocatedEntity(type=mention.type, text=mention.text, start=start, end=end))
     event = EntitiesFound(
         sha256=text.sha256,

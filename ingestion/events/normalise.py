@@ -88,8 +88,10 @@ def build_document_events(
     events: list[NewEvent] = [build_event(upload.person, f"document:{upload.sha256}", source.written_at, imported)]
     if document.items:
         return events
-    private, origin = _PrivateSpans(document), find_document_provenance(document, upload, source)
-    calendar, notes = document.calendar, locate_notes(document, upload)
+    private = _PrivateSpans(document)
+    origin = find_document_provenance(document, upload, source)
+    calendar = document.calendar
+    notes = locate_notes(document, upload)
     for chunk in split_chunks(document.text, wordpieces, document.pages, previous_ends):
         event = ChunkImported(
             project=upload.project,
@@ -128,7 +130,8 @@ def build_document_events(
 
 def mark_private(chunk: NewEvent[ChunkImported], spans: Iterable[ByteRange]) -> NewEvent[ChunkImported]:
     """Add byte ranges of the document to what is private in one of its chunks."""
-    first, last = chunk.event.start, chunk.event.end
+    first = chunk.event.start
+    last = chunk.event.end
     inside = [(max(start, first), min(end, last)) for start, end in spans if start < last and first < end]
     if not inside:
         return chunk
@@ -141,7 +144,8 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
 
     Chatting about a project shares nothing with its members; only uploads do.
     """
-    is_owner, pasted = turn.role == "person", None
+    is_owner = turn.role == "person"
+    pasted = None
     if is_owner:
         source = SourceText(text=turn.content, written_at=turn.said_at)
         pasted = find_provenance(source, turn.person, turn.said_at.date()).others
@@ -203,7 +207,8 @@ def summarize_contents(
     found = fields + len(document.items)
     if not found and document.calendar is None:
         chunks = select_events(events, ChunkImported)
-        found, owned = len(chunks), sum(map(_has_own, chunks))
+        found = len(chunks)
+        owned = sum(map(_has_own, chunks))
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):
         left_out += (_UNATTRIBUTED_TABLE,)
@@ -233,7 +238,8 @@ def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[dat
 
 def build_shared_events(project: str, person: str, events: Sequence[NewEvent]) -> list[NewEvent]:
     """Build a project's events from a person's, leaving out private items and sentences."""
-    stream, shared = project_address(project), list[NewEvent]()
+    stream = project_address(project)
+    shared = list[NewEvent]()
     for new in events:
         match new.event:
             case DocumentImported(sha256=sha256, name=name, is_dated=is_dated):
@@ -254,9 +260,11 @@ def build_passage_key(person: str, source: TextImported) -> str:
 
 def _share_text(stream: str, person: str, new: NewEvent, source: TextImported) -> Iterator[NewEvent]:
     if isinstance(source, ChunkImported):
-        page, author = source.page, None
+        page = source.page
+        author = None
     else:
-        page, author = None, source.other_author
+        page = None
+        author = source.other_author
     dates = _find_date_changes(source)
     for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
         at = next((at for begin, at in reversed(dates.items()) if begin <= start), new.occurred_at)
@@ -283,7 +291,8 @@ def _find_date_changes(source: TextImported) -> dict[int, datetime]:
 
 def _split_public_text(source: TextImported, date_changes: Iterable[int]) -> Iterator[tuple[str, int, int, bool]]:
     """Yield (text, start, end, own) for non-private text, split where the author or date changes."""
-    data, begin = source.text.encode(), source.start
+    data = source.text.encode()
+    begin = source.start
     others = [(passage.start, passage.end) for passage in source.passages if not passage.own]
     gaps = [(offset, offset) for offset in (*date_changes, source.end)]
     if isinstance(source, ChunkImported):

@@ -66,7 +66,8 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
         messages: The messages that can still be read, by item ID.
     """
     earlier = [messages[id] for id in links.earlier if id in messages]
-    answered, question = messages.get(links.answers), links.quote
+    answered = messages.get(links.answers)
+    question = links.quote
     if answered and not answered.own:
         question = _shorten(answered.text) if links.is_recorded else answered.text[-_CONTEXT_CHARS:]
         if earlier[-1] is answered:
@@ -83,13 +84,15 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
 
 def order_oldest_first(items: Sequence[Item]) -> Sequence[Item]:
     """Reverse a conversation that was exported newest first."""
-    first, last = items[0].at, items[-1].at
+    first = items[0].at
+    last = items[-1].at
     return items[::-1] if first and last and first > last else items
 
 
 def _find_context(item: Item, thread: list[Item], labelled: Mapping[str, Item]) -> tuple[list[Item], Item | None]:
     """Return the messages to read before an item, oldest first, and the one that it answers."""
-    reply, recent = item.reply_to, thread[-CONTEXT_MESSAGES:]
+    reply = item.reply_to
+    recent = thread[-CONTEXT_MESSAGES:]
     if reply is None:
         return recent, recent[-1] if recent else None
     if reply.root and thread:
@@ -97,7 +100,8 @@ def _find_context(item: Item, thread: list[Item], labelled: Mapping[str, Item]) 
         distant = [each for each in dict.fromkeys([thread[0], question]) if each not in recent]
         return distant + recent, question
     parent = labelled.get(reply.parent) or _find_quoted(reply.quote, thread)
-    ancestors, ancestor = list[Item](), parent
+    ancestors = list[Item]()
+    ancestor = parent
     while ancestor and len(ancestors) < CONTEXT_MESSAGES:
         ancestors.insert(0, ancestor)
         ancestor = labelled.get(ancestor.reply_to.parent) if ancestor.reply_to else None

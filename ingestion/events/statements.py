@@ -90,7 +90,8 @@ def _list_distinct_notes(document: ParsedDocument) -> list[CalendarNote]:
 
 def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> ExtractedStatement:
     """Notes are shared with nobody, so neither is what they state."""
-    start, end = note.start + extracted.start, note.start + extracted.end
+    start = note.start + extracted.start
+    end = note.start + extracted.end
     return ExtractedStatement(statement=extracted.statement.make_private(), source=0, start=start, end=end)
 
 

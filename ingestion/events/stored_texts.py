@@ -68,7 +68,8 @@ class StoredText:
 
     def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
         """Return the statements, by ID, that come from a part of this text that is still there."""
-        data, start = self.source.own_text.encode(), self.start + self.source.own_bytes[0]
+        data = self.source.own_text.encode()
+        start = self.start + self.source.own_bytes[0]
         quotes = index.list_between(self.sha256, start, start + len(data))
         return {id: each for span, id, each in quotes if data[span.start - start : span.end - start].strip()}
 
@@ -88,7 +89,8 @@ class StoredText:
 
     def _locate(self, extracted: ExtractedStatement) -> Statement:
         """Give a statement its place in the file, and the privacy of its item."""
-        start, end = self.start + extracted.start, self.start + extracted.end
+        start = self.start + extracted.start
+        end = self.start + extracted.end
         stored = self.stored.event
         statement = extracted.statement.make_private() if self.is_calendar_note else extracted.statement
         if isinstance(stored, ChunkImported):

@@ -129,9 +129,11 @@ def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozens
         is_private = event.private if isinstance(event, ItemImported) else event.statement.private
         if is_private and event.revision:
             marked.add((event.revision.item, event.revision.digest))
-    active, private = _find_active(stored), set[tuple[str, str]]()
+    active = _find_active(stored)
+    private = set[tuple[str, str]]()
     for stored_event in select(stored, ItemImported):
-        item, revision = stored_event.event, stored_event.event.revision
+        item = stored_event.event
+        revision = stored_event.event.revision
         is_unread = str(stored_event.id) in unread
         if str(stored_event.id) in active and (is_unread or (revision.item, revision.digest) in marked):
             private.add((revision.item, item.text))
@@ -140,9 +142,11 @@ def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozens
 
 def _find_active(stored: Sequence[StoredEvent]) -> dict[str, Revision]:
     """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival."""
-    retracted_ids, active = collect_retracted_ids(stored), dict[str, Revision]()
+    retracted_ids = collect_retracted_ids(stored)
+    active = dict[str, Revision]()
     for stored_event in stored:
-        event_id, revision = str(stored_event.id), get_revision(stored_event.event)
+        event_id = str(stored_event.id)
+        revision = get_revision(stored_event.event)
         if revision and not revision.arrived_late and event_id not in retracted_ids:
             active[event_id] = revision
     return active

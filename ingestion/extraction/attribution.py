@@ -159,7 +159,8 @@ def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     Returns:
         Sorted, disjoint character ranges.
     """
-    flat, parts = flatten(text), split_blocks(text)
+    flat = flatten(text)
+    parts = split_blocks(text)
     spans = merge_spans(
         [
             *(match.span() for match in _ENCLOSED.finditer(text)),
@@ -223,7 +224,8 @@ def is_home_page(title: str, text: str, author: Author) -> bool:
     A given name in the title needs the family name somewhere: "Ana's Bakery" may be any Ana's.
     """
     given, *family = split_words(author.name) or [""]
-    heading, page = f" {' '.join(split_words(title))} ", f" {' '.join(split_words(f'{title} {text}'))} "
+    heading = f" {' '.join(split_words(title))} "
+    page = f" {' '.join(split_words(f'{title} {text}'))} "
     names = {" ".join(split_words(name)) for name in author.names}
     in_title = {name for name in names if f" {name} " in heading or f" {name}s " in heading}
     return bool(

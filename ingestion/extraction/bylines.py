@@ -15,7 +15,9 @@ from parley.text.detect import detect_language
 from parley.text.words import LETTERS, STOP_WORDS, fold_text, split_words
 
 _EDGE_CHARS = 2_000
-_HEAD_LINES, _BYLINE_LINES, _SIGNATURE_LINES = 14, 6, 2
+_HEAD_LINES = 14
+_BYLINE_LINES = 6
+_SIGNATURE_LINES = 2
 _MAX_LEAD_WORDS = 4
 _PROSE_WORDS = 8  # in lower case. A wrapped line of prose need not end a sentence.
 _MARKUP = re.compile(r"(?<=\]\()[^()\n]*|\*(?! )|(?<=\S)\*|[\[\]\ufeff]|\b_+|_+\b|</?\w+(?: [^<>]*)?>|\{\{.*?\}\}")
@@ -53,7 +55,8 @@ def find_byline(text: str, person: Author) -> Byline:
     lines = _split_lines(text[:_EDGE_CHARS])
     has_front_matter = lines[:1] in (["---"], ["+++"]) and lines[0] in lines[1:]
     start = lines.index(lines[0], 1) + 1 if has_front_matter else 0
-    front, lines = lines[:start], lines[start : start + _HEAD_LINES]
+    front = lines[:start]
+    lines = lines[start : start + _HEAD_LINES]
     if declared := _METADATA.search("\n".join(front + lines[:_BYLINE_LINES])):
         return Byline(declared[1].strip(" '"), is_declared=True)
     head = list(takewhile(_is_apart, lines))
@@ -107,7 +110,8 @@ def _is_apart(line: str) -> bool:
 def _read_head(head: Sequence[str], person: Author, *, is_english: bool) -> Iterator[Byline]:
     """Yield who is shown, the strongest evidence first. In English, two rare words with capitals are a name."""
     whole = "\n".join(line for line in head if not MAIL_HEADER.match(line))
-    mail, phone = _MAIL.search(whole), _PHONE.search(whole)
+    mail = _MAIL.search(whole)
+    phone = _PHONE.search(whole)
     for line in head:
         before = _SEPARATOR.split(line)[0].partition(":")[0]
         if "@" not in before and STOP_WORDS.isdisjoint(before.lower().split()) and may_be_person(before, person):
@@ -140,7 +144,8 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
         for start in range(min(len(words), _MAX_LEAD_WORDS + 1)):
             if not _NAME_SHAPE.fullmatch(shape[start:]) or is_field_name(words[-1]):
                 continue
-            lead, name = "".join(split_words(" ".join(words[:start]))[-1:]), " ".join(words[start:])
+            lead = "".join(split_words(" ".join(words[:start]))[-1:])
+            name = " ".join(words[start:])
             if _is_mention(lead):
                 return names
             is_rare = all(count_tokens(f" {word.lower()}") > 1 for word in words[start:])

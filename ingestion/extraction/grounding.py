@@ -65,8 +65,11 @@ class IndexedText:
     """A source text with its structure, computed on first use. Positions are in characters."""
 
     def __init__(self, index: int, source: SourceText, author: Author) -> None:
-        self.index, self.source, self.text = index, source, source.text
-        self.privacy, self._author = PrivacyFilter(source.text), author
+        self.index = index
+        self.source = source
+        self.text = source.text
+        self.privacy = PrivacyFilter(source.text)
+        self._author = author
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -157,7 +160,8 @@ class GroundedBatch:
         if isinstance(claim, Dismissal):
             self.dismissed.append(evidence.byte_range)
             return
-        value, reason = self._build_value(claim), None
+        value = self._build_value(claim)
+        reason = None
         if claim.more.because and isinstance(value, Leaning):
             reason, evidence = self._locate_reason(claim.more.because, evidence)
         statement = self._build_statement(claim, value, evidence).replace(reason=reason)
@@ -202,10 +206,12 @@ class GroundedBatch:
         return value
 
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
-        source, more = evidence.parent.source, claim.more
+        source = evidence.parent.source
+        more = claim.more
         written = self._find_entry_date(more, source)
         stated_at = written or source.written_at
-        since, until = self._parse_moment(more.since), self._parse_moment(more.until, "24:00")
+        since = self._parse_moment(more.since)
+        until = self._parse_moment(more.until, "24:00")
         if since and until and until <= since:
             raise ValueError("`until` is before `since`")
         statement = Statement(

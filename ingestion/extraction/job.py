@@ -56,7 +56,8 @@ class _Extractor:
                 value = Unread(fingerprint=fingerprint_sentence(texts[0].own_text), failed="many")
             else:
                 value = Unread(fingerprint=fingerprint_sentence(text.own_text), failed="one")
-            (start, end), at = text.own_bytes, text.written_at
+            (start, end) = text.own_bytes
+            at = text.written_at
             statement = Statement(value=value, quote=text.own_text, origin="llm", stated_at=at, valid_from=at)
             if statement.quote.strip():
                 found.append(ExtractedStatement(statement=statement, source=number, start=start, end=end))
@@ -202,7 +203,8 @@ async def extract_in_isolation(
         return await extractor.extract(texts, author, known)
     if len(texts) <= 1:
         return Extraction(cautions=frozenset({"extractor_error"}))
-    statements, cautions = list[ExtractedStatement](), frozenset[Caution]()
+    statements = list[ExtractedStatement]()
+    cautions = frozenset[Caution]()
     for index, text in enumerate(texts):
         result = await extract_in_isolation(extractor, [text], author, known)
         statements += [each.replace(source=index) for each in result.statements]

@@ -142,7 +142,8 @@ async def extract_batches(
     Raises:
         LlmError: If a request fails or its response is invalid.
     """
-    pending, batches = deque(_build_batches(texts, author)), list[GroundedBatch]()
+    pending = deque(_build_batches(texts, author))
+    batches = list[GroundedBatch]()
     while pending:
         segments = pending.popleft()
         try:
@@ -168,7 +169,8 @@ async def _request(
     messages = compose_prompt(_build_instructions(segments, request), request)
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
-        zone, projects = ZoneInfo(author.timezone), [id for id, _ in author.projects]
+        zone = ZoneInfo(author.timezone)
+        projects = [id for id, _ in author.projects]
         batch = GroundedBatch(segments, known, zone, projects, mixes_files=response.files_conflict)
         batch.add_claims(response.statements)
         return batch
@@ -195,7 +197,8 @@ def _measure_segment(segment: Segment) -> int:
 
 
 def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list[Segment]]:
-    batch, total = list[Segment](), 0
+    batch = list[Segment]()
+    total = 0
     for index, source in enumerate(texts):
         whole = Segment(IndexedText(index, source, author), *(source.part or (0, len(source.text))))
         limit = MAX_HISTORY_BATCH_CHARS if source.ahead_of_history or source.part else MAX_BATCH_CHARS
@@ -205,7 +208,8 @@ def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list
             size = _measure_segment(segment)
             if batch and total + size > limit:
                 yield batch
-                batch, total = [], 0
+                batch = []
+                total = 0
             batch.append(segment)
             total += size
     if batch:
@@ -281,18 +285,21 @@ def _build_instructions(segments: Sequence[Segment], request: str) -> str:
 
 
 def _render_request(segments: Sequence[Segment], author: Author, known: Sequence[Statement]) -> Iterator[str]:
-    zone, titles = ZoneInfo(author.timezone), dict(author.projects)
+    zone = ZoneInfo(author.timezone)
+    titles = dict(author.projects)
     yield _wrap("author", " / ".join((author.name, *author.aliases)), f' zone="{zone.key}"')
     if titles:
         yield _render_list("projects", titles.values())
     if known:
         yield _render_list("known", (_render_entry(entry, zone, titles) for entry in known))
-    previous, file = "", segments[0].parent.source.file
+    previous = ""
+    file = segments[0].parent.source.file
     kind = ""
     for number, segment in enumerate(segments, 1):
         source = segment.parent.source
         if source.file != file:
-            previous, file = "", source.file
+            previous = ""
+            file = source.file
             yield "<file/>"
         origin = f"{source.kind}; project: {titles[source.project]}" if source.project in titles else source.kind
         if origin != kind:
@@ -304,7 +311,8 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
             day = f' written="unknown" uploaded="{at:%Y-%m}"'
         elif source.dated_by == "message" and (source.to_twin or not source.ahead_of_history):
             day = f' written="{at:%a %Y-%m-%d %H:%M}"'
-        is_repeated, previous = source.ahead_of_history and day == previous, day
+        is_repeated = source.ahead_of_history and day == previous
+        previous = day
         yield from _render_segment(segment, f' n="{number}"' + ("" if is_repeated else day))
 
 
@@ -322,7 +330,8 @@ def _render_entry(entry: Statement, zone: ZoneInfo, titles: Mapping[str, str]) -
 
 def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     """Show a part of a long text with the text's beginning and its neighbours: they tell whose words it holds."""
-    source, text = segment.parent.source, segment.parent.text
+    source = segment.parent.source
+    text = segment.parent.text
     preceding = max(0, segment.start - _CONTEXT_CHARS)
     context = (
         _PROMPT if source.to_assistant else "",

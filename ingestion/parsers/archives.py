@@ -26,7 +26,8 @@ class Archive:
         Raises:
             RejectedInputError: If it is damaged, fully encrypted or has too many members.
         """
-        self.name, self._remaining_bytes = name, MAX_BYTES if max_bytes is None else max_bytes
+        self.name = name
+        self._remaining_bytes = MAX_BYTES if max_bytes is None else max_bytes
         try:
             self._zip = zipfile.ZipFile(BytesIO(data) if isinstance(data, bytes) else data)
             infos = self._zip.infolist()

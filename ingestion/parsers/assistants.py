@@ -99,7 +99,8 @@ class AssistantTurns:
     def __init__(self, options: ParseOptions) -> None:
         self.title = ""
         self.skipped = Counter[str]()
-        self._options, self._collector = options, MessageCollector()
+        self._options = options
+        self._collector = MessageCollector()
 
     def add(self, role: str, text: str, time: object = None, member: str = "") -> None:
         """Add a turn.
@@ -115,7 +116,8 @@ class AssistantTurns:
             self.skipped["Messages without text"] += 1
         else:
             author, own = (member, None if member else True) if is_user else ("Assistant", False)
-            at, thread = self._parse_time(time), clean_name(self.title)
+            at = self._parse_time(time)
+            thread = clean_name(self.title)
             self._collector.add(ExportedMessage(author, text, at, own=own, thread=thread, fallback_name="me"))
 
     def build_document(self, name: str, media_type: str) -> ParsedDocument:
@@ -145,7 +147,8 @@ class AssistantTextParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per turn."""
-        turns, content = AssistantTurns(options), decode_text(name, data)[0]
+        turns = AssistantTurns(options)
+        content = decode_text(name, data)[0]
         logo = _PERPLEXITY_LOGO.match(content)  # There, each question is a heading above its answer.
         pattern = _PERPLEXITY_QUESTION if logo else _find_role_pattern(content) or _ROLE_HEADING
         preamble, *parts = pattern.split(content[logo.end() if logo else 0 :])
@@ -270,7 +273,8 @@ def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | No
     Raises:
         RejectedInputError: If the file is not a complete list.
     """
-    batch, size = list[bytes](), 1
+    batch = list[bytes]()
+    size = 1
     try:
         team = team or {}
         is_team = len(team) > 1 or len({_get_user(each, {}) for each in ijson.items(file, "item")} - {""}) > 1
@@ -284,7 +288,8 @@ def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | No
             encoded = json.dumps(conversation).encode()
             if batch and size + len(encoded) >= limit:
                 yield b"[%s]" % b",".join(batch)
-                batch, size = [], 1
+                batch = []
+                size = 1
             batch.append(encoded)
             size += len(encoded) + 1
     except (ijson.JSONError, ValueError, RecursionError) as cause:

@@ -335,7 +335,8 @@ class TextBuilder:
 
     def __init__(self, name: str, options: ParseOptions) -> None:
         """Start an empty text. `name` is the file name for error messages."""
-        self._name, self._options = name, options
+        self._name = name
+        self._options = options
         self._parts: list[str] = []
         self._chars = self._position = 0
 

@@ -28,7 +28,8 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
     is_export = document.source in _EXPORTED_SOURCES or any(item.at for item in document.items)
     if document.dated or document.calendar or document.is_records or is_export:
         return document
-    zone, path = ZoneInfo(options.timezone), PurePosixPath(document.name.replace("\\", "/"))
+    zone = ZoneInfo(options.timezone)
+    path = PurePosixPath(document.name.replace("\\", "/"))
     saved = _list_saving_times(document.saved_at, options.now, zone)
     latest = max(saved, default=options.now).astimezone(zone).date()
     dated = _find_name_date(path.stem, latest)

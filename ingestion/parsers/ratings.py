@@ -201,7 +201,8 @@ def add_ratings(
         if thing is None:
             builder.add_line(f"{_format_fields(record)}\n")
             continue
-        layout, edition = thing.layout, _get_edition(record)
+        layout = thing.layout
+        edition = _get_edition(record)
         subject = f"{thing.subject} ({edition})" if edition and editions[thing.subject] > 1 else thing.subject
         who = "I" if raters == {""} else thing.rater or "Somebody"
         start, end = builder.add(f"{who} rated the {layout.noun} {subject} {thing.rating:g} out of {layout.best}.")
@@ -266,7 +267,8 @@ class RatingsParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Make a preference of each rating. What was only saved is searchable, but is no preference."""
-        builder, records = TextBuilder(name, options), _read_records(name, data)
+        builder = TextBuilder(name, options)
+        records = _read_records(name, data)
         facts = add_ratings(builder, records, find_layouts(name, records), options)
         return ParsedDocument(
             name=name,

@@ -13,7 +13,8 @@ class SandboxRejectionError(Exception):
 
     def __init__(self, code: str, message: str, what_to_do: str) -> None:
         super().__init__(message)
-        self.code, self.what_to_do = code, what_to_do
+        self.code = code
+        self.what_to_do = what_to_do
 
 
 def main(arguments: list[str]) -> None:
@@ -58,7 +59,8 @@ def _call_parser(function: Any, data: bytes, options: dict[str, Any]) -> dict[st
 
 def _encode_rejection(error: Exception) -> dict[str, Any] | None:
     """Encode an exception that has a code and advice; None for any other."""
-    code, advice = getattr(error, "code", None), getattr(error, "what_to_do", None)
+    code = getattr(error, "code", None)
+    advice = getattr(error, "what_to_do", None)
     if not isinstance(code, str) or not isinstance(advice, str):
         return None
     return {"code": code, "message": str(error), "advice": advice}

@@ -166,7 +166,8 @@ def _select_latest_versions(
 ) -> tuple[dict[int, Tweet], Counter[str]]:
     """Index the latest versions by original ID and count the rest, enforcing the text limit while streaming."""
     newest: dict[int, Tweet] = {}
-    chars, skipped = 0, Counter[str]()
+    chars = 0
+    skipped = Counter[str]()
     for tweet in tweets:
         if tweet is None or not tweet.text:
             skipped[SkipReason.NO_TEXT if tweet else SkipReason.UNREADABLE] += 1
@@ -259,7 +260,8 @@ class _Upload:
     """A single tweets file, or a zip that is opened once so that its limits cover all reads."""
 
     def __init__(self, name: str, data: bytes) -> None:
-        self.name, self._data = name, data
+        self.name = name
+        self._data = data
         self._archive = Archive(name, data) if is_zip(data) else None
 
     def iter_entries(self, pattern: re.Pattern[str]) -> Iterator[dict[str, Any]]:
@@ -284,16 +286,20 @@ def _entry_limit_error(name: str) -> RejectedInputError:
 def _stream_objects(name: str, raw: bytes) -> Iterator[dict[str, Any]]:
     """Decode `window.YTD.x.part0 = [...]` incrementally, to bound memory use."""
     decoder = codecs.getincrementaldecoder("utf-8-sig")("replace")
-    rest, count, begun = "", 0, False
+    rest = ""
+    count = 0
+    begun = False
     for offset in range(0, len(raw), _WINDOW):
         rest += decoder.decode(raw[offset : offset + _WINDOW], offset + _WINDOW >= len(raw))
         if not begun:
             if (assigned := _ASSIGNMENT.match(rest)) is None:
                 break
-            begun, rest = True, rest[assigned.end() :]
+            begun = True
+            rest = rest[assigned.end() :]
         values, used = _decode_values(rest)
         yield from as_records(values)
-        rest, count = rest[used:], count + len(values)
+        rest = rest[used:]
+        count = count + len(values)
         if rest.startswith("]"):
             return
         if count > _MAX_ENTRIES:

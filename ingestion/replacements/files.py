@@ -135,7 +135,8 @@ def normalize_file_name(name: str) -> str:
 def _find_likeness(newer: ImportedFile, earlier: ImportedFile) -> str:
     if not newer.came_after(earlier):
         return ""
-    repeated, length = sum(map(len, earlier.sentences & newer.sentences)), sum(map(len, earlier.sentences))
+    repeated = sum(map(len, earlier.sentences & newer.sentences))
+    length = sum(map(len, earlier.sentences))
     if normalize_file_name(newer.name) == normalize_file_name(earlier.name):
         # Meeting programs give all of their transcripts one name.
         is_other_meeting = earlier.is_transcript and repeated < length / 4
@@ -159,12 +160,17 @@ class CalendarPair:
     """Two calendar files, of which `newer` may be a newer version of `earlier`. `zone` is the person's time zone."""
 
     def __init__(self, newer: ImportedFile, earlier: ImportedFile, zone: ZoneInfo) -> None:
-        new, old = newer.calendar, earlier.calendar
+        new = newer.calendar
+        old = earlier.calendar
         if not (new and old):
             raise ValueError("Both files must be calendars.")
-        self._newer, self._earlier, self._zone = newer, earlier, zone
-        self._new, self._old = new.origin, old.origin
-        self._new_stamps, self._old_stamps = new.appointments, old.appointments
+        self._newer = newer
+        self._earlier = earlier
+        self._zone = zone
+        self._new = new.origin
+        self._old = old.origin
+        self._new_stamps = new.appointments
+        self._old_stamps = old.appointments
         self._past = earlier.find_past(min(new.start, newer.document.recorded_at))
 
         self._share_id = self._new.id == self._old.id
@@ -239,7 +245,8 @@ class CalendarPair:
             return self._newer.came_after(self._earlier)
         if self._are_one_source:
             new = old = None
-        new, old = new or self._new.stamp, old or self._old.stamp
+        new = new or self._new.stamp
+        old = old or self._old.stamp
         return new > old if new and old and new != old else None
 
     def _is_newer_version(self) -> bool:
@@ -254,7 +261,8 @@ class CalendarPair:
         if self._new.is_identified or self._old.is_identified:
             return self._share_id
         own = set(self._old.own_series)
-        before, shared = set[str](), set[str]()
+        before = set[str]()
+        shared = set[str]()
         for old in filter(self._is_covered, self._earlier.appointments.values()):
             if (series := _hash_series(old)) in own:
                 before.add(series)
@@ -269,7 +277,8 @@ class CalendarPair:
             return False
         if self._share_id and self._new.is_identified:
             return True
-        new, old = self._newer.appointments[successor].busy, appointment.busy
+        new = self._newer.appointments[successor].busy
+        old = appointment.busy
         if self._are_whole:  # Each account has its own reply, and may have missed an update.
             return bool(self._new_stamps.get(successor)) and new.title == old.title and new.start != old.start
         return new.title == old.title or new.start == old.start

@@ -56,7 +56,9 @@ class FileHistory:
     """
 
     def __init__(self, reviewed: Set[str], zone: ZoneInfo) -> None:
-        self._reviewed, self._zone, self._rulings = reviewed, zone, dict[int, StoredEvent]()
+        self._reviewed = reviewed
+        self._zone = zone
+        self._rulings = dict[int, StoredEvent]()
         self.files: dict[str, ImportedFile] = {}
         self.answers: dict[tuple[str, str], bool | None] = {}
         self.add_rulings([])
@@ -112,7 +114,8 @@ class FileHistory:
 
     def compare(self, newer: str, earlier: str) -> FileComparison:
         """Compare two files, given by SHA-256."""
-        new, old = self.files[newer], self.files[earlier]
+        new = self.files[newer]
+        old = self.files[earlier]
         if not new.calendar:
             return compare_notes(new, old)
         kept: set[str] = set()
@@ -229,7 +232,8 @@ class _FileUpdate:
     events: list[NewEvent] = field(default_factory=list)
 
     async def link(self) -> None:
-        history, sha256 = self.history, self.sha256
+        history = self.history
+        sha256 = self.sha256
         await _load_files(self.query, self.history, history.list_relatives({sha256}))
         if sha256 not in history.files:  # It was erased meanwhile.
             return
@@ -243,7 +247,8 @@ class _FileUpdate:
         await self._settle({sha256})
 
     async def answer(self, earlier: str, *, replaces: bool) -> None:
-        history, newer = self.history, self.sha256
+        history = self.history
+        newer = self.sha256
         if edits := _group_edits(history, await _read_edited_items(self.query, history)).get((newer, earlier)):
             await self._answer_edits(edits, replaces=replaces)
             if (newer, earlier) not in history.answers:
@@ -313,7 +318,8 @@ class _FileUpdate:
 
     def _append(self, event: JournalEvent, stream: str | None = None) -> None:
         """It needs no natural key, because it is derived from the locked stream."""
-        stream, key = stream or twin_address(self.person), f"{event.kind}:{uuid4().hex}"
+        stream = stream or twin_address(self.person)
+        key = f"{event.kind}:{uuid4().hex}"
         self.events.append(NewEvent(stream=stream, key=key, occurred_at=self.now, event=event))
 
 
@@ -338,7 +344,8 @@ def _group_edits(history: FileHistory, items: list[StoredEvent]) -> Edits:
     replacers = {id: each.sha256 for each in history.edits if each.item not in ignored for id in each.ids}
     edits: Edits = defaultdict(list)
     for stored in items:
-        newer, earlier = replacers.get(str(stored.id)), get_file_hash(stored.event)
+        newer = replacers.get(str(stored.id))
+        earlier = get_file_hash(stored.event)
         if newer and earlier and str(stored.id) not in history.gone:
             edits[newer, earlier].append(stored)
     return edits

@@ -220,7 +220,8 @@ def read_label(text: str, start: int = 0) -> SpeakerLabel | None:
         is_header = text[match.end() : match.end() + 1] in "\r\n"
         if bullet and layout is Layout.OWN_LINE:
             return None
-        name, stamp = _unwrap(match["name"]), match.groupdict().get("stamp", "")
+        name = _unwrap(match["name"])
+        stamp = match.groupdict().get("stamp", "")
         is_direct = _DIRECT_RECIPIENT.match(match.groupdict().get("to") or "") is not None
         return SpeakerLabel(
             start, match.end(), name, stamp, Layout.LIST_ITEM if bullet else layout, is_header, is_direct

@@ -166,7 +166,8 @@ class _Boundaries:
 
     def _interrupts(self, speaker: SpeakerLabel, start: int) -> bool:
         """Return whether the line at `start` may be somebody else's."""
-        stamp, label = LEADING_STAMP.match(self._text, start), self._labels.get(start)
+        stamp = LEADING_STAMP.match(self._text, start)
+        label = self._labels.get(start)
         if speaker.layout in _GENERATED:
             return bool(stamp and _SECONDS.search(stamp["stamp"]))
         if _DATE_LINE.match(self._text, start) or stamp:

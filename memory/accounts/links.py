@@ -40,7 +40,8 @@ class LinkStore:
     """All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, clock: Clock) -> None:
-        self._postgres, self._clock = postgres, clock
+        self._postgres = postgres
+        self._clock = clock
 
     async def create(self, project: str, room: str | None, person: str | None, lifetime: timedelta) -> InvitationLink:
         """Create an invitation link to a project, with a random 128-bit secret.
@@ -49,7 +50,9 @@ class LinkStore:
             room: The ID of the room that the link is for, if any.
             person: Who creates the link. None for the local owner.
         """
-        id, secret, expires_at = secrets.token_hex(8), secrets.token_hex(16), self._clock.now() + lifetime
+        id = secrets.token_hex(8)
+        secret = secrets.token_hex(16)
+        expires_at = self._clock.now() + lifetime
         link = InvitationLink(id=id, secret=secret, project=project, room=room, person=person, expires_at=expires_at)
         await self._postgres.execute("put_invitation_link", **link.model_dump())
         return link
@@ -82,7 +85,8 @@ class LinkStore:
 
     async def move(self, room: str, to: str) -> None:
         """Make the links of `list_shared`, also expired ones, lead `to` another room for at least `LINK_DAYS`."""
-        ids, until = await self.list_shared(room), self._clock.now() + timedelta(days=LINK_DAYS)
+        ids = await self.list_shared(room)
+        until = self._clock.now() + timedelta(days=LINK_DAYS)
         await self._postgres.execute("move_invitation_links", ids=ids, to=room_address(to), until=until)
 
     async def restrict(self, project: str) -> None:

@@ -26,10 +26,12 @@ class CachingEmbedder:
     """
 
     def __init__(self, embedder: Embedder, capacity: int = 16_384) -> None:
-        self._embedder, self._capacity = embedder, capacity
+        self._embedder = embedder
+        self._capacity = capacity
         self._recent: OrderedDict[bytes, tuple[_Batch, int]] = OrderedDict()
         self._embed_question = Batcher(embedder.embed)
-        self.model, self.dimension = embedder.model, embedder.dimension
+        self.model = embedder.model
+        self.dimension = embedder.dimension
 
     async def clear(self) -> None:
         """Empty this cache and the text caches after an erasure, since a vector reveals much of its text."""

@@ -28,7 +28,8 @@ async def export_shared_events(person: str, connection: Connection) -> tuple[lis
     Returns:
         Those events, and the withdrawals in rooms and projects that may concern any part of the export.
     """
-    journal, stream = JournalRewrite(connection), twin_address(person)
+    journal = JournalRewrite(connection)
+    stream = twin_address(person)
     messages = await journal.fetch_ids("messages_to_other_twins", person=person)
     answers = await journal.fetch_ids("answers_to", ids=messages)
     notes = await journal.fetch_ids("notes_and_messages_by", person=person)

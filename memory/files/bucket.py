@@ -61,7 +61,8 @@ class S3Store:
     def _delete_versions(self, key: str) -> None:
         """Delete all but the current version. Delete markers go last, or an old version would reappear."""
         if self._is_versioned():
-            location, pages = self._locate(key), self._paginate("list_object_versions", key).build_full_result()
+            location = self._locate(key)
+            pages = self._paginate("list_object_versions", key).build_full_result()
             older = [entry for entry in pages.get("Versions", ()) if not entry["IsLatest"]]
             for entry in [*older, *pages.get("DeleteMarkers", ())]:
                 if entry["Key"] == location["Key"]:

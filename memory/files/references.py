@@ -14,7 +14,8 @@ class FileReferences:
     """Tracks which files, named by SHA-256, are in use. All methods raise `SyncError` if a store fails."""
 
     def __init__(self, postgres: Postgres, originals: OriginalStore) -> None:
-        self._postgres, self._originals = postgres, originals
+        self._postgres = postgres
+        self._originals = originals
 
     async def filter_referenced(self, files: list[str], except_person: str | None = None) -> set[str]:
         """Return those of `files` that are in an upload of anyone but `except_person`."""

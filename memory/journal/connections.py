@@ -137,7 +137,8 @@ class ConnectionStore:
         Returns:
             False, with nothing saved, if the source was deleted or reconfigured in the meantime.
         """
-        config, cursor_json = to_json(source.wanted).decode(), to_json(cursor).decode()
+        config = to_json(source.wanted).decode()
+        cursor_json = to_json(cursor).decode()
         values = {**_build_key(source), "wanted": config, "cursor": cursor_json, "at": self._clock.now()}
         return (await connection.execute(SQL["connection_polled"], values)).rowcount > 0
 

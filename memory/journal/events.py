@@ -121,7 +121,8 @@ class PostgresJournal:
     async def append_if_new(self, events: Sequence[NewEvent], transaction_id: str) -> bool:
         """Append all events, unless the first one's key exists. Return whether they were appended."""
         writer = _EventWriter(transaction_id, self._clock.now())
-        batch, first = _EventBatch.from_events(events), events[0]
+        batch = _EventBatch.from_events(events)
+        first = events[0]
         if await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, ())):
             return True
 

@@ -24,7 +24,8 @@ class FileQueries:
     """Queries on the files of the person with this ID, within a transaction or not. Files are named by SHA-256."""
 
     def __init__(self, query: EventQuery, person: str) -> None:
-        self._query, self._stream = query, twin_address(person)
+        self._query = query
+        self._stream = twin_address(person)
 
     async def read_claims(
         self,

@@ -60,7 +60,8 @@ class MessageStore:
     """One project's messages, withdrawn ones included. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, project: str) -> None:
-        self._postgres, self._stream = postgres, project_address(project)
+        self._postgres = postgres
+        self._stream = project_address(project)
 
     async def list_latest(self, limit: int, before: int | None = None, offset: int = 0) -> list[StoredMessage]:
         """Return the last messages, or those `before` a stream version, oldest first, less the newest `offset`."""

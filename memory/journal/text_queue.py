@@ -77,7 +77,8 @@ class TextQueue:
     """One person's queue. All methods raise `SyncError`."""
 
     def __init__(self, postgres: Postgres, person: str) -> None:
-        self._postgres, self._person = postgres, person
+        self._postgres = postgres
+        self._person = person
 
     async def add_messages(self, ids: Sequence[str]) -> None:
         """Queue chat messages, posts or choices by journal ID. Safe to repeat."""

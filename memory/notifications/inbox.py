@@ -67,7 +67,8 @@ class ConflictStore:
     """Keeps one `conflict` notification per person and room. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, mail_delay_s: float = 0) -> None:
-        self._postgres, self._mail_delay_s = postgres, mail_delay_s
+        self._postgres = postgres
+        self._mail_delay_s = mail_delay_s
 
     async def put(self, person: str, proposal: Proposal, causes: Collection[str], *, is_read: bool = False) -> None:
         """Notify a person, unless they have been told of all these causes. What `is_read` is not mailed."""

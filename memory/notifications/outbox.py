@@ -74,7 +74,8 @@ class NotificationOutbox:
     """Claimed work is due again after `lease_s` seconds. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, lease_s: float = 120.0) -> None:
-        self._postgres, self._lease_s = postgres, lease_s
+        self._postgres = postgres
+        self._lease_s = lease_s
 
     async def claim_room(self) -> QueuedRoom | None:
         """Claim the room that has been due longest, if any."""

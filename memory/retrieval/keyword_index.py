@@ -40,7 +40,8 @@ class KeywordIndex:
     """A mutable BM25 index of texts by ID, with Lucene's IDF: ln(1 + (N - n + .5) / (n + .5))."""
 
     def __init__(self, *, k1: float = K1, b: float = B) -> None:
-        self._k1, self._b = k1, b
+        self._k1 = k1
+        self._b = b
         self._postings: dict[str, dict[str, int]] = {}
         self._terms: dict[str, list[str]] = {}
         self._total_terms = 0
@@ -75,7 +76,8 @@ class KeywordIndex:
             return {}
         scores: dict[str, float] = {}
         terms = self._terms
-        base, per_term = self._k1 * (1 - self._b), self._k1 * self._b * len(terms) / self._total_terms
+        base = self._k1 * (1 - self._b)
+        per_term = self._k1 * self._b * len(terms) / self._total_terms
         for term, query_count in Counter(extract_terms(query)).items():
             posting = self._postings.get(term, {})
             weight = query_count * self._idf(posting) * (self._k1 + 1)

@@ -27,7 +27,9 @@ from parley.settings import Mem0Settings
 from parley.system.concurrency import CircuitBreaker
 
 # The platform's limits per request.
-_PAGE_SIZE, _MAX_RESULTS, _MAX_DELETIONS = 200, 1000, 1000
+_PAGE_SIZE = 200
+_MAX_RESULTS = 1000
+_MAX_DELETIONS = 1000
 _MAX_FILTER_VALUES = 50
 _MAX_PARALLEL_WRITES = 6
 FAILURE_THRESHOLD = 3
@@ -41,7 +43,9 @@ class Mem0Cloud:
     """A `MemoryStore` on Mem0 Cloud. It connects on first use and stores texts verbatim (`infer=False`)."""
 
     def __init__(self, api_key: str, settings: Mem0Settings, clock: Clock, cooldown_s: float = COOLDOWN_S) -> None:
-        self._api_key, self._settings, self._clock = api_key, settings, clock
+        self._api_key = api_key
+        self._settings = settings
+        self._clock = clock
         self._http = httpx.Client(timeout=settings.timeout_s)
         self._breaker = CircuitBreaker(FAILURE_THRESHOLD, cooldown_s, time.monotonic)
         self._client: Any = None
@@ -79,7 +83,8 @@ class Mem0Cloud:
         """
         if not query.strip() or limit < 1:
             return []
-        now, found = self._clock.now(), list[Memory]()
+        now = self._clock.now()
+        found = list[Memory]()
         for top_k in (min(limit, _MAX_RESULTS), _MAX_RESULTS):
             response = await self._request(
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
@@ -117,7 +122,9 @@ class Mem0Cloud:
         return len(_parse_memories(rows))
 
     async def _list_rows(self, person: str, *conditions: Row) -> list[Row]:
-        filters, rows, page = self._build_filters(person, *conditions), list[Row](), 0
+        filters = self._build_filters(person, *conditions)
+        rows = list[Row]()
+        page = 0
         while True:
             response = await self._request("get_all", filters=filters, page=(page := page + 1), page_size=_PAGE_SIZE)
             rows += filter(_is_ours, response["results"])

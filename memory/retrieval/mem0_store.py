@@ -76,7 +76,8 @@ class Mem0Store:
     """
 
     def __init__(self, source: PostgresSource, embedder: Embedder, clock: Clock, *, deadline_s: float = 10.0) -> None:
-        self._embedder, self._clock = embedder, clock
+        self._embedder = embedder
+        self._clock = clock
         self._collection = VectorCollection(source, embedder.model, embedder.dimension, deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
@@ -178,7 +179,10 @@ class Mem0Store:
 
         The other messages of their windows are embedded and stored again first, so that a crash loses none.
         """
-        selected, outdated, kept, removed = set(journal_ids), list[_Row](), list[NewMemory](), set[str]()
+        selected = set(journal_ids)
+        outdated = list[_Row]()
+        kept = list[NewMemory]()
+        removed = set[str]()
         async with self._write_locks.setdefault(person, asyncio.Lock()):
             for row in await self._list_candidate_rows(person, selected):
                 memories = windows.unpack_row(_parse_memory(row))
@@ -247,7 +251,8 @@ class Mem0Store:
 
     def _disconnect(self) -> None:
         with self._client_lock:
-            connected, self._client = self._client, None
+            connected = self._client
+            self._client = None
         if connected is not None:
             connected[1].close()
         self._collection.close()
@@ -292,7 +297,8 @@ def _parse_memory(row: _Row, score: float = 0.0) -> Memory:
     dates = {key: row[key] for key in ("created_at", "expiration_date") if row.get(key) is not None}
     metadata: _Row = {**(row.get("metadata") or {}), **dates}
     text = metadata.pop(_ORIGINAL_TEXT, row["memory"])
-    person, event = row["user_id"], metadata.get("journal_id")
+    person = row["user_id"]
+    event = metadata.get("journal_id")
     id = derive_id("memory", person, event, metadata.get("part", 0)) if event else row["id"]
     return Memory(id=str(id), person=person, text=text, metadata=metadata, score=score)
 

@@ -28,8 +28,11 @@ _MAX_CANDIDATES = 60  # from each of vector and keyword search
 _MAX_SESSIONS = 12  # whose messages are ranked in context
 
 # Weights, in units of cosine: for all memories, and for imported messages among themselves.
-_WORDS_WEIGHT, _ENTITY_WEIGHT = 0.8, 0.15
-_BM25_WEIGHT, _SPEAKER_WEIGHT, _DATE_WEIGHT = 0.25, 0.2, 0.5
+_WORDS_WEIGHT = 0.8
+_ENTITY_WEIGHT = 0.15
+_BM25_WEIGHT = 0.25
+_SPEAKER_WEIGHT = 0.2
+_DATE_WEIGHT = 0.5
 _MAX_SMALL_NAMESPACE = 500  # memories; above this, only the hits' own files would fit in a prompt
 
 
@@ -65,9 +68,11 @@ class Namespace:
     """
 
     def __init__(self, person: str, memory_store: MemoryStore, memories: Iterable[Memory]) -> None:
-        self._person, self._memory_store = person, memory_store
+        self._person = person
+        self._memory_store = memory_store
         self.known: dict[str, Memory] = {}
-        self._index, self._question_index = KeywordIndex(), KeywordIndex()
+        self._index = KeywordIndex()
+        self._question_index = KeywordIndex()
         self._questions: dict[str, Memory] = {}
         self._events: dict[str, list[str]] = {}
         self._files: dict[str, list[tuple[int, str]]] = {}  # the start and ID of each passage, in order
@@ -159,7 +164,8 @@ class Namespace:
 
     def _walk_file(self, hit: Memory, step: int, weight: int) -> Iterator[tuple[int, str]]:
         """Yield the weighted distance and ID of each passage after a hit, or with a `step` of -1, before it."""
-        places, at = self._files[hit.metadata["sha256"]], hit.metadata["start"]
+        places = self._files[hit.metadata["sha256"]]
+        at = hit.metadata["start"]
         index = bisect_left(places, (at, "")) + min(step, 0)
         while 0 <= index < len(places):
             start, id = places[index]
@@ -192,7 +198,9 @@ class Namespace:
     def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
         """Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code."""
         words = strip_names(search.text, search.names)
-        cosines, terms, entities = _read_cosines(nearest), self._index.weigh_terms(words), self._score_entities(search)
+        cosines = _read_cosines(nearest)
+        terms = self._index.weigh_terms(words)
+        entities = self._score_entities(search)
         candidates = {id: self.known[id] for id in (*self._index.search(words, limit=_MAX_CANDIDATES), *entities)}
         candidates |= {each.id: each for each in nearest}
         scored = []
@@ -206,7 +214,9 @@ class Namespace:
         """Rank the messages of the best sessions. A speaker's name says who wrote the answer, not what is in it."""
         speakers = find_names(search.text, self._speakers)
         words = strip_names(search.text, [*search.names, *speakers])
-        matches, terms, entities = _read_cosines(nearest), self._index.weigh_terms(words), self._score_entities(search)
+        matches = _read_cosines(nearest)
+        terms = self._index.weigh_terms(words)
+        entities = self._score_entities(search)
         bm25 = self._index.search(words, limit=3 * _MAX_CANDIDATES)
         best_bm25 = max(bm25.values(), default=1.0)
         for id, score in bm25.items():
@@ -271,7 +281,8 @@ def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
     copies = defaultdict[tuple[object, ...], list[Memory]](list)
     for memory in ranked:
         words, names_time = _read_wording(memory.text)
-        data, day = memory.metadata, read_day(memory) if names_time else None
+        data = memory.metadata
+        day = read_day(memory) if names_time else None
         copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
     return [max(each, key=_recency_key).with_score(each[0].score) for each in copies.values()]
 

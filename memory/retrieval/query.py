@@ -43,7 +43,8 @@ _AMBIGUOUS_NAMES = frozenset({"may", "mark"})
 
 def find_names(text: str, names: Iterable[str]) -> list[str]:
     """Return the names that a text mentions, whole or in part, in order of their first mention."""
-    lowered, offsets = text.lower(), dict[str, int]()
+    lowered = text.lower()
+    offsets = dict[str, int]()
     for name in names:
         may_occur = any(part in lowered for part in name.lower().split())  # cheaper than a pattern for each speaker
         if may_occur and (pattern := _compile_names((name,), _is_lower_case(text))):
@@ -73,7 +74,8 @@ def to_first_person(text: str, owner_names: Sequence[str]) -> str:
     about_person = changed != text
     if pattern:
         replaced = pattern.sub(lambda match: _choose_pronoun(match, changed), changed)
-        about_person, changed = about_person or replaced != changed, replaced
+        about_person = about_person or replaced != changed
+        changed = replaced
     changed = _replace_words(changed, _SECOND_PERSON | (_THIRD_PERSON if about_person else {}))
     if changed == text:
         return text

@@ -85,7 +85,9 @@ class VectorCollection:
     """
 
     def __init__(self, source: PostgresSource, model: str, dimension: int, deadline_s: float) -> None:
-        self._source, self._model, self._dimension = source, model, dimension
+        self._source = source
+        self._model = model
+        self._dimension = dimension
         self.conninfo: str | None = None  # where the server was last found
         self._deadline_s = deadline_s
         self._pool: ConnectionPool | None = None
@@ -125,7 +127,8 @@ class VectorCollection:
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""
         with self._pool_lock:
-            pool, self._pool = self._pool, None
+            pool = self._pool
+            self._pool = None
         if pool is not None:
             pool.close()
 
@@ -160,7 +163,8 @@ class VectorCollection:
     def _create_schema(self, connection: psycopg.Connection) -> None:
         """Create what is missing under an advisory lock, because concurrent IF NOT EXISTS statements can fail."""
         connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
-        model, size = self._model, self._dimension
+        model = self._model
+        size = self._dimension
         connection.execute(sql.SQL(_SCHEMA).format(model=model, size=size))
         row = connection.execute("SELECT model, dimension FROM embedding_model").fetchone()
         if row != (model, size):

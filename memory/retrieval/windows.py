@@ -26,7 +26,10 @@ from parley.text.temporal.dates import TIME_WORD, take_dates
 type Session = tuple[str, date]
 """One day of one thread."""
 
-_NEIGHBOUR_WEIGHT, _SESSION_WEIGHT, _COVERAGE_WEIGHT, _TIME_WEIGHT = 0.25, 0.15, 0.3, 0.2
+_NEIGHBOUR_WEIGHT = 0.25
+_SESSION_WEIGHT = 0.15
+_COVERAGE_WEIGHT = 0.3
+_TIME_WEIGHT = 0.2
 _QUESTION_PENALTY, _OPENING_WEIGHT = 0.05, 0.06  # A question is rarely the answer, and news comes first.
 _MAX_DELAY_DAYS = 4  # between an event and a message about it
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
@@ -78,7 +81,8 @@ def score_in_context(
         terms: The result of `KeywordIndex.weigh_terms`.
         question: If it asks when, messages that name a time score higher.
     """
-    best, asks_when = max(matches, default=0.0), _ASKS_WHEN.search(question)
+    best = max(matches, default=0.0)
+    asks_when = _ASKS_WHEN.search(question)
     for index, message in enumerate(session):
         is_reply = index > 0 and "?" in session[index - 1].text
         own = max(matches[index], matches[index - 1]) if is_reply else matches[index]
@@ -125,13 +129,15 @@ def pack_messages(messages: Iterable[Memory]) -> list[NewMemory]:
 
 def _split_by_size(messages: Sequence[Memory]) -> Iterator[tuple[list[Memory], list[str]]]:
     """Yield runs of messages, each with its distinct content words."""
-    run, words = list[Memory](), dict[str, None]()
+    run = list[Memory]()
+    words = dict[str, None]()
     for message in messages:
         new = dict.fromkeys(_list_content_words(message.text))
         both = words | new
         if run and (len(run) == _MAX_MESSAGES or len(both) > _MAX_WORDS or sum(map(len, both)) > _MAX_CHARS):
             yield run, list(words)
-            run, words = [], {}
+            run = []
+            words = {}
         run.append(message)
         words |= new
     yield run, list(words)
@@ -173,7 +179,8 @@ def unpack_row(row: Memory) -> list[Memory]:
     if not _is_window(row):
         return [row]
     common, members = from_json(row.metadata["members"])
-    messages, start = list[Memory](), 0
+    messages = list[Memory]()
+    start = 0
     for id, length, metadata in members:
         text = row.text[start : start + length]
         messages.append(Memory(id=id, person=row.person, text=text, metadata=common | metadata, score=row.score))
@@ -188,7 +195,8 @@ def unpack_rows(rows: Iterable[Memory]) -> list[Memory]:
 
 def unpack_hits(rows: Iterable[Memory], limit: int) -> list[Memory]:
     """Unpack search results, best first. Windows are skipped once they have given twice `limit` messages."""
-    found, remaining = dict[str, Memory](), 2 * limit
+    found = dict[str, Memory]()
+    remaining = 2 * limit
     for row in rows:
         if not _is_window(row):
             found.setdefault(row.id, row)

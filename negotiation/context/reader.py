@@ -87,7 +87,8 @@ class ContextReader:
             added = (each for output in own for each in judge(output, proposal) if each.label in new)
             return rule.replace(judgements=(*rule.judgements, *added))
 
-        rules, precedents = tuple(map(extend, context.rules)), tuple(map(extend, context.precedents))
+        rules = tuple(map(extend, context.rules))
+        precedents = tuple(map(extend, context.precedents))
         return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
@@ -110,7 +111,8 @@ async def _request_in_parts(
         half = len(labels) // 2
         return _join_judgements([*await ask(sources, labels[:half]), *await ask(sources, labels[half:])])
     half = len(sources) // 2
-    earlier, later = await ask(sources[:half], labels), await ask(sources[half:], labels)
+    earlier = await ask(sources[:half], labels)
+    later = await ask(sources[half:], labels)
     return [*earlier, *(each.replace(source=each.source + half) for each in later)]
 
 
@@ -170,13 +172,15 @@ def build_context(
         return [each for each in outputs if each.source == number]
 
     precedents = find_precedents(proposal, {x: find_events(x) for x in sources if isinstance(x, DecisionSource)})
-    rules, unread = list[ContextRule](), list[ContextCitation]()
+    rules = list[ContextRule]()
+    unread = list[ContextCitation]()
     for source in sources:
         is_unsettled = isinstance(source, DecisionSource) and not source.entry.decision.binding
         if is_unsettled or any(each.covers(source) for each in precedents):
             continue
         own = find_events(source)
-        found, is_unread = list[ContextRule](), own is None and _is_worth_showing(source, proposal)
+        found = list[ContextRule]()
+        is_unread = own is None and _is_worth_showing(source, proposal)
         for output in own or ():
             try:
                 found.append(_verify_rule(output, source, proposal))
@@ -274,7 +278,8 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     issues = proposal.shared_issues
     if isinstance(value, ProjectExclusion | ProjectFact) or _binds_everything(value):
         return tuple(issue.name for issue in issues)
-    topic, question = collect_name_stems(value.topic or value.type), collect_name_stems(proposal.question)
+    topic = collect_name_stems(value.topic or value.type)
+    question = collect_name_stems(proposal.question)
     named = [issue for issue in issues if topic <= collect_name_stems(issue.name)]
     if isinstance(value, ProjectBudget):
         return tuple(issue.name for issue in named or (issues if topic <= question else ()))
@@ -363,7 +368,9 @@ async def read_plan_context(
 
     The result's `judged` has a hash of each item and source, if an LLM has read them all.
     """
-    (issue,), plan, earlier = proposal.issues, proposal.plan or Plan(), proposal.project_context
+    (issue,) = proposal.issues
+    plan = proposal.plan or Plan()
+    earlier = proposal.project_context
     seen = set(earlier.judged or ())
     if not seen.issuperset(map(_hash_source, sources)):
         seen.clear()

@@ -77,7 +77,8 @@ def write_ballot_notice(config: RoomConfig) -> str:
 def _find_effect(precedent: Precedent, result: Result) -> Effect:
     if result.winner is None:
         return "kept"
-    judged, statuses = {each.label: each.status for each in precedent.judgements}, set[str]()
+    judged = {each.label: each.status for each in precedent.judgements}
+    statuses = set[str]()
     for choice in result.winner.choices:
         if choice.issue in precedent.issues:
             statuses.update(judged.get(each.label, "unknown") for each in choice.candidates)
@@ -102,9 +103,11 @@ def _warn(precedent: Precedent, listed: set[str]) -> str:
     if not precedent.is_revisited:
         return f"The organiser says that this does not replace a related decision{quote}."
     against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated" and each.label in listed]
-    conflict, effect = "This question revisits", "A firm result will supersede it."
+    conflict = "This question revisits"
+    effect = "A firm result will supersede it."
     if against:
-        conflict, effect = f"Choosing {' or '.join(against)} contradicts", "It is superseded if that wins."
+        conflict = f"Choosing {' or '.join(against)} contradicts"
+        effect = "It is superseded if that wins."
     if not precedent.is_binding:
         return f"{conflict} an earlier result{quote}."
     return f"{conflict} a standing decision{quote}. {_PROTECTED if precedent.is_protected else effect}"
@@ -124,7 +127,9 @@ def find_precedents(
     """
     if proposal.plan:
         return []
-    repeated, judged, unread = dict[str, Precedent](), list[Precedent](), list[DecisionSource]()
+    repeated = dict[str, Precedent]()
+    judged = list[Precedent]()
+    unread = list[DecisionSource]()
     for source, outputs in readings.items():
         is_named = source.source in proposal.project_context.supersedes
         is_repeated = not proposal.is_new_matter and _is_repeated(source.entry, proposal, is_read=outputs is not None)
@@ -142,7 +147,8 @@ def find_precedents(
 
 def judge_answers(output: RuleOutput, proposal: Proposal) -> list[RuleJudgement]:
     """Return whether each answer overturns a decision. Unlike a rule, a decision can also be broken by "no"."""
-    violated, judgements = [split_words(label) for label in output.violated], []
+    violated = [split_words(label) for label in output.violated]
+    judgements = []
     for number, issue in enumerate(proposal.issues, 1):
         for answer in issue.candidates if number in output.issues else ():
             names = [answer.label, answer.original.label]
@@ -183,7 +189,8 @@ def _is_repeated(entry: LogEntry, proposal: Proposal, *, is_read: bool) -> bool:
     """Whether it is the same question or, offline, has the same options and no other topic: a logo is not a button."""
     if entry.first_version or _is_over(entry, proposal):
         return False
-    old, new = set(map(collect_name_stems, entry.options)), set(map(collect_name_stems, proposal.list_labels()))
+    old = set(map(collect_name_stems, entry.options))
+    new = set(map(collect_name_stems, proposal.list_labels()))
     if proposal.tasks and not old <= new:  # The other tasks keep their owners.
         return False
     if split_words(entry.decision.question) == split_words(proposal.question):

@@ -24,7 +24,8 @@ def fill_issues(
         added: For each proposer, in any order, their candidates by issue name, best first.
         mediated: The mediator's proposal. It lapses if an issue has come or gone, or a listed part of it has gone.
     """
-    by_proposer, issues = list(added), list[Issue]()
+    by_proposer = list(added)
+    issues = list[Issue]()
     for issue in asked.issues:
         if isinstance(issue, ListIssue):
             if any(issue.name in own for own in by_proposer) and _takes_additions(issue, asked):
@@ -128,7 +129,8 @@ def _merge_candidates(
     by_label: dict[str, Candidate] = {}
     for candidate in by_id.values():
         by_label.setdefault(candidate.label.casefold(), candidate)
-    backers, rank_points = Counter[str](), Counter[str]()
+    backers = Counter[str]()
+    rank_points = Counter[str]()
     for own in proposed:
         for place, candidate in enumerate(own):
             identity = by_label[by_id[candidate.id].label.casefold()].id

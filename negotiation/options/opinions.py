@@ -48,11 +48,14 @@ class Opinions:
         now: datetime | None = None,
         unrated: Collection[Target] = (),
     ) -> None:
-        self.proposal, self.ballots, self.unrated = proposal, ballots, unrated
+        self.proposal = proposal
+        self.ballots = ballots
+        self.unrated = unrated
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(ballots))
         self._ratings = {person: index_targets(ballot) for person, ballot in ballots.items()}
-        self._vetoes, self._refusers = defaultdict[Target, dict[str, Veto]](dict), defaultdict[Target, set[str]](set)
+        self._vetoes = defaultdict[Target, dict[str, Veto]](dict)
+        self._refusers = defaultdict[Target, set[str]](set)
         for person in self.people:
             for target, rating in self._ratings[person].items():
                 if rating.veto:
@@ -235,7 +238,8 @@ def _has_passed(issue: Issue, candidate: Candidate, option: Option | None, opini
     subject = issue.find_booked(candidate)
     if not subject.is_dated:
         return False
-    zone, now = ZoneInfo(opinions.proposal.timezone), opinions.now
+    zone = ZoneInfo(opinions.proposal.timezone)
+    now = opinions.now
     for interval in subject.list_times(zone, now):
         slot = build_slot(interval, option or make_option(()), zone)
         if slot.all_day and not issue.decides_time:

@@ -158,7 +158,8 @@ def _count_seats(issue: SubsetIssue) -> float:
 
 def _compute_costs(issue: SubsetIssue) -> dict[str, float]:
     """Return the fraction of the seats or of the budget that each item takes, whichever is larger."""
-    seats, budget = _count_seats(issue), inf if issue.budget is None else max(issue.budget, _EPSILON)
+    seats = _count_seats(issue)
+    budget = inf if issue.budget is None else max(issue.budget, _EPSILON)
     return {each.id: max(1 / seats, (each.price or 0) / budget) for each in issue.candidates}
 
 
@@ -168,7 +169,8 @@ def _compute_utilities(member: Member) -> dict[str, float]:
     Opposition thus changes which of its items a group buys first, but never the size of its share.
     """
     support = {person: member.scores[person] - NO_OPINION for person in _list_supporters(member.scores)}
-    total, opposition = sum(support.values()), sum(max(0.0, NO_OPINION - each) for each in member.scores.values())
+    total = sum(support.values())
+    opposition = sum(max(0.0, NO_OPINION - each) for each in member.scores.values())
     return {person: each * total / (total + opposition) for person, each in support.items()}
 
 
@@ -229,7 +231,8 @@ def _find_rate(cost: float, utilities: Mapping[str, float], balances: Mapping[st
     for voter in sorted(utilities, key=lambda voter: balances[voter] / utilities[voter]):
         if cost / total * utilities[voter] <= balances[voter] + _EPSILON:
             return cost / total
-        cost, total = cost - balances[voter], total - utilities[voter]
+        cost = cost - balances[voter]
+        total = total - utilities[voter]
     return None
 
 
@@ -267,7 +270,8 @@ def exceeds_ceiling(one: Choice, other: Choice) -> bool:
 
 def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
     """Combine the best task assignments with the options for the other issues."""
-    proposal, rests = opinions.proposal, [make_option(())]
+    proposal = opinions.proposal
+    rests = [make_option(())]
     if proposal.shared_issues:
         shared = proposal.with_issues(proposal.shared_issues)
         rests = _compose(Opinions(shared, opinions.ballots, opinions.now, opinions.unrated))
@@ -413,7 +417,8 @@ def _score_choices(opinions: Opinions, choices: Sequence[Choice]) -> FloatArray:
 
 def _rank(values: FloatArray, secondary: FloatArray | None = None, limit: int = _MAX_COMPOSED) -> list[int]:
     """Return the indices of the highest values, rounded so that summation order cannot break a tie."""
-    rounded, last = values.round(9), -min(limit, len(values))
+    rounded = values.round(9)
+    last = -min(limit, len(values))
     [leading] = (rounded >= np.partition(rounded, last)[last]).nonzero()
     keys = [-rounded[leading]] if secondary is None else [-secondary[leading].round(9), -rounded[leading]]
     return leading[np.lexsort(keys)[:limit]].tolist()

@@ -83,7 +83,8 @@ def _excuse(ballot: CountedBallot, options: Collection[str]) -> CountedBallot:
 
 def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
     """None unless only its time is in the way, for at most half of the required people, and none of them has a task."""
-    opinions, parts = inputs.opinions, inputs.proposal.list_parts(option)
+    opinions = inputs.opinions
+    parts = inputs.proposal.list_parts(option)
     absent = set[str]()
     for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)

@@ -143,7 +143,8 @@ def add_margin(start: datetime, end: datetime) -> Span:
 
 def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
-    stored, asked = record.result_event, history.get_config(record).proposal
+    stored = record.result_event
+    asked = history.get_config(record).proposal
     assert stored is not None
     result = stored.event.result
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
@@ -218,7 +219,8 @@ def _list_favoured(own: OwnVote, proposal: Proposal, record: RoundRecord) -> lis
 
 def _drop_past(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> tuple[Choice, ...]:
     """A part without a time, such as the place of a dinner, is over when all times are."""
-    end, remaining = _find_end(choices, proposal, now), []
+    end = _find_end(choices, proposal, now)
+    remaining = []
     for choice in choices:
         ahead = []
         for candidate in choice.candidates:
@@ -231,7 +233,8 @@ def _drop_past(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> 
 
 
 def _find_end(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> datetime | None:
-    issues, ends = {issue.name: issue for issue in proposal.issues}, list[datetime]()
+    issues = {issue.name: issue for issue in proposal.issues}
+    ends = list[datetime]()
     for choice in choices:
         for subject in map(issues[choice.issue].find_booked, choice.candidates):
             for after in (proposal.asked_at, now):  # a series is listed for a limited time ahead

@@ -89,11 +89,14 @@ def _check_choice(choice: Choice, issue: Issue, *, has_ceiling: bool) -> str:
 
 
 def _keeps_window(new: Candidate, issue: ListIssue) -> bool:
-    first, last = None, None
+    first = None
+    last = None
     if isinstance(issue, TimeIssue):
-        first, last = issue.not_before, issue.not_after
+        first = issue.not_before
+        last = issue.not_after
     elif isinstance(issue.occasion, Interval):
-        first, last = issue.occasion.start, issue.occasion.end
+        first = issue.occasion.start
+        last = issue.occasion.end
     if new.start is None or new.end is None:
         return first is None and last is None
     return (first is None or first <= new.start) and (last is None or new.start < last)

@@ -24,7 +24,9 @@ _MAX_REGRET = 0.06
 """The expected regret, in points per person, up to which a result is firm."""
 
 _MIN_RELATIVE_REGRET = 0.2  # of the closest rival's. A candidate below this is not worth a row on a card.
-_MAX_DRAWS, _MIN_DRAWS, _MAX_DRAWN_SCORES = 2_000, 50, 1_000_000
+_MAX_DRAWS = 2_000
+_MIN_DRAWS = 50
+_MAX_DRAWN_SCORES = 1_000_000
 _NOTHING = -1  # the column of doing without, which everybody scores 2.5
 
 
@@ -54,7 +56,9 @@ def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[Usefu
 
 def rests_on_disputed_veto(inputs: TallyInput, winner: Option) -> bool:
     """Return whether most voters may prefer an option that is out only by vetoes of which their twins are unsure."""
-    opponents, disputed, certain = Counter[str](), set[str](), set[str]()
+    opponents = Counter[str]()
+    disputed = set[str]()
+    certain = set[str]()
     for ballot in inputs.counted:
         won = ballot.find_rating(winner.id)
         for rating in ballot.ratings:
@@ -108,7 +112,9 @@ class _Contest:
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
         """What the first to answer refuse can still win, until they are most of all voters."""
-        issue, opinions, part = self.issue, self.inputs.opinions, (self.issue.name, candidate.id)
+        issue = self.issue
+        opinions = self.inputs.opinions
+        part = (self.issue.name, candidate.id)
         if not candidate.is_choice or issue.declines(candidate) or opinions.list_vetoers(issue, candidate.id):
             return False
         if any((each.issue, each.id) == part and each.reason == "past" for each in self.inputs.eligibility.ineligible):
@@ -144,7 +150,8 @@ class _Contest:
             draws: Plausible scores, with shape (draws, people, candidates).
         """
         draws = np.pad(draws, ((0, 0), (0, 0), (0, 1)), constant_values=NO_OPINION)
-        worst, regrets = np.zeros(len(draws)), np.zeros(draws.shape[2])
+        worst = np.zeros(len(draws))
+        regrets = np.zeros(draws.shape[2])
         for one, other in duels:
             losses = self._measure_losses(draws[:, :, one], draws[:, :, other], is_rival=_NOTHING not in (one, other))
             worst = np.maximum(worst, losses)

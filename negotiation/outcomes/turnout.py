@@ -76,7 +76,8 @@ def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> 
 
 
 def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
-    config, submissions = history.get_config(record), history.get_submissions(record)
+    config = history.get_config(record)
+    submissions = history.get_submissions(record)
     in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
     possible = _list_possible_options(record, result)
     with_card = {question.person for question in result.interim_questions if question.kind == "rating"}
@@ -109,7 +110,8 @@ def _list_possible_options(record: RoundRecord, result: Result) -> set[str]:
 
 def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
-    cast, ballot = record.ballots.get(person), record.counted.get(person)
+    cast = record.ballots.get(person)
+    ballot = record.counted.get(person)
     if cast is None or ballot is None or cast.gaps:
         return False
     ratings = [rating for rating in ballot.ratings if rating.option in options]
@@ -145,9 +147,11 @@ def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Targe
 
 def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: Mapping[str, OwnVote]) -> list[str]:
     """Choosing a favourite rates its rivals, but only those that were on the ballot."""
-    target, raters = (issue.name, candidate.id), []
+    target = (issue.name, candidate.id)
+    raters = []
     for person in inputs.opinions.voters:
-        own, rating = votes[person], inputs.opinions.get_rating(person, *target)
+        own = votes[person]
+        rating = inputs.opinions.get_rating(person, *target)
         is_assumed = not (rating.is_own or rating.is_clear) and own.has_missed(target)
         if (is_known(rating) and not is_assumed) or target in own.vote:
             raters.append(person)

@@ -111,7 +111,9 @@ def find_winner(inputs: TallyInput) -> Ending:
 
 def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()) -> Ending:
     """Return whether a winner stands, and how. Voters without an opinion lower the quorum; absent ones do not."""
-    config, proposal, silent = inputs.config, inputs.proposal, len(list_silent(inputs))
+    config = inputs.config
+    proposal = inputs.proposal
+    silent = len(list_silent(inputs))
     answered = inputs.present - silent
     if not answered and silent >= config.quorum:
         is_timeline = proposal.period and not proposal.shared_issues  # which is of use even as a guess
@@ -264,7 +266,8 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
     for ballot in inputs.counted:
         for objection in _list_standing(inputs, ballot):
             objections[objection.candidate].append(objection)
-    opponents, blockers = _collect_opponents(inputs), list[Blocker]()
+    opponents = _collect_opponents(inputs)
+    blockers = list[Blocker]()
     for item in plan.items:
         if any(each.is_violation for each in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="limit"))
@@ -284,7 +287,8 @@ def list_contenders(inputs: TallyInput) -> list[str]:
     if inputs.proposal.plan is None:
         return inputs.eligibility.ids
     answers = {option.label: option.id for option in inputs.eligibility.options}
-    rejecters, half = _collect_rejecters(inputs), len(inputs.opinions.voters) / 2
+    rejecters = _collect_rejecters(inputs)
+    half = len(inputs.opinions.voters) / 2
     if list_blockers(inputs) or any(len(each | rejecters) > half for each in _collect_opponents(inputs).values()):
         answers.pop("yes", None)
     elif answers.get("yes") in inputs.viable and len(rejecters) < half:

@@ -57,7 +57,8 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     A parsed list has one candidate per given option, and becomes whichever kind of list was asked for. Fields that
     this kind does not have are dropped.
     """
-    kind, candidates = parsed.kind, [_to_candidate(option, request) for option in given.options]
+    kind = parsed.kind
+    candidates = [_to_candidate(option, request) for option in given.options]
     if isinstance(parsed, ListIssue):
         kind = get_given_kind(given, request) or kind
         if candidates:
@@ -81,7 +82,8 @@ def _find_shared_time(options: Sequence[OptionRequest]) -> Interval | None:
 def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
     """Add parsed values wherever `given` has none."""
     timed = given if given.start or given.attributes.recurrence else parsed
-    own, found = given.attributes, parsed.attributes
+    own = given.attributes
+    found = parsed.attributes
     attributes = OptionAttributes(
         categories=own.categories or found.categories,
         prices=own.prices or found.prices,
@@ -185,10 +187,12 @@ def link_tasks(
     tasks = [each for each in issues if isinstance(each, AssignmentIssue)]
     stated = given or _join_periods(tasks) or default
     tasks = list(_release_times(tasks, stated, request.zone))
-    period, due = stated or _join_periods(tasks), [task.due for task in tasks if task.due]
+    period = stated or _join_periods(tasks)
+    due = [task.due for task in tasks if task.due]
     if due and period is None:
         period = make_period(request.today, max(due))
-    linked, apart = dict[str, AssignmentIssue](), set[frozenset[str]]()
+    linked = dict[str, AssignmentIssue]()
+    apart = set[frozenset[str]]()
     for task in tasks:
         others = [x for x in _find_tasks(task.not_same_person, task, tasks) if {x, task.name} not in apart]
         apart.update(frozenset((each, task.name)) for each in others)
@@ -234,7 +238,8 @@ def _join_periods(tasks: Iterable[AssignmentIssue]) -> Period | None:
 
 
 def _find_tasks(names: Iterable[str], task: AssignmentIssue, tasks: Sequence[AssignmentIssue]) -> list[str]:
-    others, found = [each.name for each in tasks if each is not task], list[str]()
+    others = [each.name for each in tasks if each is not task]
+    found = list[str]()
     for name in names:
         matches = [name] if name in others else [each for each in others if each.casefold() == name.casefold()]
         if not matches:

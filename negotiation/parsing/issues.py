@@ -65,9 +65,12 @@ def make_candidate(
         fallback: It is a second choice.
     """
     label = " ".join(label.split())[:300]
-    id, start, end = label.casefold()[:128], None, None
+    id = label.casefold()[:128]
+    start = None
+    end = None
     if isinstance(when, Interval):
-        start, end = when.start, when.end
+        start = when.start
+        end = when.end
         if attributes.categories == ("time",):
             id = f"{start:%Y-%m-%dT%H:%M}".removesuffix("T00:00")
     else:
@@ -171,7 +174,8 @@ def _are_times(candidates: Sequence[Candidate]) -> bool:
 
 
 def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
-    labels, seen = Counter(each.label.casefold() for each in candidates), Counter[str]()
+    labels = Counter(each.label.casefold() for each in candidates)
+    seen = Counter[str]()
     distinct = []
     for each in candidates:
         seen[each.id] += 1
@@ -208,7 +212,8 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
 
 
 def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
-    start, end = slot.start, slot.end
+    start = slot.start
+    end = slot.end
     assert start is not None and end is not None
     hours = {"start_time": start.time(), "end_time": end.time()} if start.time() != end.time() else {}
     rule = f"{window.rrule};BYDAY={WEEKDAY_CODES[start.weekday()]}"

@@ -379,7 +379,8 @@ class _Converter:
     def convert(self, output: QuestionOutput) -> ParsedQuestion:
         if output.timezone:
             self._request = self._request.in_zone(_load_zone(output.timezone).key)
-        given, budget = self._request.issues, output.budget
+        given = self._request.issues
+        budget = output.budget
         if output.intent != "decision" and may_be_proposal(self._request):
             return make_proposal_question(output.intent, self._request, "model", output.title or "")
         if not output.issues or (given and len(output.issues) != len(given)):
@@ -493,11 +494,15 @@ def _convert_time(output: TimeOutput | None, request: ParseRequest) -> When:
     if output is None or not (output.first_day or output.rrule or output.start_time or output.end_time):
         return None
     zone = _load_zone(output.timezone) if output.timezone else request.zone
-    first, last, start, end = output.first_day, output.last_day, _to_time(output.start_time), _to_time(output.end_time)
+    first = output.first_day
+    last = output.last_day
+    start = _to_time(output.start_time)
+    end = _to_time(output.end_time)
     if output.start_time and not output.end_time and (output.rrule or last in (None, first)):
         end = to_time(_to_minutes(output.start_time) + (output.minutes or DEFAULT_MINUTES))
     if output.rrule or first is None:
-        rule, own = output.rrule or "FREQ=DAILY", None if zone == request.zone else zone.key
+        rule = output.rrule or "FREQ=DAILY"
+        own = None if zone == request.zone else zone.key
         days = Recurrence(rrule=rule, first_day=first, last_day=last, start_time=start, end_time=end, timezone=own)
         return date_recurrence(days, request)
     when = span_hours(first, start, end, zone)
@@ -511,7 +516,8 @@ def _convert_window(output: OpenTimeOutput) -> TimeWindow:
     if days := [day for day in (output.first_day, output.last_day) if day]:
         whole = span_days(days[0], days[-1], ZoneInfo("UTC"))
         check_time(output.name, whole.start, whole.end)
-    start, end = _to_minutes(output.start_time or "08:00"), _to_minutes(output.end_time or "24:00")
+    start = _to_minutes(output.start_time or "08:00")
+    end = _to_minutes(output.end_time or "24:00")
     hours = (start, end if end > start else end + 24 * 60) if output.start_time or output.end_time else None
     weekdays = frozenset(map(WEEKDAY_CODES.index, output.weekdays))
     count = f";COUNT={output.count}" if output.count else ""

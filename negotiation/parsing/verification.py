@@ -102,6 +102,8 @@ def _keeps_date(candidate: Candidate, written: Interval) -> bool:
         return 0 <= ((recurrence.first_day or date.min) - written.start.date()).days < 7
     if candidate.start is None or candidate.end is None:
         return False
-    start, end = candidate.start.replace(tzinfo=None), candidate.end.replace(tzinfo=None)
-    first, last = written.start.replace(tzinfo=None), written.end.replace(tzinfo=None)
+    start = candidate.start.replace(tzinfo=None)
+    end = candidate.end.replace(tzinfo=None)
+    first = written.start.replace(tzinfo=None)
+    last = written.end.replace(tzinfo=None)
     return start < last and first < end

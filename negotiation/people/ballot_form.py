@@ -24,7 +24,8 @@ type Ratings = Mapping[tuple[str, str], Rating]
 """A twin's ratings by issue name and candidate ID."""
 
 ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
-_DEFAULT_DAYS, _MAX_DAYS = 14, 31
+_DEFAULT_DAYS = 14
+_MAX_DAYS = 31
 CLEAR_YES = 3.5
 """From this score, an answer is a yes rather than an "if need be"."""
 
@@ -74,7 +75,8 @@ class BallotForm:
     """
 
     def __init__(self, asked: Proposal, filled: Sequence[Issue], person: str) -> None:
-        self._asked, self._person = fill_shortlists(asked), person
+        self._asked = fill_shortlists(asked)
+        self._person = person
         self._open = {each.name for each in self._asked.open_issues}
         self.issues = list_ballot_issues(asked, filled)
 
@@ -138,7 +140,8 @@ class BallotForm:
 
 def list_ballot_issues(asked: Proposal, filled: Sequence[Issue]) -> list[Issue]:
     """Return the issues that were `asked`, with their `filled` candidates. An open day gets every day of its window."""
-    asked, by_name = fill_shortlists(asked), {each.name: each for each in filled}
+    asked = fill_shortlists(asked)
+    by_name = {each.name: each for each in filled}
     issues = []
     for original in asked.issues:
         issue = by_name.get(original.name, original).without_mediated()
@@ -158,7 +161,8 @@ def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings)
 
     Sending the form unchanged must lift no limit, so a yes is left out if there is one that it does not cover.
     """
-    own, marks = OwnVote(person, submissions), []
+    own = OwnVote(person, submissions)
+    marks = []
     for target, each in own.marks.items():
         mark = each.mark
         is_obstructed = target in ratings and own.list_unaccepted(target, ratings[target])

@@ -64,7 +64,8 @@ class Listing(NamedTuple):
         """Return whether both are times on offer, and share some of their time or repeat alike."""
         if not (self.is_time and other.is_time):
             return False
-        one, two = self.subject, other.subject
+        one = self.subject
+        two = other.subject
         if one.start and one.end and two.start and two.end:
             return one.start < two.end and two.start < one.end
         return one.attributes.recurrence is not None and one.attributes.recurrence == two.attributes.recurrence
@@ -81,7 +82,8 @@ class IssueDiff:
     """
 
     def __init__(self, before: Sequence[Issue], after: Sequence[Issue]) -> None:
-        self.before, self.after = index_listings(before), index_listings(after)
+        self.before = index_listings(before)
+        self.after = index_listings(after)
         self.removed = _find_missing(self.before, self.after)
         self.added = _find_missing(self.after, self.before)
 
@@ -227,7 +229,9 @@ class ConsentLog:
 
     def find_vote_consent(self, id: str, target: Target) -> Consent:
         """Return what a yes covers in the vote with this journal ID. It never covers a booking."""
-        doubts, violations, joint = {*get_args(PendingReason)}, set[str](), set[str]()
+        doubts = {*get_args(PendingReason)}
+        violations = set[str]()
+        joint = set[str]()
         cast = self._bases[id].findings.ballot
         if cast and not cast.importing:
             doubts.remove("import")  # Text that waits now may be newer than the vote.
@@ -244,7 +248,8 @@ class ConsentLog:
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:
         """Return what the answer with this journal ID covers: the evidence that was `asked` about, as it was."""
-        ratings, doubts = self._list_ratings(id, target), frozenset(asked)
+        ratings = self._list_ratings(id, target)
+        doubts = frozenset(asked)
         if not self._bases[id].is_question:
             return Consent(doubts)
         if not ratings:  # the twin was absent, so the question came from what the room recalled

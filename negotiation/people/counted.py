@@ -48,7 +48,8 @@ def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: Proposal, *, is_remov
 
 def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequence[Option]) -> CountedBallot:
     """Derive a person's ratings on whole options. The ballots of `opinions` must come from `apply_own_vote`."""
-    ballot, combiner = opinions.get_ballot(person), _Combiner(person, own, opinions)
+    ballot = opinions.get_ballot(person)
+    combiner = _Combiner(person, own, opinions)
     ratings = [combiner.rate(option) for option in sorted(options, key=lambda each: each.id)]
     if ballot.scored_by == "nobody":
         ratings = list(map(_keep_veto, ratings))
@@ -75,7 +76,8 @@ class _Marker:
 
     def rate_issue(self, issue: Issue) -> tuple[Rating, ...]:
         """What the mediator adds must not change the meaning of a "no" to a listed candidate."""
-        listed, ratings = issue.without_mediated(), list[Rating]()
+        listed = issue.without_mediated()
+        ratings = list[Rating]()
         favoured = [each for each in listed.candidates if self.own.favours((issue.name, each.id))]
         for candidate in issue.candidates:
             rating = self._rate_candidate(issue, candidate)
@@ -180,7 +182,8 @@ class _Marker:
 
     def _is_covered(self, listing: Listing, vetoed: Listing, veto: Veto) -> bool:
         """A listed time must be the same. One of the mediator's need only overlap, unless the person accepts it."""
-        candidate, mediated = listing.candidate, self.proposal.mediated
+        candidate = listing.candidate
+        mediated = self.proposal.mediated
         overlaps = veto.kind == "calendar" and listing.overlaps(vetoed)
         if not (mediated and candidate.is_mediated):
             return overlaps and candidate.timing == vetoed.candidate.timing
@@ -200,7 +203,8 @@ class _Marker:
 
 
 def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
-    mark, evidence = own.mark, own.evidence_id
+    mark = own.mark
+    evidence = own.evidence_id
     if mark.says == "impossible":
         return _make_own_rating(rating.option, 0, evidence).replace(veto=_build_veto(evidence))
     return _apply_score(rating, mark.score if mark.is_rating else max(ACCEPTED_SCORE, rating.score), evidence)
@@ -284,7 +288,8 @@ class _Combiner:
 
     def _rate_choice(self, choice: Choice, option: Option) -> Rating:
         """A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided."""
-        members, avoidable = list[Rating](), list[Veto]()
+        members = list[Rating]()
+        avoidable = list[Veto]()
         for candidate in choice.candidates:
             consent = self.own.get_consent((choice.issue, candidate.id), option.id)
             rating = consent.settle(self.opinions.get_rating(self.person, choice.issue, candidate.id))
@@ -326,7 +331,8 @@ class _Combiner:
 
     def _list_clashes(self, option: Option) -> list[Clash]:
         """Return the twin's clashes within an option, and one for the limits that its parts exceed together."""
-        ballot, proposal = self.opinions.get_ballot(self.person), self.opinions.proposal
+        ballot = self.opinions.get_ballot(self.person)
+        proposal = self.opinions.proposal
         clashes = [each for each in ballot.clashes if option.parts.issuperset(each.parts)]
         if not (ballot.sum_limits or ballot.working_hours):
             return clashes
@@ -364,7 +370,8 @@ class _Combiner:
 
     def _apply_own_score(self, rating: Rating, option: Option) -> Rating:
         """A "no" to a whole option is about its time, unless the person accepts another option then."""
-        own, proposal = self.own.scores.get(option.id), self.opinions.proposal
+        own = self.own.scores.get(option.id)
+        proposal = self.opinions.proposal
         if own:
             rating = _apply_score(rating, own.score, own.evidence_id).replace(refuses=own.score < REFUSED_BELOW)
         if rating.veto or not self.own.scores or self.person in proposal.optional:

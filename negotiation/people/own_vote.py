@@ -54,7 +54,9 @@ class OwnVote:
     """
 
     def __init__(self, person: str, submissions: Submissions) -> None:
-        self._person, self._log, self._version = person, submissions.log, submissions.version
+        self._person = person
+        self._log = submissions.log
+        self._version = submissions.version
         self._consents: dict[Target, Consent] = {}
         self._missed_drops = False
         self.marks: dict[Target, OwnMark] = {}
@@ -160,7 +162,8 @@ class OwnVote:
                     standing += self._follow_marks(id, submission)
                 case Left() | Removed(discards_vetoes=True):
                     standing, self.scores, self.unseen_times = [], {}, set()
-                    self._missed_drops, self.removed_vetoes = False, {}
+                    self._missed_drops = False
+                    self.removed_vetoes = {}
         return standing
 
     def _outlasts_vote(self, own: OwnMark, marked: set[Target]) -> bool:
@@ -220,7 +223,8 @@ class OwnVote:
         self.unseen_times = {each.target for each in diff.added.values() if each.is_time}
         self._missed_drops = any(each.candidate.given_up for each in (*diff.added.values(), *diff.removed.values()))
         for option_id, score in vote.scores.items():
-            option, consent = self._log.options[option_id], NO_CONSENT
+            option = self._log.options[option_id]
+            consent = NO_CONSENT
             if score > NO_OPINION:
                 consent = Consent.join(self._log.find_vote_consent(id, part) for part in option.parts)
             if option.parts.isdisjoint(diff.removed):
@@ -230,7 +234,8 @@ class OwnVote:
                 self.scores[heir.id] = OwnScore(score, id, heir.parts, consent)
 
     def _add_current(self, own: OwnMark) -> None:
-        mark, target = own.mark, own.mark.target
+        mark = own.mark
+        target = own.mark.target
         if own.question is None and mark.is_rating:
             self.cast[target] = mark.score
         self.unseen_times.discard(target)
@@ -252,7 +257,8 @@ def _replace_removed(option: Option, diff: IssueDiff) -> Option:
     """Return an option with each removed part replaced by one that inherits its vetoes, if there is one."""
     choices = []
     for choice in option.choices:
-        issue, candidates = choice.issue, []
+        issue = choice.issue
+        candidates = []
         for candidate in choice.candidates:
             target = choice.issue, candidate.id
             heirs = diff.list_heirs(target) if target in diff.removed else []

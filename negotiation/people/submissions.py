@@ -31,7 +31,8 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-YES, NO = "yes", "no"
+YES = "yes"
+NO = "no"
 SKIP_CARD = "skip"
 SKIP = "go ahead without me"
 """The answer for items that may be there although the person cannot have them."""
@@ -48,7 +49,8 @@ class Submissions(Mapping[str, Submission]):
     """
 
     def __init__(self, by_id: Mapping[str, Submission], log: ConsentLog) -> None:
-        self._by_id, self.log = by_id, log
+        self._by_id = by_id
+        self.log = log
         self.version = sum(bool(each.issues) for each in self.select(IssuesReviewed))
         self._by_person: dict[str | None, dict[str, Submission]] = {}
         for id, submission in by_id.items():
@@ -138,7 +140,8 @@ class BallotPaper:
     """Converts votes and answers into submissions, resolving candidates and options by ID or label."""
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
-        self.issues, self.options = [issue.without_mediated() for issue in issues], options
+        self.issues = [issue.without_mediated() for issue in issues]
+        self.options = options
         self.mediated = next((each for each in options if each.wording), None)
 
     def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
@@ -171,7 +174,8 @@ class BallotPaper:
         normalised = answer.strip().casefold()
         if question.answers and normalised not in {each.casefold() for each in question.answers}:
             raise RequestError(f"{answer!r} is not a valid answer.", 422, f"Use one of: {'; '.join(question.answers)}.")
-        person, id = question.person, question.id
+        person = question.person
+        id = question.id
         match question.kind:
             case "rating":
                 return BallotAccepted(person=person, question=id)
@@ -181,7 +185,9 @@ class BallotPaper:
                 return self._parse_opinion(question, answer)
 
     def _parse_opinion(self, question: Question, answer: str) -> CandidateAnswer:
-        person, id, normalised = question.person, question.id, answer.strip().casefold()
+        person = question.person
+        id = question.id
+        normalised = answer.strip().casefold()
         listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
         if normalised in {each.label.casefold() for each in listed}:
             marks = tuple(self._resolve_marks(f"{question.issue}: {normalised}"))
@@ -254,7 +260,9 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
 def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
     if not joins:
         return config
-    people, optional, seats = set(config.proposal.participants), set(config.optional), _count_seats(config)
+    people = set(config.proposal.participants)
+    optional = set(config.optional)
+    seats = _count_seats(config)
     names = dict(config.names)
     for join in joins:
         if join.person in people or len(people) >= seats:
@@ -276,7 +284,8 @@ def _count_seats(config: RoomConfig) -> int:
 
 
 def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
-    people, optional = set(config.proposal.participants), set(config.optional)
+    people = set(config.proposal.participants)
+    optional = set(config.optional)
     match change:
         case IssuesReviewed(issues=issues, is_reversal=True):
             return config.replace(proposal=config.proposal.with_issues(issues))
@@ -298,10 +307,12 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
 
 def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfig:
     """Somebody who was removed can still leave, or have their vetoes discarded."""
-    person, people = departure.person, set(config.proposal.participants)
+    person = departure.person
+    people = set(config.proposal.participants)
     if person not in config.veto_holders:
         return config
-    removed, optional = set(config.removed), set(config.optional)
+    removed = set(config.removed)
+    optional = set(config.optional)
     if isinstance(departure, Removed) and not departure.discards_vetoes:
         return _set_participants(config, people - {person}, optional).replace(removed=sorted(removed | {person}))
     if isinstance(departure, Removed):
@@ -336,7 +347,8 @@ def check_can_remove(config: RoomConfig, person: str) -> None:
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
     """A majority quorum stays a majority. Any other stays the same number, as far as there are voters."""
-    before, names = config.proposal, {person: config.names.get(person, person) for person in sorted(people)}
+    before = config.proposal
+    names = {person: config.names.get(person, person) for person in sorted(people)}
     issues = tuple(each.regroup(before.participants, names) for each in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     may_miss = tuple(sorted(optional))

@@ -94,7 +94,8 @@ async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan,
         _Converter(output, diff, request, previous, lambda item: item).convert()  # Restoring is slow.
         return output
 
-    output, messages = PlanOutput(), _write_messages(request, diff, previous)
+    output = PlanOutput()
+    messages = _write_messages(request, diff, previous)
     if diff.repeated != diff.sentences.keys():
         try:
             output = await ask_and_read(model, messages, PlanOutput, check)
@@ -116,7 +117,8 @@ async def _read_halves(
     if len(sentences) < 2:
         raise LlmTooLarge("The plan is too long for the model.")
     *earlier, last = messages
-    outputs, middle = list[PlanOutput](), len(sentences) // 2
+    outputs = list[PlanOutput]()
+    middle = len(sentences) // 2
     for half in (sentences[:middle], sentences[middle:]):
         limit = f"In `items`, list only those whose first sentence is one of {half[0]} to {half[-1]}."
         request = [*earlier, last.replace(content=f"{last.content}\n\n{limit}")]
@@ -164,13 +166,17 @@ class _Converter:
         previous: Plan,
         restore: Callable[[Candidate], Candidate],
     ) -> None:
-        self._output, self._diff, self._request, self._previous = output, diff, request, previous
+        self._output = output
+        self._diff = diff
+        self._request = request
+        self._previous = previous
         self._unread = list(previous.unread if output.kept and not diff.unchanged else ())
         self._sentences = dict(diff.unchanged)
         self._restore = restore
 
     def convert(self) -> PlanReading:
-        output, kept = self._output, self._keep()
+        output = self._output
+        kept = self._keep()
         total = self._convert_item(output.total, PLAN_TOTAL) if output.total else kept.stated_total
         if total and not total.attributes.prices:
             raise ValueError("give `total` its price, or leave it out")
@@ -192,7 +198,8 @@ class _Converter:
         )
 
     def _keep(self) -> Plan:
-        output, previous = self._output, self._previous
+        output = self._output
+        previous = self._previous
         unknown = {*output.kept, *output.replaced} - {PLAN_DATES, *previous.labels}
         if unknown:
             raise ValueError(f"{min(unknown)!r} is not the ID of an earlier item")

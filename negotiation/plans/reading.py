@@ -49,7 +49,8 @@ async def parse_plan(
         )
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
-    earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
+    earlier = previous.plan if previous else None
+    dates = _make_dates(given, request.timezone)
     reading = PlanReading()
     if model and request.question:
         reading = await READ_PLAN.run(model, request, earlier or Plan(), restore_candidate)
@@ -59,7 +60,9 @@ async def parse_plan(
         raise RequestError(
             f"The plan has {len(items)} items.", 400, f"Split it into plans of {MAX_PLAN_ITEMS} or fewer."
         )
-    parts, dates, period = list(items), dates or reading.dates, given.period or reading.period
+    parts = list(items)
+    dates = dates or reading.dates
+    period = given.period or reading.period
     if dates and dates.start and dates.end and _is_working_period(dates.end - dates.start, items):
         period = given.period or find_days(dates, request.zone)
     elif dates:
@@ -67,9 +70,13 @@ async def parse_plan(
         parts.append(dates.replace(id=PLAN_DATES, attributes=attributes))
     stated = (given.price,) if given.price else reading.total.attributes.prices if reading.total else ()
     parts += _make_total(stated, items, len(request.participants))
-    revises, first, version = None, None, 1
+    revises = None
+    first = None
+    version = 1
     if previous and earlier:
-        revises, first, version = previous.room, earlier.first_version or previous.room, earlier.version + 1
+        revises = previous.room
+        first = earlier.first_version or previous.room
+        version = earlier.version + 1
     unread = reading.unread if parts else (given.text,)
     plan = Plan(
         text=given.text,
@@ -141,7 +148,8 @@ def _make_total(stated: Sequence[Price], items: Sequence[Candidate], people: int
     if not stated:
         attributes = OptionAttributes(prices=(summed,) if summed else ())
         return [Candidate(id=PLAN_SUM, label=f"Sum: {summed.description}", attributes=attributes)] if summed else []
-    prices, label = tuple(stated[:7]), f"Total: {stated[0].description}"
+    prices = tuple(stated[:7])
+    label = f"Total: {stated[0].description}"
     if summed and _get_share(summed, people) > _get_share(stated[0], people):
         prices += (summed.replace(disputed=True),)
         label += f" (the items add up to {summed.description})"
@@ -158,7 +166,8 @@ def _add_prices(items: Sequence[Candidate], people: int) -> Price | None:
     amount = sum((_get_share(each, people) for each in prices if each.currency in (currency, None)), Decimal())
     per = "person" if all(each.per for each in prices) else None
     if any(each.per == "group" for each in prices):
-        amount, per = amount * people, "group"
+        amount = amount * people
+        per = "group"
     return Price(amount=min(round(amount, 2), Decimal(10**12)), currency=currency, per=per)
 
 

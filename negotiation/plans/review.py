@@ -95,7 +95,8 @@ class PlanEdits(Value):
 
 def build_review(shown: Visibility, record: DecisionRecord) -> PlanReview | None:
     """Return the review that goes with a room's record, or None if the room is not about a plan."""
-    history, result = shown.history, shown.round.result
+    history = shown.history
+    result = shown.round.result
     proposal = history.get_config(shown.round).proposal
     if proposal.plan is None:
         return None
@@ -123,7 +124,8 @@ async def advise_planner(model: ChatModel, history: RoomHistory, count: Count) -
     found = _Findings(shown, replace(history.current, pool=count.pool, counted=count.counted), count.result)
     if not found.sources:
         return PlanAdvised()
-    content, earlier = found.write_prompt(), _find_advice(history)
+    content = found.write_prompt()
+    earlier = _find_advice(history)
     digest = derive_id("advice", content, *(id for id, _ in found.sources.values())).hex
     if earlier and earlier.digest == digest:
         return PlanAdvised(advice=earlier)
@@ -156,9 +158,14 @@ class _Findings:
     def __init__(
         self, shown: Visibility, record: RoundRecord, result: Result, advice: Sequence[Suggestion] = ()
     ) -> None:
-        history, config = shown.history, shown.history.get_config(record)
-        self._shown, self._record, self._result, self._advice = shown, record, result, advice
-        self._submissions, self._asked = history.get_submissions(record), shown.restrict_config(config).proposal
+        history = shown.history
+        config = shown.history.get_config(record)
+        self._shown = shown
+        self._record = record
+        self._result = result
+        self._advice = advice
+        self._submissions = history.get_submissions(record)
+        self._asked = shown.restrict_config(config).proposal
         assert self._asked.plan is not None
         self._plan = self._asked.plan
         self._voters = sorted(record.counted.keys() & record.ballots.keys() & set(self._asked.participants))
@@ -170,7 +177,8 @@ class _Findings:
     @cached_property
     def items(self) -> list[ItemFinding]:
         """The result for each item."""
-        standing, checks = list(self._list_standing()), self._list_checks()
+        standing = list(self._list_standing())
+        checks = self._list_checks()
         return [self._judge(item, standing, checks) for item in self._plan.items]
 
     @cached_property
@@ -188,7 +196,8 @@ class _Findings:
     @cached_property
     def sources(self) -> dict[int, tuple[str, dict[str, str]]]:
         """The ID and content of what the LLM reads, by number. Members take turns, so that nobody is cut off."""
-        sources, by_member = [(each.source, {"settled": each.quote}) for each in self._rules], []
+        sources = [(each.source, {"settled": each.quote}) for each in self._rules]
+        by_member = []
         for person, quotes in self._quotes.items():
             by_member.append([(self._asked.get_name(person), each) for each in {x.text: x for x in quotes}.values()])
         space = _MAX_QUOTED_CHARS
@@ -230,7 +239,8 @@ class _Findings:
 
     def read_edits(self, edits: PlanEdits) -> tuple[Suggestion, ...]:
         """Keep the changes, and the omissions with a source. Raises ValueError for an unknown number or no text."""
-        items, suggestions = dict(enumerate(self._plan.items, 1)), []
+        items = dict(enumerate(self._plan.items, 1))
+        suggestions = []
         require_numbers((each.item for each in edits.changes), items, "item")
         cited = [each for each in edits.omissions if each.sources]
         for edit in (*edits.changes, *cited[:_MAX_OMISSIONS]):
@@ -244,7 +254,8 @@ class _Findings:
 
     def _list_standing(self) -> Iterator[tuple[str, Objection]]:
         for person in self._voters:
-            cast, counted = self._record.ballots[person].objections, self._record.counted[person]
+            cast = self._record.ballots[person].objections
+            counted = self._record.counted[person]
             has_voted = OwnVote(person, self._submissions).has_voted
             for objection in keep_standing(cast, counted, self._record.options, has_voted=has_voted):
                 yield person, objection

@@ -30,7 +30,8 @@ class TextDiff:
     """
 
     def __init__(self, text: str, previous: Plan) -> None:
-        self.sentences, before = _number_sentences(text), _number_sentences(previous.text)
+        self.sentences = _number_sentences(text)
+        before = _number_sentences(previous.text)
         moved = _match_sentences(before, self.sentences)
         cited = {each.item: each.sentences for each in previous.origins if each.sentences}
         intact = {id for id, numbers in cited.items() if moved.keys() >= set(numbers)}
@@ -39,7 +40,8 @@ class TextDiff:
         if PLAN_DATES in cited.keys() - intact:  # "on Saturday" is now another day
             intact -= {each.id for each in previous.items if each.is_dated}
 
-        self.unchanged, reopened = dict[str, tuple[int, ...]](), set[int]()
+        self.unchanged = dict[str, tuple[int, ...]]()
+        reopened = set[int]()
         for id, numbers in cited.items():
             if id in intact:
                 self.unchanged[id] = tuple(moved[number] for number in numbers)
@@ -73,7 +75,8 @@ def identify_items(items: Sequence[Candidate], previous: Plan) -> list[Candidate
     free_ids = (id for id in map("item-{}".format, count(1)) if id not in previous.labels)
     identified = []
     for item, match in zip(items, matches, strict=True):
-        label, copies = item.label, count(2)
+        label = item.label
+        copies = count(2)
         while label in labels:
             label = f"{item.label[:290]} ({next(copies)})"
         identified.append(match or item.replace(id=next(free_ids), label=label))

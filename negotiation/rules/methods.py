@@ -90,7 +90,8 @@ def expect_sign(leads: FloatArray, spreads: FloatArray) -> FloatArray:
         leads: Differences in points.
         spreads: Their standard deviations, in the same shape. Where one is 0, the result is -1, 0 or 1.
     """
-    signs, is_guessed = np.sign(leads).astype(np.float64), spreads > 0
+    signs = np.sign(leads).astype(np.float64)
+    is_guessed = spreads > 0
     signs[is_guessed] = np.tanh(_LOGISTIC_SCALE / 2 * leads[is_guessed] / spreads[is_guessed])
     return signs
 
@@ -199,7 +200,8 @@ def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> Ba
     feasible = sorted(set(options) - vetoed)
     ratings = [_read_row(ballot, feasible) for ballot in people]
     beliefs = form_beliefs(ratings, len(feasible))
-    scores, spreads = beliefs.scores.copy(), beliefs.spreads.copy()
+    scores = beliefs.scores.copy()
+    spreads = beliefs.spreads.copy()
     for at, row in enumerate(ratings):
         for column, rating in enumerate(row):
             if rating.basis == "inferred" and rating.confidence >= MIN_FIRM_CONFIDENCE:

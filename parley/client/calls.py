@@ -80,17 +80,16 @@ class ApiCall:
     """A route bound to its arguments. `str()` gives, for example, "GET /rooms/4f2a"."""
 
     def __init__(self, route: Route, arguments: Mapping[str, Any]) -> None:
-        self.route, rest = route, {name.removesuffix("_"): value for name, value in arguments.items()} | {**route.fixed}
+        self.route = route
+        rest = {name.removesuffix("_"): value for name, value in arguments.items()} | {**route.fixed}
         ids = {name: quote(str(rest.pop(name)), safe="") for name in list(rest) if f"{{{name}}}" in route.path}
         self.path = route.path.format_map(ids)
         self.headers = {
             name.replace("_", "-"): str(value) for name, value in _pop_arguments(rest, route.headers).items()
         }
-        self._query, self._files, self._body = (
-            _to_json(_pop_arguments(rest, route.query)),
-            _pop_arguments(rest, route.files),
-            rest,
-        )
+        self._query = _to_json(_pop_arguments(rest, route.query))
+        self._files = _pop_arguments(rest, route.files)
+        self._body = rest
 
     def __str__(self) -> str:
         return f"{self.route.method} {self.path}"
@@ -182,8 +181,11 @@ class EventReader:
     """
 
     def __init__(self) -> None:
-        self._rest, self._after_cr = "", False
-        self._kind, self._data, self._id = "", list[str](), ""
+        self._rest = ""
+        self._after_cr = False
+        self._kind = ""
+        self._data = list[str]()
+        self._id = ""
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
         """Consume the next chunk of text and yield the events that it completes."""
@@ -196,7 +198,8 @@ class EventReader:
             if not line:
                 if self._data:
                     yield ServerEvent(self._kind or "message", "\n".join(self._data), self._id)
-                self._kind, self._data = "", []
+                self._kind = ""
+                self._data = []
             elif name == "event":
                 self._kind = value
             elif name == "data":

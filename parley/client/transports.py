@@ -42,7 +42,8 @@ class Timeouts:
         Raises:
             ClientError: `wait_s` has passed. The message names `target`.
         """
-        started, pause = self.monotonic(), 0.0
+        started = self.monotonic()
+        pause = 0.0
         while self.monotonic() - started < self.wait_s:
             yield pause
             pause = min(max(self.pause_s, pause * 1.1), 5 * self.pause_s)
@@ -53,15 +54,20 @@ class _StreamState:
     """Tracks an event stream across connections, one per `with` block. A GET resumes at `Last-Event-ID`."""
 
     def __init__(self, call: ApiCall, timeouts: Timeouts) -> None:
-        self._call, self._timeouts, self._resumes = call, timeouts, call.route.method == "GET"
-        self._pauses, self._over = timeouts.iter_delays(call), False
+        self._call = call
+        self._timeouts = timeouts
+        self._resumes = call.route.method == "GET"
+        self._pauses = timeouts.iter_delays(call)
+        self._over = False
 
     def iter_delays(self) -> Iterator[float]:
         while not self._over:
             yield next(self._pauses)
 
     def __enter__(self) -> None:
-        self._reader, self._has_events, self._whole = EventReader(), False, False
+        self._reader = EventReader()
+        self._has_events = False
+        self._whole = False
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
         """Yield the events that a chunk completes, and raise `Problem` for an error event."""
@@ -69,7 +75,8 @@ class _StreamState:
         for event in self._reader.feed(chunk):
             if event.kind == "error":
                 raise Problem(str(self._call), event.json.get("status", 500), event.json)
-            self._has_events, self._whole = True, event.kind in ("done", "result") or event.data == "[DONE]"
+            self._has_events = True
+            self._whole = event.kind in ("done", "result") or event.data == "[DONE]"
             if event.id:
                 self._call.headers["last-event-id"] = event.id
             yield event

@@ -96,7 +96,8 @@ class AssignmentIssue(SubjectIssue):
         kept = {each.id: each for each in self.candidates if each.id in names}
         if kept and len(self.candidates) != len(before):
             return self.with_candidates(kept.values())
-        start, end = self.candidates[0].start, self.candidates[0].end
+        start = self.candidates[0].start
+        end = self.candidates[0].end
         return self.with_candidates(
             kept.get(person) or Candidate(id=person, label=name, start=start, end=end) for person, name in names.items()
         )

@@ -298,7 +298,8 @@ class SubjectIssue(BaseIssue):
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
-        answers, details = super().describe(zone), self._list_details(zone)
+        answers = super().describe(zone)
+        details = self._list_details(zone)
         return f"{answers} ({', '.join(details)})" if details else answers
 
     def _list_details(self, zone: ZoneInfo) -> list[str]:
@@ -314,9 +315,11 @@ def describe_candidates(candidates: Sequence[Candidate], zone: ZoneInfo, empty: 
 
 def describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:
     """Write [start, end) in `zone`. Whole days are written as dates, with the last one included."""
-    start, end = start.astimezone(zone), end.astimezone(zone)
+    start = start.astimezone(zone)
+    end = end.astimezone(zone)
     if start.time() == end.time() == time():
-        first, last = start.date(), end.date() - timedelta(days=1)
+        first = start.date()
+        last = end.date() - timedelta(days=1)
         return str(first) if first == last else f"{first} to {last}"
     if start.date() == end.date():
         return f"{start:%Y-%m-%d %H:%M} to {end:%H:%M}"

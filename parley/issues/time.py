@@ -75,7 +75,8 @@ class TimeIssue(ListIssue):
         return []
 
     def _is_in_window(self, candidate: Candidate) -> bool:
-        start, end = candidate.start, candidate.end
+        start = candidate.start
+        end = candidate.end
         if start is None or end is None:
             return False
         return (self.not_before or start) <= start < end <= (self.not_after or end)

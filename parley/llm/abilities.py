@@ -28,7 +28,9 @@ class DoctorFinding:
 
 async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) -> AsyncIterator[DoctorFinding]:
     """Yield a finding for each test, and last one about the model as a whole."""
-    misses, has_unusable_job, is_complete = 0, False, True
+    misses = 0
+    has_unusable_job = False
+    is_complete = True
     for name, test in tests.items():
         title = f"model, {name}"
         try:

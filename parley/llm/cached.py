@@ -41,7 +41,9 @@ class CachedModel:
     """A `ChatModel` with a separate cache for each person, which `parley.llm.answers` uses."""
 
     def __init__(self, model: ChatModel, ledger: Ledger, name: str) -> None:
-        self.uncached, self._ledger, self._name = model, ledger, name
+        self.uncached = model
+        self._ledger = ledger
+        self._name = name
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the response without caching it, because it is not known to be usable."""
@@ -72,7 +74,8 @@ class CachedModel:
             return result
         prompt = [self._name, [each.model_dump() for each in messages], get_json_schema(schema)]
         key = hashlib.sha256(json.dumps(prompt).encode()).hexdigest()
-        abandoned, context = asyncio.Future[None](), copy_context()
+        abandoned = asyncio.Future[None]()
+        context = copy_context()
         context.run(ABANDONED.set, abandoned)
         call = asyncio.create_task(self._load_or_call(person, key, interpret, request), context=context)
         _calls.add(call)

@@ -69,7 +69,8 @@ def bind_cause(cause: Cause) -> AbstractContextManager[None]:
 
 def get_llm_time() -> float | None:
     """Return the seconds until the deadline: 0 once it has passed, and None if there is none."""
-    deadline, caller_left = _DEADLINE.get(), _CALLER_LEFT.get()
+    deadline = _DEADLINE.get()
+    caller_left = _CALLER_LEFT.get()
     if caller_left and caller_left.is_set():
         return 0.0
     return None if deadline is None else max(0.0, deadline - time.monotonic())
@@ -87,7 +88,8 @@ def end_llm_time_on(caller_left: asyncio.Event) -> AbstractContextManager[None]:
 
 async def wait_for_llm[R](work: Awaitable[R]) -> R:
     """Await `work`. At the deadline, cancel it and raise `LlmUnavailable`."""
-    caller_left, timer = _CALLER_LEFT.get() or asyncio.Event(), asyncio.timeout(None)
+    caller_left = _CALLER_LEFT.get() or asyncio.Event()
+    timer = asyncio.timeout(None)
 
     async def expire_early() -> None:
         await caller_left.wait()

@@ -43,7 +43,9 @@ class LlmEndpoint:
     def __init__(
         self, choice: ModelChoice, settings: Settings, store: TrafficStore | None = None, patience_s: float = math.inf
     ) -> None:
-        self._choice, self._settings, self._patience_s = choice, settings, patience_s
+        self._choice = choice
+        self._settings = settings
+        self._patience_s = patience_s
         base_url, key = choice.account
         identity = (choice.provider, base_url, choice.name, key.get_secret_value() if key else None)
         self._queue = RequestQueue(identity, settings.model, store, settings.pause_scale)
@@ -128,7 +130,8 @@ class LlmEndpoint:
 
     async def _send_in_turn(self, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
         tokens = estimate_tokens(each.content for each in messages) + _USUAL_OUTPUT_TOKENS
-        throttled_at, patience_s = math.inf, self._patience_s
+        throttled_at = math.inf
+        patience_s = self._patience_s
         if current_cause().priority is Priority.INTERACTIVE:
             patience_s = min(patience_s, self._settings.model.timeout_s)
 

@@ -88,7 +88,9 @@ class EndpointLimiter:
     """
 
     def __init__(self, name: str, settings: ModelSettings, store: TrafficStore | None, pause_scale: float) -> None:
-        self._name, self._settings, self._store = name, settings, store
+        self._name = name
+        self._settings = settings
+        self._store = store
         self._configured = {"tokens": settings.tokens_per_minute, "requests": settings.requests_per_minute}
         self._cooldown_s = _COOLDOWN_S * pause_scale
         self._id = uuid4().hex
@@ -168,7 +170,8 @@ class EndpointLimiter:
         """Cancel the waiting calls, and give up this process's places."""
         for permit in self._waiting:
             permit.granted.cancel()
-        self._waiting, self._running = [], []
+        self._waiting = []
+        self._running = []
         if self._dispatcher and not self._dispatcher.done():
             self._changed.set()
             await self._dispatcher
@@ -251,16 +254,22 @@ class EndpointLimiter:
 
     def _select(self, traffic: EndpointTraffic) -> tuple[list[Permit], float]:
         """Enter this process's load. Return the calls that start now, and the seconds until the next one may."""
-        now, waiting, starting, wait_s = self.now, list(self._waiting), list[Permit](), math.inf
+        now = self.now
+        waiting = list(self._waiting)
+        starting = list[Permit]()
+        wait_s = math.inf
         load = traffic.processes.setdefault(self._id, ProcessLoad(running=0, waiting=0, first=None, expires_at=0))
-        load.running, load.first = len(self._running), None
+        load.running = len(self._running)
+        load.first = None
         while waiting:
             permit = min(waiting, key=lambda each: traffic.rank(each.place))
             if (due_s := traffic.compute_wait(permit.place, permit.units, self._cooldown_s, now)) > _RESOLUTION_S:
-                load.first, wait_s = permit.place, due_s
+                load.first = permit.place
+                wait_s = due_s
                 break
             traffic.record_start(permit.place, permit.units, now)
-            permit.started_at, permit.answered_before = now, traffic.answered
+            permit.started_at = now
+            permit.answered_before = traffic.answered
             permit.spent = {unit: bucket.spent for unit, bucket in traffic.buckets.items()}
             waiting.remove(permit)
             starting.append(permit)
@@ -297,7 +306,8 @@ class EndpointLimiter:
 
     def _adapt_concurrency(self, traffic: EndpointTraffic, permit: Permit) -> None:
         """Keep the latency below the timeout. By Little's law, concurrency is throughput times latency."""
-        latency_s, timeout_s = self.now - permit.started_at, self._settings.timeout_s
+        latency_s = self.now - permit.started_at
+        timeout_s = self._settings.timeout_s
         if latency_s > timeout_s and permit.error is None and permit.peers:
             throughput = (traffic.answered - permit.answered_before) / latency_s
             traffic.concurrency = max(1, min(traffic.concurrency, int(throughput * timeout_s / 2)))

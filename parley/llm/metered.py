@@ -51,7 +51,8 @@ class UsageMeter:
         Raises:
             LlmOverBudget: A budget is spent, or reserved by requests in progress.
         """
-        call, costs = uuid4(), list[Cost]()
+        call = uuid4()
+        costs = list[Cost]()
         try:
             await self.ledger.reserve(call, estimate_tokens(prompt) + _OVERHEAD_TOKENS)
             yield costs
@@ -84,7 +85,8 @@ class MeteredModel:
     """A `ChatModel` that records its usage, and raises `LlmOverBudget` once a daily budget is spent."""
 
     def __init__(self, model: ChatModel, meter: UsageMeter) -> None:
-        self._model, self._meter = model, meter
+        self._model = model
+        self._meter = meter
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the response and record its usage."""

@@ -19,7 +19,8 @@ class ProviderModel:
     """The configured LLM. `smaller` gets the calls for which `main` is unavailable after its retries."""
 
     def __init__(self, main: LlmEndpoint, smaller: LlmEndpoint | None = None) -> None:
-        self._main, self._smaller = main, smaller
+        self._main = main
+        self._smaller = smaller
 
     @classmethod
     def from_settings(cls, settings: Settings, store: TrafficStore | None = None) -> Self:

@@ -76,10 +76,12 @@ class _Shaper:
     """Applies the module's rules along a JSON schema. What still does not fit is left for Pydantic to report."""
 
     def __init__(self, root: JsonSchema) -> None:
-        self._root, self._types = root, root.get("$defs", {})
+        self._root = root
+        self._types = root.get("$defs", {})
 
     def shape_answer(self, values: list[Any]) -> Any:
-        root, fields = self._root, self._root["properties"]
+        root = self._root
+        fields = self._root["properties"]
         complaint = f"send exactly one JSON object, with the fields {', '.join(fields)}"
         if len(values) > 1:
             values = list(filter(self._may_be_answer, values))
@@ -130,7 +132,8 @@ class _Shaper:
 
     def _arrange(self, given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
         """Exchange misplaced fields between an object and the objects in it."""
-        fields, own = _unwrap(given, schema), schema["properties"].keys()
+        fields = _unwrap(given, schema)
+        own = schema["properties"].keys()
         for name, field in schema["properties"].items():
             child = self._list_choices(field)[0]
             if "properties" not in child or not isinstance(inner := _to_object(fields.get(name)), dict):
@@ -138,7 +141,8 @@ class _Shaper:
             theirs = child["properties"].keys()
             too_high = [(key, each) for key, each in fields.items() if key in theirs - own]
             too_deep = [(key, each) for key, each in _unwrap(inner, schema).items() if key in own - theirs - {name}]
-            fields, inner = merge_fields([*fields.items(), *too_deep]), merge_fields([*inner.items(), *too_high])
+            fields = merge_fields([*fields.items(), *too_deep])
+            inner = merge_fields([*inner.items(), *too_high])
             is_complete = inner.keys() >= set(child.get("required", ()))
             if (inner and is_complete) or name in schema.get("required", ()):
                 fields[name] = inner
@@ -172,7 +176,8 @@ def _spell_field(key: str, given: dict[str, Any], schema: JsonSchema) -> str:
 
 def _measure_fit(given: dict[str, Any], schema: JsonSchema) -> list[bool]:
     """Rank a member of a union by its first required field with fixed choices, then by having all required fields."""
-    fields, required = _unwrap(given, schema), schema.get("required", ())
+    fields = _unwrap(given, schema)
+    required = schema.get("required", ())
     tags = [name for name in required if "enum" in schema["properties"][name]][:1]
     has_tag = any(_find_choice(fields.get(name), schema["properties"][name]) for name in tags)
     return [has_tag, fields.keys() >= set(required)]
@@ -243,7 +248,8 @@ def _find_json(text: str) -> list[Any]:
     """
     with suppress(json.JSONDecodeError):
         return [_decode(text.strip().strip("`").removeprefix("json"))]
-    values, end = [], 0
+    values = []
+    end = 0
     while opening := _OPENING.search(text, end):
         standard, end = _standardise(text, opening.start())
         values.append(_decode(standard))
@@ -267,7 +273,8 @@ def _decode(text: str) -> Any:
 
 def _standardise(text: str, position: int) -> tuple[str, int]:
     """Return the object or list at a position as standard JSON, and where it ends."""
-    tokens, depth = list[str](), 0
+    tokens = list[str]()
+    depth = 0
     while token := _TOKEN.match(text, position):
         position = token.end()
         if token.lastgroup is None:

@@ -96,7 +96,8 @@ class ProviderClient:
                             exchange.text += piece
                             on_text(piece)
                     response = events.get()
-            exchange.text, exchange.usage = _get_answer(response), response.usage
+            exchange.text = _get_answer(response)
+            exchange.usage = response.usage
             exchange.is_cut_off = response.finish_reason == "length"
         if response.finish_reason == "content_filter":
             raise LlmRefusal("The LLM refused to answer.")

@@ -67,7 +67,8 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
 
 def classify_error(status: int, cause: Exception, retry_after_s: float | None) -> LlmError:
     """Build the error for an HTTP response. It leaves out the provider's words, which can repeat a prompt or a key."""
-    text, message = read_error_text(cause), f"The LLM's provider answered with HTTP {status}."
+    text = read_error_text(cause)
+    message = f"The LLM's provider answered with HTTP {status}."
     if "insufficient_quota" in text or "credits are depleted" in text:  # OpenAI and Gemini, both with HTTP 429
         return LlmError(NO_CREDIT, status=status)
     if status in _LASTING_STATUSES:

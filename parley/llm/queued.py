@@ -40,7 +40,8 @@ class RequestQueue:
     ) -> None:
         name = f"llm:{derive_id('endpoint', *map(str, identity)).hex}"
         self.limiter = EndpointLimiter(name, settings, store, pause_scale)
-        self._retries, self._pause_scale = settings.retries, pause_scale
+        self._retries = settings.retries
+        self._pause_scale = pause_scale
 
     async def call[R](self, send: Callable[[Permit], Awaitable[R]], tokens: int, patience_s: float) -> R:
         """Return the result of `send`, which makes one request of about `tokens`. None starts after `patience_s`.
@@ -50,7 +51,8 @@ class RequestQueue:
             LlmRefusal: It works, but refuses this request.
             LlmTooLarge: It works, but not for a request of this size.
         """
-        place, failures = await self.limiter.take_place(), 0
+        place = await self.limiter.take_place()
+        failures = 0
         deadline = place.arrived_at + patience_s
         while True:
             try:

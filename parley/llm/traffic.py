@@ -97,7 +97,9 @@ class MinuteBucket(BaseModel):
     def correct(self, limit: int, remaining: int, started_at: float, spent_then: int) -> None:
         """Adopt the provider's count for the start of a call, plus what later calls have taken."""
         if started_at >= self.corrected_at:
-            self.limit, self.level, self.corrected_at = limit, (0,), started_at
+            self.limit = limit
+            self.level = (0,)
+            self.corrected_at = started_at
             self._drain(max(0, limit - remaining + self.spent - spent_then), started_at)
 
     def _drain(self, units: int, now: float) -> None:
@@ -207,7 +209,9 @@ class EndpointTraffic(BaseModel):
             self.pause(retry_after_s or pause_s, now)
             if pause_s < _THROTTLE_BACKOFF.max_s:
                 self.throttles += 1
-        self.throttled_at, self.gap_s, self.failures = now, _RESTART_GAP_S, 0
+        self.throttled_at = now
+        self.gap_s = _RESTART_GAP_S
+        self.failures = 0
 
     def record_failure(self, started_at: float, now: float, *, is_lasting: bool) -> None:
         """Count a failure. One that `is_lasting`, such as a wrong key, is an outage at once."""

@@ -70,7 +70,9 @@ class FreeTime:
     """A diary within one span. Whatever no block takes is free."""
 
     def __init__(self, diary: Diary, span: Span) -> None:
-        self._busy, self._zone, self._span = diary.busy, diary.zone, span
+        self._busy = diary.busy
+        self._zone = diary.zone
+        self._span = span
         self.entries = [(entry, entry.value) for entry in diary.entries if isinstance(entry.value, Availability)]
 
     def list_appointments(self) -> Iterator[TimeBlock]:
@@ -164,13 +166,15 @@ def _drop_counting(recurrence: Recurrence) -> Recurrence:
 def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:
     """Whole days anywhere are the same whole days in `zone`. Other times stay as they are."""
     if start.time() == end.time() == time() and start < end:
-        start, end = start.replace(tzinfo=zone), end.replace(tzinfo=zone)
+        start = start.replace(tzinfo=zone)
+        end = end.replace(tzinfo=zone)
     return _to_utc(start, end)
 
 
 def _to_utc(start: datetime, end: datetime) -> Span:
     """Convert to UTC. Open ends such as the year 9999 are moved far enough inwards for date arithmetic."""
-    earliest, latest = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
+    earliest = datetime(1000, 1, 1, tzinfo=UTC)
+    latest = datetime(9000, 1, 1, tzinfo=UTC)
     start, end = (min(max(moment, earliest), latest).astimezone(UTC) for moment in (start, end))
     return start, end
 
@@ -246,7 +250,8 @@ class _Agenda:
     """One person's appointments and stated availability during one interval."""
 
     def __init__(self, diary: Diary, start: datetime, end: datetime) -> None:
-        self._diary, self._zone = diary, diary.zone
+        self._diary = diary
+        self._zone = diary.zone
         start, end = _localise_days(start, end, self._zone)
         self._length = min(end - start, _HORIZON) if end > start else _DEFAULT_DURATION
         self._span = (start, start + self._length)
@@ -255,7 +260,8 @@ class _Agenda:
         self._entries = self._time.entries
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
-        conflicts, unsure = list[TimeBlock](), list[TimeBlock]()
+        conflicts = list[TimeBlock]()
+        unsure = list[TimeBlock]()
         for block in self._time.list_appointments():
             (conflicts if block.certain else unsure).append(block)
         conflicts += self._find_stated_conflicts()
@@ -353,7 +359,8 @@ def assess_time(
         has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
         is_bare: It is only a time. Otherwise being free is no opinion, since it says nothing about what happens then.
     """
-    diary, zone = Diary.from_profile(profile, candidate.id), load_zone(timezone)
+    diary = Diary.from_profile(profile, candidate.id)
+    zone = load_zone(timezone)
     limits = {entry.id: entry for entry in profile.limits if isinstance(entry.value, Availability)}
     earliest = min(candidate.start or asked_at, asked_at)
     diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
@@ -419,7 +426,8 @@ def _assess_series(
         findings[key] = "disputed" if status == "violated" and missed < 1 else status
     checks = _build_checks(candidate, findings, entries)
     if missed:
-        key, reason = next(iter(obstacles)), "would miss some of the dates"
+        key = next(iter(obstacles))
+        reason = "would miss some of the dates"
         scores = [cite(key, -min(1, 0.1 + 2 * missed), reason)]
     else:
         counts = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
@@ -457,7 +465,8 @@ def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
     for entry, value in agenda.find_covering_entries():
         weight = _TIME_WEIGHTS[value.state]
         if value.state in ("available", "only"):
-            weight, reason = weight if is_bare else 0, "is free then"
+            weight = weight if is_bare else 0
+            reason = "is free then"
         else:
             reason = value.explain_score(weight)
         scores.append(cite(entry.id, weight, reason, quote_person(entry.quote)))

@@ -33,7 +33,8 @@ class Assessment(Value):
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
     """Return whether an entry applies to an option. An undated option may be at any time after `asked_at`."""
-    start, end = candidate.start or asked_at, candidate.end or datetime.max.replace(tzinfo=UTC)
+    start = candidate.start or asked_at
+    end = candidate.end or datetime.max.replace(tzinfo=UTC)
     return candidate.id not in entry.exempt and entry.holds_during(start, end)
 
 
@@ -81,5 +82,6 @@ def build_passage_check(evidence_id: str, quote: str, candidate: Candidate, stat
     """
     if status == "met":
         return LimitCheck(evidence_id=evidence_id, status=status)
-    reason, question = explain_unnamed_conflict(certain=status == "violated"), ask_about_quote(candidate, quote)
+    reason = explain_unnamed_conflict(certain=status == "violated")
+    question = ask_about_quote(candidate, quote)
     return LimitCheck(evidence_id=evidence_id, status=status, reason=reason, question=question)

@@ -136,7 +136,8 @@ def build_slot(interval: Interval, option: Option, zone: ZoneInfo) -> Slot:
 
 
 def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
-    start, end = interval.start, interval.end
+    start = interval.start
+    end = interval.end
     for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):
         if first.time() == last.time() == time.min:
             return Slot(start=first, end=last, all_day=True)

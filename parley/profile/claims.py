@@ -32,7 +32,8 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
     the person's own edit does.
     """
-    standing, successors = list[ProfileEntry](), dict[str, ProfileEntry]()
+    standing = list[ProfileEntry]()
+    successors = dict[str, ProfileEntry]()
     for entry in reversed(profile.entries):
         key = entry.key
         if entry.superseded_at is None:
@@ -57,7 +58,8 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     A reason is looked up instead of copied, so that it is hidden and erased with its own sentence. A change of mind
     or the person's own edit ends it.
     """
-    reasoned, found = dict[str, ProfileEntry](), dict[str, ProfileEntry]()
+    reasoned = dict[str, ProfileEntry]()
+    found = dict[str, ProfileEntry]()
     for entry in profile.entries:
         key = entry.key
         earlier = reasoned.pop(key, None)
@@ -72,7 +74,8 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
 
 def restore_reasons(profile: Profile) -> Profile:
     """Return the profile for its person or their twin's judgement, with those reasons on the current entries."""
-    earlier, entries = _find_earlier_reasons(profile), list[ProfileEntry]()
+    earlier = _find_earlier_reasons(profile)
+    entries = list[ProfileEntry]()
     for entry in profile.entries:
         entries.append(entry.replace(reason=earlier[entry.id].reason) if entry.id in earlier else entry)
     return profile.replace(entries=entries)

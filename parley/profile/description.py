@@ -23,7 +23,8 @@ def describe_interval(interval: Interval, zone: ZoneInfo) -> str:
 
 def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
     """Format [start, end) in local time. Whole days have no hours."""
-    start, end = start.astimezone(zone), end.astimezone(zone)
+    start = start.astimezone(zone)
+    end = end.astimezone(zone)
     if start.time() == end.time() == time.min:
         return " to ".join(dict.fromkeys([format_day(start), format_day(max(start, end - timedelta(days=1)))]))
     separator = "-" if start.date() == end.date() else f" to {format_day(end)} "

@@ -168,7 +168,8 @@ class Statement(Value):
 
     def describe(self, timezone: str = "UTC", titles: Mapping[str, str] | None = None) -> str:
         """Describe its value and scope in one line, given an IANA time zone and projects' `titles` by ID."""
-        value, scope = self.value.describe(timezone), self.scope.describe(titles)
+        value = self.value.describe(timezone)
+        scope = self.scope.describe(titles)
         return f"{value} ({scope})" if scope else value
 
     def yields_to(self, other: "Statement") -> bool:

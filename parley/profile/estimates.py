@@ -98,7 +98,8 @@ def add_up(estimates: Iterable[Estimate | None]) -> Estimate | None:
     parts = [each for each in dict.fromkeys(estimates) if each is not None]
     if not parts:
         return None
-    score, confidence = _add_scores(parts), EVEN_ODDS
+    score = _add_scores(parts)
+    confidence = EVEN_ODDS
     ranked = sorted(parts, key=lambda each: (-abs(each.lean), each.evidence))
     prevailing = [each for each in ranked if each.lean * (score - NO_OPINION) > 0]
     if prevailing:

@@ -30,7 +30,8 @@ FULL_DAY_HOURS = 8.0
 """The length of a working day, unless the person's working hours or capacity make it longer."""
 
 FEWEST_DAYS = {"day": 1, "week": 7, "month": 28}
-_HOUR, _MONTH = timedelta(hours=1), timedelta(days=31)
+_HOUR = timedelta(hours=1)
+_MONTH = timedelta(days=31)
 _TOLERANCE_HOURS = 0.01
 _MAX_CITED_BLOCKS = 5
 
@@ -68,7 +69,8 @@ class WorkingHours(Value):
 
     def is_exceeded(self, work: Sequence[tuple[Period, float]]) -> bool:
         """Return whether some run of days holds more work than hours, given each task's dates and hours."""
-        daily, total = self.select(self.period), self.total
+        daily = self.select(self.period)
+        total = self.total
         for (first, _), (last, _) in product(work, repeat=2):
             needed = sum(hours for dates, hours in work if first.start <= dates.start and dates.end <= last.end)
             free = sum(hours for day, hours in daily.items() if first.start <= day <= last.end)
@@ -103,8 +105,12 @@ class _Workdays:
     """The days of a period, and of the months around it. If it `is_sure`, doubtful time counts as blocked."""
 
     def __init__(self, profile: Profile, period: Period, extra_days: int, *, is_sure: bool) -> None:
-        diary, self._asked = Diary.from_profile(profile), period.list_days(extra_days)
-        self._profile, self._period, self._zone, self._is_sure = profile, period, diary.zone, is_sure
+        diary = Diary.from_profile(profile)
+        self._asked = period.list_days(extra_days)
+        self._profile = profile
+        self._period = period
+        self._zone = diary.zone
+        self._is_sure = is_sure
         self._days = [period.start - _MONTH + timedelta(days=n) for n in range(len(self._asked) + 2 * _MONTH.days)]
         self._waking = {day: span_waking_hours(day, self._zone) for day in self._days}
         self._time = FreeTime(diary, (self._waking[self._days[0]][0], self._waking[self._days[-1]][1]))
@@ -113,7 +119,8 @@ class _Workdays:
         for entry in profile.limits:
             if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
                 self._limits.append((entry, entry.value))
-        blocks, routines = list(self._time.list_appointments()), list[TimeBlock]()
+        blocks = list(self._time.list_appointments())
+        routines = list[TimeBlock]()
         for entry, value in self._time.entries:
             (routines if is_weekly(value) else blocks).extend(self._time.list_blocks(entry, value))
         self._blocks = [*blocks, *routines]
@@ -124,15 +131,22 @@ class _Workdays:
     def count(self, *, may_pack: bool) -> WorkingHours:
         """An appointment moves a capacity's hours to other days, whereas an absence loses them."""
         left = {day: subtract(times, self._appointments[day]) for day, times in self._usual.items()}
-        lengths, booked, free, daily = self._measure_days(), self._sum_booked(), {}, {}
+        lengths = self._measure_days()
+        booked = self._sum_booked()
+        free = {}
+        daily = {}
         for day, length in lengths.items():
             times = intersect(left[day], _take_first(self._usual[day], length)) if self._is_sure else left[day]
             free[day] = min(length, sum_durations(times) / _HOUR)
             daily[day] = min(length, sum_durations(subtract(times, self._absences[day])) / _HOUR) - booked[day]
 
-        period, totals, limited, cited = set(self._period.list_days()), list[float](), set[date](), list[str]()
+        period = set(self._period.list_days())
+        totals = list[float]()
+        limited = set[date]()
+        cited = list[str]()
         for entry, limit in self._limits:
-            held, spent = self._select_held(entry, self._asked), self._sum_booked(entry.scope.project)
+            held = self._select_held(entry, self._asked)
+            spent = self._sum_booked(entry.scope.project)
             limited |= held
             if held & period:
                 cited.append(entry.id)
@@ -165,7 +179,8 @@ class _Workdays:
 
     def _find_usual_times(self, routines: Mapping[date, list[Span]]) -> dict[date, list[Span]]:
         """Take the times that the person has named, else weekdays, else any day, each without weekly routines."""
-        assumed, named = [span for day, span in self._waking.items() if day.weekday() < SATURDAY], list[Span]()
+        assumed = [span for day, span in self._waking.items() if day.weekday() < SATURDAY]
+        named = list[Span]()
         for entry, value in self._time.entries:
             sets_hours = value.state == "only" or _is_work_time(value)
             if sets_hours and (self._is_sure or not entry.doubt):
@@ -200,7 +215,8 @@ class _Workdays:
         """Return the days that share each of a capacity's amounts."""
         if limit.per == "total":
             return [sorted(self._select_held(entry, self._period.list_days()))]
-        groups, pattern = defaultdict[str, list[date]](list), {"day": "%Y %j", "week": "%G %V", "month": "%Y %m"}
+        groups = defaultdict[str, list[date]](list)
+        pattern = {"day": "%Y %j", "week": "%G %V", "month": "%Y %m"}
         for day in self._days:
             groups[day.strftime(pattern[limit.per])].append(day)
         return groups.values()
@@ -219,7 +235,8 @@ class _Workdays:
 
     def _cite_blocks(self) -> list[str]:
         """Return the journal IDs of what takes the most of the period, doubtful time first."""
-        days, taken = self._period.list_days(), dict[str, tuple[bool, float]]()
+        days = self._period.list_days()
+        taken = dict[str, tuple[bool, float]]()
         edges = [at for day in (days[0], days[-1]) for span in (self._waking[day], *self._usual[day]) for at in span]
         for block in self._blocks:
             if (block.certain or self._is_sure) and (spans := intersect([(min(edges), max(edges))], block.spans)):

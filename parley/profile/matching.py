@@ -128,14 +128,17 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
 
     Limits that these do not decide get no check: see `list_open_limits`.
     """
-    profile, candidate = request.profile, option.candidate
+    profile = request.profile
+    candidate = option.candidate
     if candidate.needs_presence(profile.person):
-        now, zone = request.asked_at, request.timezone
+        now = request.asked_at
+        zone = request.timezone
         timed = assess_time(profile, candidate, now, zone, has_time=has_time(option), is_bare=is_only_a_time(option))
     else:
         undated = Candidate(id=candidate.id, label=candidate.label)
         timed = assess_time(profile, undated, request.asked_at, request.timezone, has_time=False)
-    checks, context = list(timed.checks), CheckContext(request.group_size)
+    checks = list(timed.checks)
+    context = CheckContext(request.group_size)
     for entry in profile.limits:
         if isinstance(entry.value, Availability):
             continue

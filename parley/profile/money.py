@@ -88,7 +88,8 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
         Args:
             group_size: How many people share a price for the group.
         """
-        prices, people = _list_prices(candidate), max(1, group_size)
+        prices = _list_prices(candidate)
+        people = max(1, group_size)
         if not prices:
             return None
         stated = [price for price in prices if not price.disputed]
@@ -126,7 +127,8 @@ class MaxPrice(ExtractedClaim):
 
     def build_value(self, _: ZoneInfo) -> PriceLimit:
         """Convert this claim to a profile value, given the author's time zone."""
-        amount, currency = parse_amount(self.amount), (self.currency or "").upper() or None
+        amount = parse_amount(self.amount)
+        currency = (self.currency or "").upper() or None
         return PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category, soft=self.more.soft)
 
 
@@ -138,7 +140,8 @@ def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
 
 def _sum_prices(prices: Sequence[Price], people: int) -> Price | None:
     """Add up one person's share of two or more prices, if they have the same currency and unit."""
-    total, units = Decimal(0), list[PriceUnit | None]()
+    total = Decimal(0)
+    units = list[PriceUnit | None]()
     for price in prices:
         if price.per == "group":
             total += price.amount / people

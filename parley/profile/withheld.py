@@ -21,7 +21,9 @@ class LocatedSentence(NamedTuple):
 
 def locate_sentences(text: str, offset: int = 0) -> list[LocatedSentence]:
     """Return the sentences of a text that begins at the byte `offset`."""
-    data, end, located = text.encode(), 0, list[LocatedSentence]()
+    data = text.encode()
+    end = 0
+    located = list[LocatedSentence]()
     for sentence in map(str.strip, split_quotable(text)):
         start = data.index(sentence.encode(), end)
         end = start + len(sentence.encode())

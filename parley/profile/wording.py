@@ -27,7 +27,8 @@ _LEVELS = {"none": "I have no experience of", "beginner": "I am new to", "expert
 
 def word_statement(statement: Statement, timezone: str) -> str:
     """Return a statement in the first person and without its reason, with times in an IANA zone."""
-    value, zone = statement.value, ZoneInfo(timezone)
+    value = statement.value
+    zone = ZoneInfo(timezone)
     if isinstance(value, TextLimit | Conditional) and (statement.private or statement.origin != "form"):
         text = _word_without_free_text(value)
     else:

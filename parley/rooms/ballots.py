@@ -139,11 +139,14 @@ class BaseRating(Value):
         unknown = {id for each in parts for id in each.unknown_limits}
         if veto and not ranked[0].is_disputed:
             unknown.discard(veto.evidence_id)
-        basis, confidence = _merge_bases(parts), _merge_confidences(parts, score)
+        basis = _merge_bases(parts)
+        confidence = _merge_confidences(parts, score)
         if veto:
-            basis, confidence = "stated", ranked[0].confidence
+            basis = "stated"
+            confidence = ranked[0].confidence
         elif has_clash:
-            basis, confidence = "stated", VIOLATION_CONFIDENCE
+            basis = "stated"
+            confidence = VIOLATION_CONFIDENCE
         return cls(
             option=option,
             score=score,

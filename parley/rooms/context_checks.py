@@ -162,7 +162,8 @@ def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part)
 
 def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
     """Ask about the items to which an unread decision or note may apply."""
-    context, (issue,) = proposal.project_context, proposal.issues
+    context = proposal.project_context
+    (issue,) = proposal.issues
     decisions = [each for each in context.unread if each.origin == "result"]
     if context.judged is None:
         decisions += [each for each in context.rules if not each.issues]
@@ -183,7 +184,8 @@ def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, whe
     judged = _find_judgement(rule, candidate)
     match rule.value:
         case ProjectShortlist() | ProjectDecision():
-            own, listed = collect_name_stems(candidate.label), [*map(collect_name_stems, rule.value.options)]
+            own = collect_name_stems(candidate.label)
+            listed = [*map(collect_name_stems, rule.value.options)]
             named = [own, *map(collect_name_stems, candidate.attributes.contains)]  # a plan contains its items
             is_listed = any(each <= name or own <= each for each in listed for name in named)
             return "met" if own in listed else judged or ("met" if is_listed else "violated")
@@ -204,7 +206,8 @@ def _find_judgement(rule: ContextRule, candidate: Candidate) -> ContextStatus | 
 
 def _check_names(excluded: Sequence[str], candidate: Candidate, judged: ContextStatus | None) -> ContextStatus:
     """No option text can talk the LLM out of a name in the label: if it disagrees, the result is unknown."""
-    own, names = collect_name_stems(candidate.label), [*map(collect_name_stems, excluded)]
+    own = collect_name_stems(candidate.label)
+    names = [*map(collect_name_stems, excluded)]
     if not names or own in names:
         return "violated"
     if any(name <= collect_name_stems(x) for name in names for x in (candidate.label, *candidate.attributes.contains)):
@@ -214,11 +217,14 @@ def _check_names(excluded: Sequence[str], candidate: Candidate, judged: ContextS
 
 
 def _check_days(proposal: Proposal, exclusion: ProjectExclusion, when: Candidate) -> ContextStatus:
-    first, last, zone = exclusion.first_day or date.min, exclusion.last_day or date.max, ZoneInfo(proposal.timezone)
+    first = exclusion.first_day or date.min
+    last = exclusion.last_day or date.max
+    zone = ZoneInfo(proposal.timezone)
     if when.start and when.end:
         start, end = (at.astimezone(zone).date() for at in (when.start, when.end - timedelta(seconds=1)))
     else:
-        start, end = proposal.asked_at.astimezone(zone).date(), date.max
+        start = proposal.asked_at.astimezone(zone).date()
+        end = date.max
     if end < first or last < start:
         return "met"
     return "violated" if end - start <= MAX_FIXED_PERIOD or first <= start <= end <= last else "unknown"
@@ -235,7 +241,8 @@ def _check_budget(
     ]
     if priced := [each for each in priced if each.ceiling is None] or priced:
         costs = [_estimate_cost(proposal, each, limit) for each in priced]
-        lowest, highest = sum(low for low, _ in costs), sum(high for _, high in costs)
+        lowest = sum(low for low, _ in costs)
+        highest = sum(high for _, high in costs)
         status = "violated" if lowest > limit.amount else "met" if highest <= limit.amount else "unknown"
         yield ContextCheck.cite(rule, status, " · ".join(each.label for each in priced))
     elif any(issue.subject_kind != "time" for issue, _ in parts):
@@ -244,7 +251,9 @@ def _check_budget(
 
 def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
     """Return the lowest and the highest cost in the limit's unit."""
-    unit, people, prices = limit.per or "group", proposal.project_context.group_size, candidate.attributes.prices
+    unit = limit.per or "group"
+    people = proposal.project_context.group_size
+    prices = candidate.attributes.prices
     comparable = [each for each in prices if len({each.currency, limit.currency} - {None}) < 2 or not each.amount]
     if not comparable or any(each.disputed for each in prices):
         return _UNKNOWN_COST
@@ -302,7 +311,8 @@ def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCh
     ]
     asked = collect_stems(" ".join([proposal.question, *(each.label for each in options)]))
     has_prices = any(each.attributes.prices for each in options)
-    doubts, related = list[ContextCheck](), list[ContextCheck]()
+    doubts = list[ContextCheck]()
+    related = list[ContextCheck]()
     for note in reversed(proposal.project_context.unread):
         if note.origin == "result":
             related.append(ContextCheck.cite(note, "not_applied"))

@@ -173,7 +173,8 @@ class Proposal(Value):
 
     def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
         """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""
-        chosen, work = {x.issue: x.dates for x in choices if x.dates and x.candidates[0].id == person}, []
+        chosen = {x.issue: x.dates for x in choices if x.dates and x.candidates[0].id == person}
+        work = []
         for task in (each for each in self.tasks if each.name in chosen):
             if not task.is_fixed:
                 work.append((chosen[task.name], task.hours or ASSUMED_TASK_HOURS))

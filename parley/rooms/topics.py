@@ -86,7 +86,8 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
 @lru_cache(maxsize=4096)
 def _read_name(text: str) -> frozenset[Topic]:
     """Only a term that ends a phrase says what something is: "Hyde Park" is a park, but "park fees" are not."""
-    tables, label = load_tables(), read_label(text)
+    tables = load_tables()
+    label = read_label(text)
     if label.is_prose:
         return frozenset()
     barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}

@@ -303,7 +303,8 @@ def _is_meant_as_setting(name: str) -> bool:
 
 def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
     """Turn on sign-in and accept the server's names. Behind a TLS proxy, the plain port stays local."""
-    serve, machine = settings.serve, socket.gethostname()
+    serve = settings.serve
+    machine = socket.gethostname()
     names = [urlsplit(settings.public_url).netloc] if settings.public_url else [machine, f"{machine}.local"]
     host = serve.host if settings.uses_tls or "host" in serve.model_fields_set else "0.0.0.0"
     return {

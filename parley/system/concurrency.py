@@ -43,7 +43,9 @@ class LivenessMonitor:
     """
 
     def __init__(self, ping: Callable[[], Awaitable[object]], *, quiet_s: float = 2.0, answer_s: float = 4.0) -> None:
-        self._ping, self._quiet_s, self._answer_s = ping, quiet_s, answer_s
+        self._ping = ping
+        self._quiet_s = quiet_s
+        self._answer_s = answer_s
         self._ping_task: asyncio.Task[None] | None = None
         self._hangs = False
 
@@ -102,7 +104,9 @@ class CachedCall[T]:
     def __init__(
         self, ask: Callable[[], Coroutine[Any, Any, T]], keep_s: float, clock: Callable[[], float] = time.monotonic
     ) -> None:
-        self._ask, self._keep_s, self._clock = ask, keep_s, clock
+        self._ask = ask
+        self._keep_s = keep_s
+        self._clock = clock
         self._task: asyncio.Task[T] | None = None
         self._expires_at = 0.0
 

@@ -18,7 +18,8 @@ from parley.system.downloads import install_conda_packages
 if TYPE_CHECKING:
     from onnxruntime import InferenceSession
 
-_SPACY_MODEL, _SPACY_MODEL_VERSION = "en_core_web_sm", "3.8.0"
+_SPACY_MODEL = "en_core_web_sm"
+_SPACY_MODEL_VERSION = "3.8.0"
 _SLOW_OPTIMISERS = ["SkipLayerNormFusion"]  # findings/onnxruntime-skip-layer-norm-fusion-is-slower.sh
 
 

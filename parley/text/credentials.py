@@ -87,7 +87,8 @@ def has_credentials(text: str) -> bool:
 
 def redact_credentials(text: str) -> str:
     """Replace each credential and its label with "…"."""
-    redacted, position = "", 0
+    redacted = ""
+    position = 0
     for start, end in find_credentials(text):
         if end > position:
             redacted += text[position : max(start, position)] + ("…" if start >= position else "")

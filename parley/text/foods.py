@@ -19,7 +19,8 @@ from parley.text.words import fold_text
 FOLDER = Path(__file__).parent / "foods"
 FOOD, DIET, ALLERGIC, REFUSE, ME, MY, OTHERS, NOT, BUT, SMALL, WITH, WITHOUT, FREE, UNKNOWN = "FDARMYONBSPWZX"
 """Token roles. Each is one letter, so that a sentence's roles can be searched as a string."""
-LIST, STOP = ",", "."
+LIST = ","
+STOP = "."
 ENGLISH = "en"
 _MAX_DISH_WORDS = 5
 _KEY_LENGTH = 4  # letters by which entries are looked up
@@ -111,7 +112,8 @@ class Lexicon:
         index = at = 0  # the current word, and how many of its characters are consumed
         while index < len(parts):
             part = parts[index]
-            start, end = part.start() + at, part.end()
+            start = part.start() + at
+            end = part.end()
             unspaced = _UNSPACED.match(text, start) is not None
             if part.lastgroup is not None:
                 tokens.append(FoodToken(LIST if part.lastgroup == "list" else STOP, start, end))
@@ -156,13 +158,16 @@ class Lexicon:
         end = start
         for part, pattern in zip(parts[index:], entry.words, strict=False):
             begin = max(start, part.start())
-            word, letters = part.string[begin : part.end()], pattern.strip("*")
+            word = part.string[begin : part.end()]
+            letters = pattern.strip("*")
             if pattern.startswith("*"):
-                fits, end = word.endswith(letters), part.end()
+                fits = word.endswith(letters)
+                end = part.end()
             else:
                 opened = pattern.endswith("*") or _UNSPACED.match(letters) is not None
                 more = opened or len(word) == len(letters) or self._suffix.match(word, len(letters)) is not None
-                fits, end = word.startswith(letters) and more, begin + len(letters)
+                fits = word.startswith(letters) and more
+                end = begin + len(letters)
             if not fits:
                 return None
         return end
@@ -197,7 +202,8 @@ def _find_languages(plain: str, roles: str = FOOD + DIET) -> frozenset[str]:
 
 @lru_cache(maxsize=20_000)
 def _find_token_languages(token: str, roles: str) -> frozenset[str]:
-    letters, word = _index_languages(roles), f"{token} "
+    letters = _index_languages(roles)
+    word = f"{token} "
     inside = _UNSPACED.match(word) is not None or len(word) > _MAX_SIMPLE_WORD_LENGTH
     beginnings = {word[at : at + size] for at in range(len(word) - 1 if inside else 1) for size in _KEY_LENGTHS}
     beginnings.update(f"*{word[-size - 1 : -1]}" for size in _KEY_LENGTHS)
@@ -264,7 +270,8 @@ def translate_foods(text: str, is_english: Callable[[str], bool] = lambda _: Fal
     changed = [each for each in sorted(taken) if not _is_english_too(plain, each, is_english)]
     if not changed:
         return text
-    pieces, at = list[str](), 0
+    pieces = list[str]()
+    at = 0
     for start, end, english in changed:
         pieces += [plain[at:start], english]
         at = end

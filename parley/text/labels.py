@@ -115,7 +115,8 @@ def find_categories(text: str) -> Terms:
 
 def find_issue_categories(issue: str, question: str) -> Terms:
     """Return the categories that an issue asks for. Its question tells if its name says nothing, or only "where"."""
-    named, asked = find_categories(issue), find_categories(read_heading(question))
+    named = find_categories(issue)
+    asked = find_categories(read_heading(question))
     return named | asked if named <= {"place"} else named
 
 
@@ -125,7 +126,8 @@ def categorise_terms(terms: Iterable[str]) -> Terms:
     Args:
         terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
     """
-    tables, categories = load_tables(), set[str]()
+    tables = load_tables()
+    categories = set[str]()
     for term in terms:
         section = tables.sections[term]
         if section == "eatery":
@@ -154,7 +156,8 @@ def _spell_symbol(character: str) -> str:
 
 
 def _is_english(name: str) -> bool:
-    key, tables = normalise(name), load_tables()
+    key = normalise(name)
+    tables = load_tables()
     return key in tables.terms or key in tables.roles or name in STOP_WORDS
 
 
@@ -173,7 +176,8 @@ def _split_phrases(clause: str) -> Iterator[list[LabelToken]]:
 
 def _find_general_claims(clause: Sequence[Phrase]) -> Iterator[Phrase]:
     """Yield the phrases that name no thing of their own. "On a vegan base" does not make a whole dish vegan."""
-    sections, follows_thing = load_tables().sections, False
+    sections = load_tables().sections
+    follows_thing = False
     for phrase in clause:
         if phrase.unrecognised or any(sections[term] not in ("eatery", "marker") for term in phrase.terms):
             follows_thing |= any(sections[term] == "dish" for term in phrase.terms)
@@ -183,7 +187,9 @@ def _find_general_claims(clause: Sequence[Phrase]) -> Iterator[Phrase]:
 
 def _tokenise(clause: str) -> Iterator[LabelToken]:
     """Yield the longest known names from left to right. Numbers and neutral words are left out."""
-    tables, written, keys = load_tables(), split_words(clause), normalise(clause).split()
+    tables = load_tables()
+    written = split_words(clause)
+    keys = normalise(clause).split()
     position = 0
     while position < len(keys):
         names = (" ".join(keys[position : position + size]) for size in range(MAX_TERM_WORDS, 0, -1))
@@ -201,7 +207,8 @@ def _tokenise(clause: str) -> Iterator[LabelToken]:
 
 
 def _read_phrase(tokens: Sequence[LabelToken]) -> Phrase:
-    tables, roles = load_tables(), [token.role for token in tokens]
+    tables = load_tables()
+    roles = [token.role for token in tokens]
     phrase = Phrase(negated="negation" in roles, doubtful="hedge" in roles or roles[-1:] == ["unrecognised"])
     failed = "failure" in roles or roles[-1:] == ["negation"]
     for index, (role, text) in enumerate(tokens):

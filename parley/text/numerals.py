@@ -49,10 +49,12 @@ def digitise_numbers(lowered: str, minimum: int = 100) -> str:
 def _convert_amount(amount: re.Match[str], minimum: int) -> str:
     if amount["vague"]:
         return amount[0]
-    total, rest = 0.0, float((amount["digits"] or "0").replace(",", "."))
+    total = 0.0
+    rest = float((amount["digits"] or "0").replace(",", "."))
     for value in (_VALUES[name] for name in re.findall(_NUMERAL, amount["spelled"])):
         if value >= 1000:
-            total, rest = total + (rest or 1) * value, 0
+            total = total + (rest or 1) * value
+            rest = 0
         else:
             rest = (rest or 1) * 100 if value == 100 else rest + value
     return f"{total + rest:.15g}" if amount["money"] or total + rest >= minimum else amount[0]

@@ -70,7 +70,8 @@ def parse_prices(text: str) -> list[Price]:
         amounts = (_parse_number(number) * _SCALES.get(match["scale"], 1) for number in numbers)
         gap = plain[matches[index - 1].end() : match.start()].split() if prices else []
         if {"plus", "+"} & set(gap) and currency == prices[-1].currency and unit in (None, prices[-1].per or "person"):
-            amounts, unit = [prices[-1].amount + amount for amount in amounts], prices[-1].per
+            amounts = [prices[-1].amount + amount for amount in amounts]
+            unit = prices[-1].per
         prices += [Price(amount=amount, currency=currency, per=unit) for amount in amounts if amount <= 10**12]
     return list(dict.fromkeys(prices))
 

@@ -47,10 +47,12 @@ def split_by_author(text: str, offset: int, others: Iterable[Sequence[int]]) -> 
     Yields:
         (trimmed text, start byte, end byte, is own) for each non-empty part.
     """
-    data, stop = text.encode(), offset + len(text.encode())
+    data = text.encode()
+    stop = offset + len(text.encode())
     position = offset
     for start, end in [*others, (stop, stop)]:
-        start, end = max(position, min(start, stop)), max(position, min(end, stop))
+        start = max(position, min(start, stop))
+        end = max(position, min(end, stop))
         for left, right, own in ((position, start, True), (start, end, False)):
             raw = data[left - offset : right - offset]
             if part := raw.strip():

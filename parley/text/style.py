@@ -282,7 +282,8 @@ def measure_formality(tally: StyleTally) -> float | None:
     if tally.sentences < _MIN_SENTENCES:
         return None
     marks = tally.register_marks
-    impersonal, personal = marks.get("impersonal", 0), marks.get("personal", 0)
+    impersonal = marks.get("impersonal", 0)
+    personal = marks.get("personal", 0)
     depth = impersonal / (impersonal + personal) if impersonal + personal >= 10 else 0.5
     polite = marks.get("formal", 0) + marks.get("sie", 0)
     casual = sum(marks.get(name, 0) for name in ("slang", "contraction", "du")) + _count_emoji(tally) + tally.lower
@@ -425,7 +426,8 @@ def _describe_languages(tally: StyleTally) -> str:
     names = {each.code: each.name or each.code for each in load_locales()}
     names["other"] = f"neither {' nor '.join(sorted(names.values()))}"
     ranked = sorted(tally.languages.items(), key=lambda each: (-each[1], each[0]))
-    main, more = ranked[0][0], [name for name, count in ranked[1:] if count >= 0.1 * total]
+    main = ranked[0][0]
+    more = [name for name, count in ranked[1:] if count >= 0.1 * total]
     if not more:
         return names[main]
     return f"mostly {names[main]}, some of it {' or '.join(names[name] for name in more)}"

@@ -164,7 +164,8 @@ def _normalise(text: str) -> str:
 
 
 def _find_holiday(name: str, today: date) -> date:
-    when, years = look_up_pattern(_HOLIDAYS, name), (today.year, today.year + 1)
+    when = look_up_pattern(_HOLIDAYS, name)
+    years = (today.year, today.year + 1)
     days = (easter(year) + timedelta(days=when) if isinstance(when, int) else date(year, *when) for year in years)
     return next(day for day in days if day >= today)
 
@@ -179,7 +180,8 @@ def _split_times(text: str, today: date) -> list[str]:
     first, *others = _SEPARATOR.split(text, maxsplit=20)
     parts = [first]
     for separator, piece in zip(others[::2], others[1::2], strict=True):
-        left, right = parse_time_pattern(parts[-1], today), parse_time_pattern(piece, today)
+        left = parse_time_pattern(parts[-1], today)
+        right = parse_time_pattern(piece, today)
         hours_lead = bool(parse_time_pattern(parts[-1].rpartition(" on ")[0], today).hours)
         has_own_hours = bool(left.hours) and (bool(right.hours) or not hours_lead)
         differs = separator != ", " and bool(left.weekdays) != bool(right.weekdays)

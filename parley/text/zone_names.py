@@ -71,7 +71,8 @@ def _keep_distinct(zones: list[ZoneInfo]) -> tuple[str, ...]:
 @cache
 def _load_regions() -> dict[str, str]:
     """Map each CLDR metazone, such as "America_Eastern", to a zone with the clock changes that most of it has."""
-    members, windows = defaultdict[str, list[ZoneInfo]](list), get_global("windows_zone_mapping")
+    members = defaultdict[str, list[ZoneInfo]](list)
+    windows = get_global("windows_zone_mapping")
     for zone in _list_zones():
         members[get_global("meta_zones").get(get_global("zone_aliases").get(zone.key, zone.key), "")].append(zone)
     regions = {}
@@ -100,7 +101,8 @@ def _load_abbreviations() -> dict[str, tuple[str, ...]]:
 @cache
 def _load_names() -> dict[str, tuple[str, ...]]:
     """Small islands are left out, because "Christmas time" and "Easter time" are not zones."""
-    places, english = defaultdict[str, list[ZoneInfo]](list), Locale("en")
+    places = defaultdict[str, list[ZoneInfo]](list)
+    english = Locale("en")
     for zone in _list_zones():
         territory = str(find_territory(zone.key))
         places[english.territories.get(territory, territory)].append(zone)

@@ -49,7 +49,8 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     started = time.monotonic()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the server is stopped
     environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
-    settings, timeouts = load_settings(), Timeouts()
+    settings = load_settings()
+    timeouts = Timeouts()
     if settings.has_model and not offline:
         environment |= export_llm_variables(settings) | {"PARLEY_ROOM__ANSWER_S": str(settings.room.answer_s)}
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)

@@ -132,7 +132,8 @@ class _StoryRun:
         return room.room_id
 
     def _create_project(self) -> None:
-        story, project = self.story, self.story.project
+        story = self.story
+        project = self.story.project
         for person in story.people:
             timezone = person.timezone or story.timezone
             self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
@@ -177,7 +178,8 @@ class _StoryRun:
 
     def _open_room(self) -> str:
         """An earlier run's room is cancelled first, to free the time that it booked."""
-        project, plan = self.story.project.id, self.story.room
+        project = self.story.project.id
+        plan = self.story.room
         for earlier in self.client.list_rooms(project=project):
             if earlier.winner and earlier.question.split() == plan.question.split():
                 self.client.change_room(earlier.room_id, cancelled=True)

@@ -39,7 +39,8 @@ class Delegate:
         Args:
             scale: The points that earn the top score on every issue. None uses each issue's maximum.
         """
-        self.person, self.table = person, table
+        self.person = person
+        self.table = table
         self.memory: list[StoredEvent] = []
         self.maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
         self.max_points = sum(self.maxima.values()) or 1.0
@@ -154,7 +155,8 @@ def generate_game(people: int, seed: int, number: int) -> Game:
         number: Distinguishes games with the same seed.
     """
     rng = np.random.default_rng([abs(seed), people, number])
-    weights, values = rng.dirichlet(np.ones(SIZE), people), rng.random((people, SIZE, SIZE))
+    weights = rng.dirichlet(np.ones(SIZE), people)
+    values = rng.random((people, SIZE, SIZE))
     values = (values - values.min(axis=2, keepdims=True)) / np.ptp(values, axis=2, keepdims=True)
     issues = {person: int(rng.integers(SIZE)) for person in range(people) if rng.random() < 0.5}
     dealbreakers = {person: (issue, int(values[person, issue].argmin())) for person, issue in issues.items()}

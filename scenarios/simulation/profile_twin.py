@@ -59,7 +59,8 @@ class ProfileTwin:
         matcher: OptionMatcher | None = None,
         mode: SpeakingMode = "speak_for_me",
     ) -> None:
-        self.person, self._model = person, model
+        self.person = person
+        self._model = model
         self._journal: dict[str, StoredEvent] = {}
         for event in map(_release, events):
             stored = build_stored_event(event, min(event.occurred_at, now), len(self._journal) + 1)

@@ -151,7 +151,8 @@ async def simulate_room(
     config = configure_simulation([each.person for each in people], now, request_fields).replace(model=llm)
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
-    clock, leases = FixedClock(now), VolatileLeases()
+    clock = FixedClock(now)
+    leases = VolatileLeases()
     journal = VolatileJournal(clock, leases)
     participants = {
         each.person: AuditedParticipant(each, each) if audit else each for each in people if each.person not in absent

@@ -145,7 +145,8 @@ def closed_venue(rng: Random) -> World:
 def hidden_price(rng: Random) -> World:
     """One person knows all prices. The favourite is over another person's limit."""
     world, favourite = _draw_venues(rng)
-    (knower, payer), limit = rng.sample(world.people, 2), rng.randint(20, 50)
+    (knower, payer) = rng.sample(world.people, 2)
+    limit = rng.randint(20, 50)
     prices = {each: rng.randint(10, limit) for each in world.listed["place"]} | {favourite: limit + rng.randint(1, 40)}
     facts = [HiddenFact(knower, venue, price=price) for venue, price in prices.items()]
     return replace(world, facts=facts, price_limits={payer: limit})
@@ -167,8 +168,10 @@ def scattered_facts(rng: Random) -> World:
 
 def day_against_place(rng: Random) -> World:
     """Two people have opposite tastes in places. One cares more about the day."""
-    (one, other), venues = rng.sample(_PEOPLE, 2), rng.sample(VENUES, len(DAYS))
-    strong, scale = _draw_tastes(rng, venues), rng.uniform(0.2, 0.6)
+    (one, other) = rng.sample(_PEOPLE, 2)
+    venues = rng.sample(VENUES, len(DAYS))
+    strong = _draw_tastes(rng, venues)
+    scale = rng.uniform(0.2, 0.6)
     weak = {venue: round(-scale * taste, 2) for venue, taste in strong.items()}
     days = dict(zip(rng.sample(DAYS, len(DAYS)), (0.8, 0, -0.8, -0.8), strict=True))
     opposed = {day: -taste / 2 for day, taste in days.items()}

@@ -69,7 +69,9 @@ def run_batch(batch: StudyBatch, responses: ResponseStore) -> FinishedBatch:
 
 
 async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableBuilder:
-    condition, tables, model = batch.condition, TableBuilder(batch.condition.metrics), None
+    condition = batch.condition
+    tables = TableBuilder(batch.condition.metrics)
+    model = None
     scores_inline.set(True)
     population = load_population(condition.population, condition.seed, condition.now)
     async with AsyncExitStack() as stack:
@@ -87,7 +89,8 @@ async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableB
 
 
 async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, model: ChatModel | None) -> Trial:
-    people, failures = list(group.people), list[PluginError]()
+    people = list(group.people)
+    failures = list[PluginError]()
     absent = [each.person for each in people[::-1][: condition.absent]]
     request: dict[str, Any] = {**group.request_fields, "seed": seed, **condition.request_fields}
     if condition.liar:

@@ -93,7 +93,8 @@ class StudyCondition(Value):
 
     @model_validator(mode="after")
     def _check_settings(self) -> Self:
-        kind, fields = self.population.kind, self.request_fields
+        kind = self.population.kind
+        fields = self.request_fields
         has_profiles = kind in ("files", "profiles", "invented")
         known = set(RoomRequest.model_fields) - _RESERVED_FIELDS - (set() if has_profiles else {"issues"})
         if unknown := fields.keys() - known:

@@ -136,7 +136,8 @@ def find_sources(paths: Iterable[str]) -> list[Path]:
     Installed packages and Parley's own are left out.
     """
     located = map(_locate_module, {*map(_get_top_level, paths)} - _PARLEY_PACKAGES - {"__main__"})
-    pending, found = {each for each in located if each and each.parent not in _INSTALLED}, set[Path]()
+    pending = {each for each in located if each and each.parent not in _INSTALLED}
+    found = set[Path]()
     while pending:
         found.add(source := pending.pop())
         names = {name for file in _list_files(source) for name in _list_imports(file.read_bytes())}

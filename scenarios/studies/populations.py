@@ -111,7 +111,9 @@ class SampledGroup(NamedTuple):
 
 def _score_result(ballot: Ballot, winner: Option) -> float:
     """Average the ratings on its parts by the importance of their issues, unless a mediator's wording was rated."""
-    ratings, scores, weights = ballot.index_ratings(), [], []
+    ratings = ballot.index_ratings()
+    scores = []
+    weights = []
     for choice in winner.choices:
         parts = [ratings[choice.issue, each.id] for each in choice.candidates]
         if any(each.veto for each in parts):
@@ -255,7 +257,9 @@ class _PolisPeople:
 
 class _Twins:
     def __init__(self, people: Iterable[str], load_journal: Callable[[str], list[NewEvent]], now: datetime) -> None:
-        self._load_journal, self._names, self._now = cache(load_journal), sorted(people), now
+        self._load_journal = cache(load_journal)
+        self._names = sorted(people)
+        self._now = now
         self._twin = cache(self._build_twin)
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:

@@ -72,7 +72,8 @@ class ReplayingModel:
 
     def __init__(self, name: str, seed: int, settings: Settings, store: ResponseStore) -> None:
         model = settings.model.replace(name=name, smaller=None)
-        self._settings, self._store = settings.model_copy(update={"model": model}), store
+        self._settings = settings.model_copy(update={"model": model})
+        self._store = store
         self._identity = (name, seed, model.thinking, model.max_tokens)
         self._model: ProviderModel | None = None
         self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)

@@ -52,7 +52,8 @@ def compare_pairs(values: NDArray[np.float64], reference: NDArray[np.float64]) -
     changes = (values - reference)[~np.isnan(values - reference)]
     if (pairs := len(changes)) < 2:
         return PairedDifference(pairs, _average(changes))
-    mean, margin = float(changes.mean()), _find_critical_t(pairs - 1) * float(changes.std(ddof=1)) / pairs**0.5
+    mean = float(changes.mean())
+    margin = _find_critical_t(pairs - 1) * float(changes.std(ddof=1)) / pairs**0.5
     return PairedDifference(pairs, mean, mean - margin, mean + margin)
 
 
@@ -94,7 +95,8 @@ def plot_differences(
         axes = figure.add_subplot(title=title, xlabel=f"Paired difference from {reference} (95% CI)")
         axes.axvline(0, color="0.3", linewidth=1)
         for index, (label, row) in enumerate(rows.items()):
-            colour, fill = colours[variants[label]], "white"
+            colour = colours[variants[label]]
+            fill = "white"
             if row.low is not None and row.high is not None:
                 axes.plot([row.low, row.high], [index, index], color=colour, linewidth=2)
                 fill = "white" if row.low <= 0 <= row.high else colour
@@ -194,7 +196,8 @@ def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> 
     table = parquet.read_table(folder / "rooms.parquet")
     csv.write_csv(table, folder / "rooms.csv")
 
-    arms, count = [*{each.arm.label: each.arm for each in batches}.values()], study.rooms * len(study.seeds)
+    arms = [*{each.arm.label: each.arm for each in batches}.values()]
+    count = study.rooms * len(study.seeds)
     rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
     references = {arm.label: _find_reference(arm, arms).label for arm in arms}
     metrics = [*_TITLES, *study.metrics, *(["llm_failures"] if any(arm.conditions[0].llm for arm in arms) else [])]

@@ -49,7 +49,8 @@ def run_study(
         raise ValueError("Other processes cannot import plugins from a script or notebook. Move them to a module.")
     settings = _load_llm_settings() if any(each.llm for _, each in conditions) else None
 
-    saved, pending = list[SavedBatch](), dict[Path, StudyBatch]()
+    saved = list[SavedBatch]()
+    pending = dict[Path, StudyBatch]()
     for arm, condition in conditions:
         for path, rooms in _split_rooms(condition, range(study.rooms), folder / "batches").items():
             saved.append(SavedBatch(arm, condition.seed, path))
@@ -77,20 +78,23 @@ def _load_llm_settings() -> Settings:
 
 
 def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[Path, range]:
-    size, fingerprint = LLM_ROOMS_PER_BATCH if condition.llm else ROOMS_PER_BATCH, condition.compute_fingerprint()
+    size = LLM_ROOMS_PER_BATCH if condition.llm else ROOMS_PER_BATCH
+    fingerprint = condition.compute_fingerprint()
     parts = (rooms[start : start + size] for start in rooms[::size])
     return {folder / f"{fingerprint}-{part.start}-{part.stop}.zip": part for part in parts}
 
 
 def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches) -> None:
-    started, cpu_s = time.monotonic(), 0.0
+    started = time.monotonic()
+    cpu_s = 0.0
     with Progress(sys.stderr) as progress, closing(finished):
         progress.begin(len(pending))
         for path, batch in finished:
             save_batch(path, batch.tables)
             cpu_s += batch.cpu_s
             progress.step(pending[path].label)
-    rooms, seconds = sum(len(batch.rooms) for batch in pending.values()), time.monotonic() - started
+    rooms = sum(len(batch.rooms) for batch in pending.values())
+    seconds = time.monotonic() - started
     rates = f": {rooms / seconds:.1f} a second, {rooms / cpu_s:.1f} per CPU second of a started worker" if cpu_s else ""
     print(f"Simulated {rooms} rooms in {seconds:.1f} s{rates}", file=sys.stderr)
 

@@ -89,7 +89,8 @@ class Study(Value):
         return arms
 
     def _build_condition(self, arm: StudyArm, seed: JsonValue) -> StudyCondition:
-        fields, folder = self.variants[arm.variant], self.folder.resolve()
+        fields = self.variants[arm.variant]
+        folder = self.folder.resolve()
         for name, value in arm.point.items():
             field, _, parameter = name.partition(".")
             if not parameter:

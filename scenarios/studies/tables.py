@@ -19,7 +19,9 @@ from scenarios.studies.plugins import Plugin, PluginError
 type StudyTables = dict[str, pa.Table]
 """A table for each name in `COLUMNS`."""
 
-_TEXT, _INTEGER, _NUMBER = pa.string(), pa.int64(), pa.float64()
+_TEXT = pa.string()
+_INTEGER = pa.int64()
+_NUMBER = pa.float64()
 
 COLUMNS = {
     "rooms": {

@@ -60,7 +60,8 @@ log = logging.getLogger(__name__)
 
 _DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
 _MAX_EXPLAINED = 3  # An answer that cites more is a list.
-_MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
+_MAX_REASONS = 5
+_MAX_QUESTION_CHARS = 80
 _EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
 
 
@@ -174,13 +175,15 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
     Raises:
         RequestError: Such a caller names a project of which the person is not a member (404).
     """
-    caller, has_own_rights = access.caller, access.may_speak_as(uid)
+    caller = access.caller
+    has_own_rights = access.may_speak_as(uid)
     if has_own_rights and not as_guest:
         named = message.asker if caller.owner else None
         return ChatThread(uid, named or uid, message.session_id)
     projects = await access.list_projects()
     shared = [each for each in projects if uid in each.members and message.project in (None, each.id)]
-    asker, session = make_planner_id(each.id for each in shared), message.session_id
+    asker = make_planner_id(each.id for each in shared)
+    session = message.session_id
     if not has_own_rights:
         session = derive_id("session", caller.subject, session).hex
         if caller.person and all(caller.person in each.members for each in shared):
@@ -196,7 +199,9 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
     Args:
         replaces: The journal IDs of the events that an edited message retracts.
     """
-    adapters, uid, asker = services.adapters, thread.twin, thread.sender
+    adapters = services.adapters
+    uid = thread.twin
+    asker = thread.sender
     message_id = body.message_id or uuid.uuid4().hex
     person = await adapters.registry.get_person(uid)
     if body.project is not None:

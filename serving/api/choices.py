@@ -50,7 +50,8 @@ async def build_vote_events(
         expected: The twin's ratings.
         why: The person's reason, stored with the first event only.
     """
-    uid, room = submission.person, room_address(proposal.room)
+    uid = submission.person
+    room = room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
     events: list[NewEvent] = []
     for issue, scores in scored.items():
@@ -80,7 +81,8 @@ async def build_answer_events(services: Services, answer: CandidateAnswer, propo
     is_skipped = any(mark.is_rating for mark in answer.marks)
     if proposal.plan or is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
         return []
-    uid, events = answer.person, list[NewEvent]()
+    uid = answer.person
+    events = list[NewEvent]()
     subjects = {
         (issue.name, candidate.id): issue.find_subject(candidate)
         for issue in proposal.issues
@@ -100,7 +102,8 @@ async def build_plan_answer_events(services: Services, answer: CandidateAnswer, 
 
     A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
     """
-    uid, proposal = answer.person, history.get_config().proposal
+    uid = answer.person
+    proposal = history.get_config().proposal
     if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):

@@ -25,7 +25,9 @@ from serving.services import Services
 
 _RETRY_WINDOW = timedelta(minutes=10)
 _INSTRUCTION_LENGTH = 600  # Leading characters that are searched for an instruction.
-_TITLE_WORDS, _TAGS, _TAG_LETTERS = 6, 3, 5
+_TITLE_WORDS = 6
+_TAGS = 3
+_TAG_LETTERS = 5
 _TASK_OUTPUT = r"\b(?:title|tags|follow.up (?:questions|prompts))\b"
 _CONVERSATION = r"\b(?:this|the|our|following|above|past) (?:\w+ )?(?:conversation|chat|dialog(?:ue)?|discussion)\b"
 _COMMAND = r"(?:^|[.,:\n]|\bto|\bplease)\W*(?:generate|create|provide|write|give|suggest|analy[sz]e|summari[sz]e)\b"
@@ -209,7 +211,8 @@ def _select_details(answer: ChatOut) -> dict[str, Any]:
 
 
 def _build_usage(answer: ChatOut) -> CompletionUsage:
-    read, written = answer.cost.tokens_read, answer.cost.tokens_written
+    read = answer.cost.tokens_read
+    written = answer.cost.tokens_written
     return CompletionUsage(prompt_tokens=read, completion_tokens=written, total_tokens=read + written)
 
 
@@ -384,7 +387,8 @@ async def find_replaced_events(
     journal = services.adapters.journal
     turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
     sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
-    previous, current = digest_user_messages(messages[:-1]), digest_user_messages(messages)
+    previous = digest_user_messages(messages[:-1])
+    current = digest_user_messages(messages)
     if not any(message_id.startswith(previous) for message_id in sent):
         return []
     history = digest_history(messages)

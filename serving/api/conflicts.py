@@ -23,7 +23,8 @@ from serving.services import Services
 
 log = logging.getLogger(__name__)
 
-REOPEN, ASK_TO_REOPEN = "reopen the decision", "ask the organiser to reopen"
+REOPEN = "reopen the decision"
+ASK_TO_REOPEN = "ask the organiser to reopen"
 _AWAITED_ROOMS = 50
 _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
 
@@ -34,7 +35,8 @@ async def report_conflicts(services: Services, access: Access, uid: Uid, entries
 
     A failure does not undo the entries. The inbox then tells the person, as it does beyond the latest 50 rooms.
     """
-    caused, questions = list[RoomConflict](), list[Question]()
+    caused = list[RoomConflict]()
+    questions = list[Question]()
     try:
         now = services.adapters.clock.now()
         rooms = await query_rooms(services.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
@@ -68,7 +70,8 @@ async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -
 
 async def check_room(room: ListedRoom, person: str, services: Services) -> RoomConflict | None:
     """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
-    adapters, ask_twin = services.adapters, partial(services.twin(person).call, Twin.find_conflicts)
+    adapters = services.adapters
+    ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
     if conflict and room.summary.status == "closed":
         return replace(conflict, sequel=await adapters.decisions.describe_sequel(conflict.query.proposal))
@@ -77,7 +80,8 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
 
 async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:
     """Put a conflict to its person, with what they may do. One with their own vote is settled by voting."""
-    proposal, answers = conflict.query.proposal, ()
+    proposal = conflict.query.proposal
+    answers = ()
     if conflict.query.against == "decision":
         now = services.adapters.clock.now()
         is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, services), access, now)

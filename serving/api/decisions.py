@@ -39,9 +39,11 @@ async def list_decisions(
 ) -> list[ExplainedDecision]:
     """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
     await services.adapters.registry.get_project(id)
-    log, time = await services.adapters.decisions.open(id), as_of or services.adapters.clock.now()
+    log = await services.adapters.decisions.open(id)
+    time = as_of or services.adapters.clock.now()
     if q.strip():
-        found, page = dict[LinkedDecision, list[str]](), []
+        found = dict[LinkedDecision, list[str]]()
+        page = []
         for count in (_FIRST_MATCHES, _MAX_MATCHES):
             found |= await log.search(q, None if superseded else time, count)
             page = [each for each in found if each.entry.decision.valid_at <= time][offset : offset + limit]
@@ -85,7 +87,8 @@ async def explain_decisions(
     log: ProjectLog, decisions: Sequence[LoggedDecision], services: Services, access: Access
 ) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
-    related, explained = await log.find_related([each.id for each in decisions]), []
+    related = await log.find_related([each.id for each in decisions])
+    explained = []
     for decision in decisions:
         if decision.room_id is None:
             explained.append(ExplainedDecision(**dict(decision)))
@@ -102,7 +105,8 @@ def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     closing = next(each for each in select(room.events, ResultReached) if str(each.id) == decision.id)
     if room.history.status != "closed" or closing != room.history.current.result_event:
         room = room.rewind_to(closing.version)
-    lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.result.winner
+    lines = {each.name: each.lines for each in room.build_record().sections}
+    winner = closing.event.result.winner
     return ExplainedDecision(
         **dict(decision),
         wording=winner.wording if winner else "",

@@ -35,7 +35,8 @@ from serving.api.schema import Schema
 from serving.services import Services
 
 _LISTED_TIMES = _MAX_NAMES = 3
-_MAX_HARD, _MAX_SOFT = 25, 5
+_MAX_HARD = 25
+_MAX_SOFT = 5
 _QUOTE_CHARS = _SAMPLE_CHARS = 200
 _DESCRIPTIONS = {
     "asked": "{new} may replace the earlier {old}. Until you answer, both count.",
@@ -135,7 +136,8 @@ class ProfileDifference:
 
 async def build_review(services: Services, upload: StoredUpload) -> UploadReview:
     """Review the finished files of an upload against the present state of its owner's twin."""
-    person, twin = upload.person, services.twin(upload.person)
+    person = upload.person
+    twin = services.twin(upload.person)
     files = {file.sha256: file for file in upload.files if file.state == "ingested"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
     replacements = await list_replacements(services, person, files.keys())
@@ -204,7 +206,8 @@ async def list_replacements(services: Services, person: str, files: Set[str]) ->
 
 def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) -> Iterator[FileReplacement]:
     for newer, earlier in history.answers:
-        new, old = history.files.get(newer), history.files.get(earlier)
+        new = history.files.get(newer)
+        old = history.files.get(earlier)
         if not (new and old):
             continue
         is_whole = history.find_replacer(earlier) == newer
@@ -226,10 +229,12 @@ def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) ->
 
 def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tuple[ReplacementState, str, Set[str]]]:
     """Yield each state with its reason and journal IDs. A calendar can be replaced in part, and asked about too."""
-    answer, comparison = history.answers[newer, earlier], history.compare(newer, earlier)
+    answer = history.answers[newer, earlier]
+    comparison = history.compare(newer, earlier)
     if removed := history.hidden.keys() & comparison.select_removed(answer):
         yield "replaced", "You said that it is a newer version." if answer else comparison.evidence, removed
-    new, old = history.files[newer], history.files[earlier]
+    new = history.files[newer]
+    old = history.files[earlier]
     staying = new.ids | history.find_survivors(new, [old])
     removable = {id for id in comparison.replaceable - staying - history.gone if id not in history.hidden}
     are_current = not (history.find_replacer(newer) or history.find_replacer(earlier))
@@ -272,7 +277,8 @@ def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
 def _format_time(busy: Busy, zone: ZoneInfo) -> str:
     if busy.all_day:
         return f"{busy.start.day} {busy.start:%B %Y}"
-    start, end = busy.start.astimezone(zone), busy.end.astimezone(zone)
+    start = busy.start.astimezone(zone)
+    end = busy.end.astimezone(zone)
     return f"{start.day} {start:%B %Y, %H:%M}-{end:%H:%M}"
 
 
@@ -300,7 +306,8 @@ def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[s
 
 def _explain_failure(file: FileRecord) -> str:
     """Leave the name out, so that files which failed for the same reason share a line."""
-    reason, name = file.reason or "", repr(file.name)
+    reason = file.reason or ""
+    name = repr(file.name)
     return f"It{reason.removeprefix(name)}" if reason.startswith(f"{name} ") else reason
 
 
@@ -315,7 +322,8 @@ def _list_skipped(files: Sequence[FileRecord]) -> Iterator[tuple[str, str]]:
 
 def merge_notes(notes: Iterable[tuple[str, str]]) -> list[str]:
     """Turn (file name, note) pairs into one line per note. Counts of the form "What: 1,200." are added up."""
-    names, counts = defaultdict[str, list[str]](list), Counter[str]()
+    names = defaultdict[str, list[str]](list)
+    counts = Counter[str]()
     for name, note in notes:
         label, _, ending = note.rpartition(": ")
         digits = ending.removesuffix(".").replace(",", "")
@@ -343,7 +351,8 @@ def group_speakers(files: Iterable[_AuthoredFile]) -> list[SpeakerGroup]:
 
 
 def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
-    files, speakers = list[ReviewedFile](), dict[str, FileSpeaker]()
+    files = list[ReviewedFile]()
+    speakers = dict[str, FileSpeaker]()
     for file, authorship in members:
         names = [speaker.name for speaker in authorship.speakers]
         files.append(ReviewedFile(name=file.name, sha256=file.sha256, speakers=names))
@@ -454,7 +463,8 @@ async def describe_authorship(services: Services, person: str, sha256: str) -> F
 
 async def _load_samples(services: Services, person: str, sha256: str, found: FileAuthors) -> dict[str, str]:
     """Return the text of each `FileAuthor.sample`."""
-    journal, stream = services.adapters.journal, twin_address(person)
+    journal = services.adapters.journal
+    stream = twin_address(person)
     if ids := [author.sample for author in found.authors if author.sample]:
         items = select_events(await journal.read_items(stream, ids), ItemImported)
         return {item.revision.item: item.text for item in items}

@@ -173,9 +173,11 @@ async def _list_managed_links(project: str, services: Services, access: Access) 
 @operation(PUBLIC)
 async def preview_invitation(services: Services, access: Access, body: LinkTokenIn) -> InvitationOut:
     """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
-    link, registry = await services.links.get(body.token), services.adapters.registry
+    link = await services.links.get(body.token)
+    registry = services.adapters.registry
     await services.limiter.spend(f"link {link.id}", "requests")
-    project, caller = await registry.get_project(link.project), await access.identify()
+    project = await registry.get_project(link.project)
+    caller = await access.identify()
     person = caller.person if await registry.list_people([caller.person or ""]) else None
     invitation = InvitationOut(
         project=project.id,
@@ -184,8 +186,11 @@ async def preview_invitation(services: Services, access: Access, body: LinkToken
         has_joined=person in project.members,
     )
     if history := await load_invited_room(link, person, services):
-        proposal, result = history.get_config().proposal, history.last_count.result
-        invitation.room, invitation.question, invitation.timezone = link.room, proposal.question, proposal.timezone
+        proposal = history.get_config().proposal
+        result = history.last_count.result
+        invitation.room = link.room
+        invitation.question = proposal.question
+        invitation.timezone = proposal.timezone
         invitation.status, invitation.version = history.status, history.get_submissions().version
         invitation.has_joined = person in proposal.participants
         invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())

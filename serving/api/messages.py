@@ -222,9 +222,11 @@ async def _publish(
     names = {each.uid: each.name for each in people}
     published = []
     for message in messages:
-        id, by = str(message.id), message.event.by
+        id = str(message.id)
+        by = message.event.by
         is_erased = message.event.text.isspace()
-        said, name = message.event.message.replace(id=id), names.get(by, by) if by else PLANNER
+        said = message.event.message.replace(id=id)
+        name = names.get(by, by) if by else PLANNER
         shown = publish_message(said, name, access.author, is_withdrawn=is_erased or id in withdrawn)
         if by is None:
             shown = shown.replace(author="", voice="planner")
@@ -235,7 +237,8 @@ async def _publish(
 
 async def _follow_messages(project: str, after: int, services: Services, access: Access) -> AsyncGenerator[StreamEvent]:
     """Each event has its message as it is now, so a replay shows no withdrawn words."""
-    address, store = project_address(project), MessageStore(services.adapters.postgres, project)
+    address = project_address(project)
+    store = MessageStore(services.adapters.postgres, project)
     async for _ in services.notifier.watch(address):
         while True:
             events = await services.adapters.journal.read(address, after=after, limit=_EVENTS_PER_READ)
@@ -348,7 +351,8 @@ async def _post(message: Message, history: RoomHistory, services: Services) -> P
 async def _append(
     said: Message | NoteCorrected | Withdrawal | PassRequested, history: RoomHistory, services: Services
 ) -> None:
-    room, clock = history.get_config().proposal.room, services.adapters.clock
+    room = history.get_config().proposal.room
+    clock = services.adapters.clock
     if isinstance(said, PassRequested):
         events = build_submission_events(history, said, f"pass:{len(history.debate.passes)}:{bool(said.person)}", clock)
     else:

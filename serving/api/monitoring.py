@@ -112,7 +112,8 @@ async def get_health(services: Services, access: Access) -> Health:
 
     Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
     """
-    adapters, stores = services.adapters, services.stores
+    adapters = services.adapters
+    stores = services.stores
     probing_llm = asyncio.create_task(probe_llm(services))
     lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
         _probe(adapters.outbox.measure_lag()),
@@ -182,9 +183,11 @@ async def get_jobs(services: Services, access: Access, limit: PageSize = 200, of
 
 def present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
     """Convert a failed job to its API form. Only its person reads its name and reason."""
-    name, reason = "", "Visible only to its owner. See `code`."
+    name = ""
+    reason = "Visible only to its owner. See `code`."
     if reader.owner or (letter.person is not None and letter.person == reader.person):
-        name, reason = letter.name, letter.reason
+        name = letter.name
+        reason = letter.reason
     return DeadLetterOut(name=name, reason=reason, **letter.model_dump(exclude={"args", "name", "reason"}))
 
 
@@ -202,7 +205,8 @@ async def run_task(services: Services, access: Access, task: str) -> JobsOut:
 @operation(OPERATOR | owns_dead_letter("id") | (is_self("person") & is_omitted("id")))
 async def redrive(services: Services, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
     """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
-    documents, count = services.adapters.documents, 0
+    documents = services.adapters.documents
+    count = 0
     if id is None:
         for letter in await documents.list_dead_letters(person, limit=None):
             count += await documents.redrive(letter.id)
@@ -270,7 +274,8 @@ def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
 
 async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
     adapters = services.adapters
-    lag, jobs = await adapters.outbox.measure_lag(), await adapters.postgres.run(count_jobs)
+    lag = await adapters.outbox.measure_lag()
+    jobs = await adapters.postgres.run(count_jobs)
     yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
     yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
     yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
@@ -297,7 +302,8 @@ async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterat
 
 
 async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
-    state, cost = await services.adapters.llm.read_state(), await services.adapters.ledger.get_server_cost()
+    state = await services.adapters.llm.read_state()
+    cost = await services.adapters.ledger.get_server_cost()
     statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
     yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
     calls = {"waiting": state.waiting, "running": state.running}

@@ -107,8 +107,10 @@ async def list_notifications(
 ) -> Inbox:
     """List a person's notifications. Answered questions and replaced results are left out."""
     adapters = services.adapters
-    person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
-    latest, notifications = await inbox.list_latest(uid, limit, offset), []
+    person = await adapters.registry.get_person(uid)
+    inbox = InboxStore(adapters.postgres)
+    latest = await inbox.list_latest(uid, limit, offset)
+    notifications = []
     listed = await load_listed_rooms(adapters.journal, list({each.stream for each in latest if each.stream}))
     rooms = {each.stream: each for each in listed}
     for each in latest:
@@ -162,7 +164,8 @@ async def change_email_settings(
     services: Services, access: Access, uid: Uid, body: EmailSettingsIn
 ) -> EmailSettingsOut:
     """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
-    person, addresses = await services.adapters.registry.get_person(uid), AddressStore(services.adapters.postgres)
+    person = await services.adapters.registry.get_person(uid)
+    addresses = AddressStore(services.adapters.postgres)
     if body.address is not None:
         await access.spend("emails")
         await _request_confirmation(services, person, body.address.strip())
@@ -178,7 +181,8 @@ async def _request_confirmation(services: Services, person: Person, address: str
     if not re.fullmatch(EMAIL_PATTERN, address):
         raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
     await services.limiter.spend(f"confirmation to {address.lower()}", "emails")
-    name, token = sanitise_name(person.name, person.uid), secrets.token_urlsafe(32)
+    name = sanitise_name(person.name, person.uid)
+    token = secrets.token_urlsafe(32)
     text = _CONFIRMATION.format(name=name, base_url=find_base_url(services.settings), token=token)
     await Mailer(services.settings).send(address, "Confirm your e-mail address for Parley", text)
     await AddressStore(services.adapters.postgres).request(person.uid, address, token)

@@ -19,9 +19,13 @@ class Operation[**P, R]:
     """A service function that runs only for callers whom its rule allows."""
 
     def __init__(self, function: ServiceFunction[P, R], rule: AccessRule, limit: RateName | None) -> None:
-        self._function, self.rule, self.limit = function, rule, limit
-        self.name, self.description = function.__name__, inspect.getdoc(function)
-        self.module, self.signature = function.__module__, inspect.signature(function)
+        self._function = function
+        self.rule = rule
+        self.limit = limit
+        self.name = function.__name__
+        self.description = inspect.getdoc(function)
+        self.module = function.__module__
+        self.signature = inspect.signature(function)
         self.route: route | None = None
 
     async def __call__(self, services: Services, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:

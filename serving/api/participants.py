@@ -93,7 +93,8 @@ async def name_waiting(room: str, services: Services) -> dict[str, str]:
     waiting = [each.person for each in await services.seats.list_requests(room) if not each.is_declined]
     if not waiting:
         return {}
-    config, names = (await load_history(room, services)).get_config(), {}
+    config = (await load_history(room, services)).get_config()
+    names = {}
     for person in waiting:
         if person not in config.proposal.participants:
             names[person] = (await services.adapters.registry.get_person(person)).name
@@ -108,7 +109,8 @@ async def take_seat(
     Raises:
         RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
-    config, registry = history.get_config(), services.adapters.registry
+    config = history.get_config()
+    registry = services.adapters.registry
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     ballot = _read_ballot(body, person, history) if body else None
     if person in config.proposal.participants or not link.needs_approval:
@@ -127,7 +129,8 @@ async def give_seat(person: str, config: RoomConfig, services: Services, access:
         optional: The member need not attend. Somebody who asked for their seat decides that themselves.
     """
     room = config.proposal.room
-    is_approved, request = await access.manages_room(room), await services.seats.find_request(room, person)
+    is_approved = await access.manages_room(room)
+    request = await services.seats.find_request(room, person)
     if is_approved and request:
         await _approve(room, request, services)
     else:
@@ -138,7 +141,8 @@ async def give_seat(person: str, config: RoomConfig, services: Services, access:
 async def _approve(room: str, request: SeatRequest, services: Services) -> None:
     """The vote is about the options that its person saw. The room asks them again about any that were edited."""
     view = RoomView(await load_room_events(room, services))
-    person, ballot = await services.adapters.registry.get_person(request.person), None
+    person = await services.adapters.registry.get_person(request.person)
+    ballot = None
     if request.vote:
         seen = view.rewind_to(request.seen_version).history
         with suppress(RequestError):  # An option has been withdrawn. Their inbox says that the room lacks their vote.
@@ -158,7 +162,9 @@ async def _join_and_vote(
     join: Joined, ballot: _Ballot | None, history: RoomHistory, services: Services, *, is_approved: bool
 ) -> bool:
     """Return whether the room has the vote. If it no longer takes votes, only the twin learns it."""
-    cast, learned, posted = list[NewEvent](), list[NewEvent](), list[NewEvent]()
+    cast = list[NewEvent]()
+    learned = list[NewEvent]()
+    posted = list[NewEvent]()
     if ballot:
         vote, paper, why, comment = ballot
         if comment:
@@ -258,7 +264,8 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT /rooms/{id}/votes/{uid}.
     """
     view = await load_own_room(uid, id, services)
-    config, sections = view.history.get_config(), await fill_ballot(view.history, uid, services)
+    config = view.history.get_config()
+    sections = await fill_ballot(view.history, uid, services)
     version = view.history.get_submissions().version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
     ballot.proposal, ballot.answered_by = fill_proposal(view.history, uid), _find_who_answered(view.history, uid)
@@ -310,7 +317,8 @@ async def fill_ballot(history: RoomHistory, person: str | None, services: Servic
 
 def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
     """Return the mediator's proposal with a person's answer, if one is on the ballot."""
-    paper, answer = build_ballot_paper(history), None
+    paper = build_ballot_paper(history)
+    answer = None
     if (option := paper.mediated) is None:
         return None
     counted = history.last_count.counted.get(person or "")

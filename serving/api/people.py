@@ -91,8 +91,10 @@ async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut
 
 
 async def _load_usage(services: Services, uid: str) -> ModelUsage:
-    ledger, budget = services.adapters.ledger, services.settings.model.tokens_per_day
-    today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
+    ledger = services.adapters.ledger
+    budget = services.settings.model.tokens_per_day
+    today = await ledger.get_cost_today(uid)
+    days = await ledger.get_daily_costs(uid, 31)
     return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
 
 
@@ -107,7 +109,8 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
     """
     if not (await access.load_rights()).may_create_projects and not await access.can_access("membership", [id]):
         raise RequestError("You may not create projects on this server.", 403, "Ask its operator to allow it.")
-    project, caller = Project(id=id, title=body.title, members=tuple(body.members)), access.caller.person
+    project = Project(id=id, title=body.title, members=tuple(body.members))
+    caller = access.caller.person
     if caller is None:
         members = await services.adapters.registry.put_project(project, new_transaction())
     else:
@@ -160,7 +163,8 @@ async def _depart(project: str, departure: Left | Removed, services: Services) -
 
 async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
-    journal, person = services.adapters.journal, departure.person
+    journal = services.adapters.journal
+    person = departure.person
     streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
     async for events in read_rooms(journal, streams):
         history = RoomHistory(events)

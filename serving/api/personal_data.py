@@ -109,7 +109,8 @@ async def import_person(services: Services, access: Access, uid: Uid, file: IO[b
 
     Nothing imported is shared with a project, and sources must be reconnected.
     """
-    adapters, stream = services.adapters, twin_address(uid)
+    adapters = services.adapters
+    stream = twin_address(uid)
     before = await adapters.journal.head(stream)
     files = await (await asyncio.to_thread(ExportImporter, file, uid, adapters)).run()
     head = await adapters.journal.head(stream)

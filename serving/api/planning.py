@@ -147,7 +147,8 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
 
     It has only what members let their twins repeat. They see in their disclosure log what was included.
     """
-    project, model = await services.adapters.registry.get_project(id), services.adapters.model
+    project = await services.adapters.registry.get_project(id)
+    model = services.adapters.model
     description = await services.context.store.get_description(id)
     topic = body.topic.strip() or f"{project.title}. {description}"
     members = await ask_each(
@@ -211,7 +212,8 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
 
 async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
     """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
-    selected, left_out = await log.list_held(now, _MAX_DECISIONS + 1), 0
+    selected = await log.list_held(now, _MAX_DECISIONS + 1)
+    left_out = 0
     if len(selected) > _MAX_DECISIONS:
         try:
             selected = list(await log.search(topic, now, _MAX_DECISIONS))
@@ -337,7 +339,8 @@ def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> s
 
 
 def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
-    items, notes = [], []
+    items = []
+    notes = []
     for member in members:
         details = [each.words for each in (*member.skills, *member.hours)]
         if member.hours_in_period is not None:

@@ -181,7 +181,8 @@ async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list
     evidence = await load_evidence(services.adapters, uid, sorted(ids))
     descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
-    hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)
+    hidden = history.debate.list_hidden_ids()
+    lost = history.find_lost_candidates(record)
     explanations = await services.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
@@ -214,7 +215,8 @@ async def list_disclosures(
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await services.adapters.registry.get_person(uid)
-    by_room, ids = dict[str, list[StoredEvent[Disclosed]]](), set[str]()
+    by_room = dict[str, list[StoredEvent[Disclosed]]]()
+    ids = set[str]()
     for logged in await services.feedback.list_disclosures(uid, limit, offset):
         by_room.setdefault(logged.event.record.room, []).append(logged)
         ids.update(logged.event.record.named, logged.event.record.checked)
@@ -230,7 +232,8 @@ async def list_notices(services: Services, access: Access, uid: Uid) -> list[Not
     """List the decisions that went against your veto or an unused limit."""
     await services.adapters.registry.get_person(uid)
     profile = await services.twin(uid).call(TwinMemory.profile, ())
-    journal, notices = services.adapters.journal, list[Notice]()
+    journal = services.adapters.journal
+    notices = list[Notice]()
     for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
         if room.closings and room.is_current(services.adapters.clock.now()):
             notices += await _list_room_notices(uid, room, profile, services)
@@ -286,7 +289,9 @@ def _summarise_room(
 
 async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
     closing = room.closings[-1]
-    proposal, winner, notices = closing.proposal, closing.winner, list[Notice]()
+    proposal = closing.proposal
+    winner = closing.winner
+    notices = list[Notice]()
     if winner is None or not (uid in closing.not_attending or any(each.unused for each in profile.entries)):
         return []
     descriptions = _describe_entries(profile)

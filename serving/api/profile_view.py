@@ -193,7 +193,9 @@ def present_entry(
 
 async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:
     """Load the evidence for event or passage IDs, in order, skipping those that are not this person's."""
-    found, journal, stream = list[Evidence](), adapters.journal, twin_address(uid)
+    found = list[Evidence]()
+    journal = adapters.journal
+    stream = twin_address(uid)
     zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
     for id in ids:
         stored = await journal.find_by_id(id.split(":", 1)[0])
@@ -207,7 +209,8 @@ async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> lis
 
 
 def _cite_event(stored: StoredEvent, zone: ZoneInfo) -> Evidence:
-    evidence_id, event = str(stored.id), stored.event
+    evidence_id = str(stored.id)
+    event = stored.event
     cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
     cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=stored.occurred_at)
     match event:

@@ -306,7 +306,8 @@ async def get_profile(
     """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
     person = await services.adapters.registry.get_person(uid)
     stored = await services.twin(uid).call(TwinMemory.profile)
-    entries, stream = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())], twin_address(uid)
+    entries = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())]
+    stream = twin_address(uid)
     documents, chat_turns = await services.adapters.journal.count_sources(stream)
     stats = ProfileStats(
         entries=len(entries),
@@ -343,7 +344,9 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
 
     Each replaces any entry about the same thing with the same scope. A narrower or temporary one only stands in for it.
     """
-    registry, twin, now = services.adapters.registry, services.twin(uid), services.adapters.clock.now()
+    registry = services.adapters.registry
+    twin = services.twin(uid)
+    now = services.adapters.clock.now()
     person = await registry.get_person(uid)
     if {entry.project for entry in body.entries if entry.project} - await registry.get_memberships(uid):
         raise RequestError("You are not a member of that project.", 422, "Choose one of your projects, or none.")
@@ -353,7 +356,8 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
         replaces=body.replaces,
         sets_audience=all(entry.audience for entry in body.entries),
     )
-    saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile, ())
+    saved = await twin.call(ProfileEditor.save_form, form)
+    profile = await twin.call(TwinMemory.profile, ())
     entries = [present_entry(entry, profile) for entry in saved]
     limits = {each.id for each in saved if may_cause_conflict(each.value)}
     return EntriesOut(
@@ -414,7 +418,8 @@ async def correct_summary(services: Services, access: Access, uid: Uid, body: Su
     limit, or a sentence that code has worded, correct its entries.
     """
     await services.adapters.registry.get_person(uid)
-    twin, now = services.twin(uid), services.adapters.clock.now()
+    twin = services.twin(uid)
+    now = services.adapters.clock.now()
     limits = set[str]()
     if body.confirm:
         read = build_summary(await twin.call(TwinMemory.profile), now)
@@ -432,7 +437,9 @@ async def correct_summary(services: Services, access: Access, uid: Uid, body: Su
 @operation(is_self("uid"))
 async def rate_answer(services: Services, access: Access, uid: Uid, body: RatingIn) -> RatingOut:
     """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
-    adapters, stream, transaction = services.adapters, twin_address(uid), new_transaction()
+    adapters = services.adapters
+    stream = twin_address(uid)
+    transaction = new_transaction()
     await adapters.registry.get_person(uid)
     answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
     if answer is None or not isinstance(answer.event, MessageAnswered):

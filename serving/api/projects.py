@@ -298,7 +298,8 @@ async def _store_entry(
 
     The project's stream is locked from reading the entries to the commit, so concurrent changes take turns.
     """
-    stream, transaction = project_address(project), new_transaction()
+    stream = project_address(project)
+    transaction = new_transaction()
     new = NewEvent(stream=stream, key=f"context:{transaction}", occurred_at=services.adapters.clock.now(), event=note)
     recounts = [] if note.is_description else await _build_recounts(project, services)
 
@@ -338,7 +339,9 @@ def _derive_slot(text: str, value: ContextValue | None) -> str:
 
 async def _build_recounts(project: str, services: Services) -> Sequence[NewEvent]:
     """Appending them raises ClosingConflict if one of the rooms has closed meanwhile."""
-    journal, clock, key = services.adapters.journal, services.adapters.clock, new_transaction()
+    journal = services.adapters.journal
+    clock = services.adapters.clock
+    key = new_transaction()
     rooms = await journal.find_rooms("open_rooms", projects=[project], person=None)
     histories = [RoomHistory(events) async for events in read_rooms(journal, rooms)]
     return [build_submission_event(ContextChanged(), key, each, clock) for each in histories if each.status == "open"]

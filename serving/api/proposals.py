@@ -87,7 +87,8 @@ async def get_proposal_status(
     state = view.rewind_to(max((x.version for x in view.events if x.occurred_at <= at), default=1)).build_state()
     facts = []
     if voter := person or access.caller.person:
-        group, source = project_group(asked.project), ontology.twin(voter, voter)
+        group = project_group(asked.project)
+        source = ontology.twin(voter, voter)
         facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
     labels = view.label_options()
     return ProposalStatus(
@@ -118,7 +119,8 @@ def _present_proposal(room: ListedRoom) -> OpenProposal:
 def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
     attributes = fact.target.attributes
     choice = str(attributes.get("choice", ""))
-    ids, points = attributes.get("options", []), attributes.get("scores", [])
+    ids = attributes.get("options", [])
+    points = attributes.get("scores", [])
     assert isinstance(ids, (list, tuple)) and isinstance(points, (list, tuple))
     return VoteOut(
         person=fact.source.key,

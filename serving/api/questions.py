@@ -45,7 +45,8 @@ log = logging.getLogger(__name__)
 
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
-_DISMISS, _NOBODY = "dismiss", "none of them"
+_DISMISS = "dismiss"
+_NOBODY = "none of them"
 _RECENT_UPLOADS = 10
 _UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
 _UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
@@ -154,7 +155,8 @@ async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> Asy
     for written in select_events(events, PositionWritten):
         if position := written.opening.position:
             text = f"{_UNSENT}\n“{position.text}”"
-            id, answers = f"position:{position.id}", ("send", "withdraw")
+            id = f"position:{position.id}"
+            answers = ("send", "withdraw")
             yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
 
 

@@ -45,7 +45,8 @@ from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
 from serving.services import Services
 
-_RECENT_DECISIONS, _MEMBER_QUOTES = 3, 5
+_RECENT_DECISIONS = 3
+_MEMBER_QUOTES = 5
 
 
 class RecommendationIn(Schema):

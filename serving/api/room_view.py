@@ -174,7 +174,9 @@ class RoomView:
     """
 
     def __init__(self, events: Sequence[StoredEvent], reader: Reader | None = None) -> None:
-        self.events, self.history, self.reader = events, RoomHistory(events), reader or Reader()
+        self.events = events
+        self.history = RoomHistory(events)
+        self.reader = reader or Reader()
 
     @cached_property
     def shown(self) -> Visibility:
@@ -187,7 +189,8 @@ class RoomView:
         debate = self.history.debate
         standing = {each.id for each in debate.list_messages()}
         for then, now in zip(past.history.debate.contributions, debate.contributions, strict=False):
-            then.hidden_at, then.is_withdrawn = now.hidden_at, now.is_withdrawn
+            then.hidden_at = now.hidden_at
+            then.is_withdrawn = now.is_withdrawn
         for then in past.history.debate.messages:
             if then.content.id not in standing and not then.content.proposed:
                 then.hidden_at = then.hidden_at or self.history.version
@@ -199,9 +202,13 @@ class RoomView:
 
     def build_state(self) -> RoomState:
         """Return the room as it stands, with its last result."""
-        history, shown, record = self.history, self.shown, self.build_record()
-        config, latest = history.get_config(shown.round), history.get_config()
-        proposal, result = config.proposal, shown.result
+        history = self.history
+        shown = self.shown
+        record = self.build_record()
+        config = history.get_config(shown.round)
+        latest = history.get_config()
+        proposal = config.proposal
+        result = shown.result
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
         return RoomState(
             room_id=proposal.room,

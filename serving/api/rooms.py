@@ -198,7 +198,8 @@ async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> boo
     """Return whether the room is closed and the caller may reopen it without having a hard conflict."""
     if history.status != "closed":
         return False
-    proposal, person = history.get_config().proposal, access.caller.person
+    proposal = history.get_config().proposal
+    person = access.caller.person
     if await access.manages_room(proposal.room):
         return True
     if person is None or person not in proposal.participants or has_begun(history, now):
@@ -208,7 +209,8 @@ async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> boo
 
 async def require_may_reopen(history: RoomHistory, access: Access, services: Services) -> None:
     """Raise RequestError (403) if the room is closed and the caller may not reopen it."""
-    person, now = access.caller.person or "", services.adapters.clock.now()
+    person = access.caller.person or ""
+    now = services.adapters.clock.now()
     if history.status != "closed" or await may_reopen(history, access, now):
         return
     if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
@@ -294,7 +296,8 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
 
 async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
     [uid] = body.participants
-    person, now = await services.adapters.registry.get_person(uid), services.adapters.clock.now()
+    person = await services.adapters.registry.get_person(uid)
+    now = services.adapters.clock.now()
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
     parsed = await services.parser.parse(make_parse_request(request, environment))
@@ -400,7 +403,9 @@ async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access:
 
 async def _follow_events(room: str, after: int, reader: Reader, services: Services) -> AsyncGenerator[StreamEvent]:
     """Yield events until a result covers all submissions, or the room is deleted."""
-    journal, address, seen = services.adapters.journal, room_address(room), 0
+    journal = services.adapters.journal
+    address = room_address(room)
+    seen = 0
     async for _ in services.notifier.watch(address):
         if not (head := await journal.head(address)):
             return
@@ -429,7 +434,9 @@ async def wait_for_room(services: Services, access: Access, id: str, seconds: fl
     """
     if not seconds:
         return
-    now, journal, address = asyncio.get_running_loop().time, services.adapters.journal, room_address(id)
+    now = asyncio.get_running_loop().time
+    journal = services.adapters.journal
+    address = room_address(id)
     deadline = now() + seconds
     async with aclosing(services.notifier.watch(address, min(seconds, 5))) as changes:
         async for _ in changes:
@@ -467,7 +474,8 @@ async def load_history(id: str, services: Services) -> RoomHistory:
 
 async def load_room_events(id: str, services: Services, *, with_past: bool = False) -> list[StoredEvent]:
     """Return the events of `Journal.read_room` or, `with_past`, all of them. Raises RequestError (404)."""
-    journal, address = services.adapters.journal, room_address(id)
+    journal = services.adapters.journal
+    address = room_address(id)
     events = await (read_stream(journal, address) if with_past else journal.read_room(address))
     if not events:
         raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
@@ -514,7 +522,8 @@ async def list_rooms(
     offset: Offset = 0,
 ) -> list[RoomSummary]:
     """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
-    registry, journal = services.adapters.registry, services.adapters.journal
+    registry = services.adapters.registry
+    journal = services.adapters.journal
     if project and not person:
         await registry.get_project(project)
         rooms = await query_rooms(journal, "rooms_of_project", project=project, limit=limit, offset=offset)

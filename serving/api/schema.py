@@ -111,11 +111,14 @@ class Problem(BaseModel):
     def from_error(cls, error: RequestError | TwinError) -> Self:
         """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
         if isinstance(error, RequestError):
-            status, advice = error.status, error.what_to_do
+            status = error.status
+            advice = error.what_to_do
         elif isinstance(error, LlmUnavailable):
-            status, advice = 503, "Try again when the LLM is back. A vote on options that you list works without it."
+            status = 503
+            advice = "Try again when the LLM is back. A vote on options that you list works without it."
         elif isinstance(error, LlmError):
-            status, advice = STATUS_BY_CODE[error.code], "Try again, or put it in other words."
+            status = STATUS_BY_CODE[error.code]
+            advice = "Try again, or put it in other words."
         else:
             status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."

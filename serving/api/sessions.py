@@ -136,7 +136,8 @@ async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsO
 @operation(SIGNED_IN)
 async def get_me(services: Services, access: Access) -> CallerOut:
     """Get your identity, roles, projects and invitations."""
-    caller, adapters = access.caller, services.adapters
+    caller = access.caller
+    adapters = services.adapters
     rights = await access.load_rights()
     return CallerOut(
         person=caller.person,
@@ -184,7 +185,8 @@ async def _register(body: SignInIn, services: Services) -> StartedSession:
     link = await services.links.get(body.token)
     await load_invited_room(link, None, services)
     await services.limiter.spend(f"link {link.id}", "registrations")
-    person, session = _make_person(body.name or "", body.timezone), new_session_id()
+    person = _make_person(body.name or "", body.timezone)
+    session = new_session_id()
     token = SignInToken(session=session, person=person.uid, issued_at=time.time(), invitation=link.id)
     await services.sessions.start(token, person, is_new=True)
     return StartedSession(person, session)
@@ -230,7 +232,8 @@ async def request_sign_in_email(
 
 
 async def _send_sign_in_links(address: str, services: Services) -> None:
-    settings, adapters = services.settings, services.adapters
+    settings = services.settings
+    adapters = services.adapters
     if not (uids := await AddressStore(adapters.postgres).find_people(address)):
         return
     links = []

@@ -156,7 +156,8 @@ async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
     _require_editable(services.settings)
     base_url = str(body.base_url).rstrip("/") if body.base_url else None
     connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
-    old, new = services.adapters.llm.settings.llm, connection.apply(services.settings).llm
+    old = services.adapters.llm.settings.llm
+    new = connection.apply(services.settings).llm
     if new is None:
         raise RequestError("The model has no provider.", 422, "Write its name as provider:model, or give an address.")
     if old and old.account.api_key and (old.provider, old.account.base_url) == (new.provider, new.account.base_url):

@@ -157,7 +157,8 @@ async def get_ingestion_status(
     offset: Offset = 0,
 ) -> IngestionOut:
     """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
-    adapters, settings = services.adapters, services.settings
+    adapters = services.adapters
+    settings = services.settings
     await adapters.registry.get_person(uid)
     letters = await adapters.documents.list_dead_letters(uid, _MAX_DEAD_LETTERS)
     return IngestionOut(
@@ -182,7 +183,8 @@ async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
 
 async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | None:
     """This sends nothing to the LLM."""
-    adapters, llm = services.adapters, services.adapters.llm
+    adapters = services.adapters
+    llm = services.adapters.llm
     if not llm.name:
         return None
     queue = TextQueue(adapters.postgres, uid)

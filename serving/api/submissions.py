@@ -266,7 +266,8 @@ async def seat_member(
 
 async def request_seat(join: Joined, vote: VoteIn | None, history: RoomHistory, services: Services) -> None:
     """Keep a person's wish to join, with their vote, and tell the room's opener or else the project's owner."""
-    config, kept = history.get_config(), vote.model_dump_json() if vote else None
+    config = history.get_config()
+    kept = vote.model_dump_json() if vote else None
     project = await services.adapters.registry.get_project(config.proposal.project)
     organiser = project.find_organiser(config.opened_by)
     request = SeatRequest(person=join.person, seen_version=history.version, link=join.link, vote=kept)
@@ -287,7 +288,8 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
     ids = {id for part in question.parts for id in part.evidence}
     if question.kind != "unknown" or not ids or "absent" in ids:
         return []
-    profile, now = await services.twin(question.person).call(TwinMemory.profile, ids), services.adapters.clock.now()
+    profile = await services.twin(question.person).call(TwinMemory.profile, ids)
+    now = services.adapters.clock.now()
     return sorted(ids) if ids <= {entry.id for entry in profile.entries if entry.is_stale(now)} else []
 
 
@@ -324,7 +326,8 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
 
 async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
     """Replace a room's issues or, without any, confirm them."""
-    config, issues = history.get_config(), ()
+    config = history.get_config()
+    issues = ()
     if corrected:
         issues = apply_goal((await read_correction(history, corrected, services.parser)).issues, goal=None)
     await submit(IssuesReviewed(issues=issues), history, services)
@@ -340,7 +343,8 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     """
     history = await load_room_to_vote(uid, id, services, body)
     vote, paper = parse_vote(history, uid, body)
-    reopener, comment = access if body.reopen else None, parse_posted_reason(history, uid, body)
+    reopener = access if body.reopen else None
+    comment = parse_posted_reason(history, uid, body)
     return await submit(vote, history, services, body.why or "", paper, reopener, comment)
 
 
@@ -352,11 +356,13 @@ def check_version(history: RoomHistory, version: int | None) -> None:
 
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
     """Return the vote, and the issues and options that it refers to."""
-    paper, version = build_ballot_paper(history), history.get_submissions().version
+    paper = build_ballot_paper(history)
+    version = history.get_submissions().version
     check_version(history, body.version)
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
-        vote, paper = form.parse(body.answers, body.ideas), BallotPaper(form.issues, paper.options)
+        vote = form.parse(body.answers, body.ideas)
+        paper = BallotPaper(form.issues, paper.options)
     else:
         vote = paper.parse_vote(uid, body.option, body.scores)
     if body.proposal:
@@ -407,7 +413,8 @@ async def load_room_to_vote(person: str, id: str, services: Services, vote: Vote
     A new member first gets a seat. If they have to wait for one, their `vote` is kept.
     """
     history = await load_history(id, services)
-    config, registry = history.get_config(), services.adapters.registry
+    config = history.get_config()
+    registry = services.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, id, services, is_approved=False, vote=vote)
     if person not in config.proposal.participants:
@@ -514,7 +521,8 @@ async def submit(
         check_submission_limit(len(earlier))
     if reopener:
         await require_may_reopen(history, reopener, services)
-    key, room = name_submission(submission, len(earlier)), history.get_config().proposal.room
+    key = name_submission(submission, len(earlier))
+    room = history.get_config().proposal.room
     events = build_submission_events(history, submission, key, services.adapters.clock, reopen=reopener is not None)
     if not events:
         return SubmissionOut(id=None)
@@ -560,7 +568,8 @@ async def build_twin_events(
     return events
 
 
-_PLAIN_CLOSING, _PLAIN_REOPENING = CloseIn(), ReopenIn()
+_PLAIN_CLOSING = CloseIn()
+_PLAIN_REOPENING = ReopenIn()
 
 
 @route("POST /rooms/{id}/close", status=202, errors=[404, 409])
@@ -599,7 +608,8 @@ async def record_action(services: Services, access: Access, id: Uid, body: Actio
     events = await load_room_events(id, services)
     if RoomHistory(events).status != "closed":
         raise RequestError("The room is not closed.", 409, "Record an action once it has a decision.")
-    last, action = events[-1], ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
+    last = events[-1]
+    action = ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
     if last.event == action:
         return list_actions([last])[0]
     if len(list_actions(events)) >= _MAX_ACTIONS:

@@ -42,8 +42,10 @@ _EXCERPT_CONTEXT_BYTES = 1_500  # on each side of a quote
 _MAX_QUOTE_BYTES = 100_000
 
 # For estimates of time and cost.
-_JOURNAL_S_PER_ITEM, _EMBEDDING_S_PER_ITEM = 0.0005, 0.004
-_LLM_S_PER_CHAR, _OFFLINE_S_PER_CHAR = 1e-3, 1e-5
+_JOURNAL_S_PER_ITEM = 0.0005
+_EMBEDDING_S_PER_ITEM = 0.004
+_LLM_S_PER_CHAR = 1e-3
+_OFFLINE_S_PER_CHAR = 1e-5
 _CHARS_PER_TOKEN = 4
 _PROFILE_CHARS = 2_000
 _OUTPUT_PER_CHAR = 0.15
@@ -161,14 +163,16 @@ class _ReceivedFiles:
     """Unpacks uploads, one file in memory at a time. `skipped` is complete once `parts` has ended."""
 
     def __init__(self, files: Sequence[NamedFile], limit: int) -> None:
-        self._files, self._limit = files, limit
+        self._files = files
+        self._limit = limit
         self.skipped: list[str] = []
 
     async def parts(self) -> AsyncGenerator[UnpackedFile]:
         """Yield every part. If all were rejected, raise the first error at the end."""
         from ingestion.unpacking import Unpacker  # A replica starts without importing the parsers.
 
-        errors, any_accepted = list[RejectedInputError](), False
+        errors = list[RejectedInputError]()
+        any_accepted = False
         for name, file in self._files:
             unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
             async for part in read_parts(unpacked):
@@ -230,7 +234,8 @@ async def list_uploads(services: Services, person: str, limit: int, offset: int)
 
 async def _present_upload(services: Services, status: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
-    id, done = status.id, status.is_done
+    id = status.id
+    done = status.is_done
     waiting = {} if done else await TextQueue(services.adapters.postgres, status.person).measure("waiting")
     files = [
         FileStatus(
@@ -239,7 +244,8 @@ async def _present_upload(services: Services, status: StoredUpload) -> UploadSta
         )
         for file in status.files
     ]
-    left_out, cost = list(status.left_out), await services.adapters.ledger.get_upload_cost(id)
+    left_out = list(status.left_out)
+    cost = await services.adapters.ledger.get_upload_cost(id)
     return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
 
 
@@ -354,7 +360,8 @@ async def get_excerpt(
     text = await services.adapters.originals.read_text(sha256)
     if not start <= end <= min(len(text), start + _MAX_QUOTE_BYTES):
         raise RequestError(f"Invalid byte range: {start} to {end}.", 422, "Use the `span` of a piece of evidence.")
-    first, last = max(0, start - _EXCERPT_CONTEXT_BYTES), end + _EXCERPT_CONTEXT_BYTES
+    first = max(0, start - _EXCERPT_CONTEXT_BYTES)
+    last = end + _EXCERPT_CONTEXT_BYTES
     return Excerpt(
         name=documents[0].name,
         before=("…" if first else "") + text[first:start].decode(errors="ignore"),

@@ -51,7 +51,9 @@ class Access:
 
     def __init__(self, caller: Caller, postgres: Postgres, limiter: RateLimiter) -> None:
         self.caller = caller
-        self._postgres, self._registry, self._limiter = postgres, Registry(postgres), limiter
+        self._postgres = postgres
+        self._registry = Registry(postgres)
+        self._limiter = limiter
         self._rate_limit_key = caller.person or f"program {caller.subject}"
         self._is_suspended = False
 
@@ -141,7 +143,8 @@ class Access:
 
     async def list_projects(self) -> list[Project]:
         """List the projects of which the caller is a member or planner, ordered by ID."""
-        caller, registry = self.caller, self._registry
+        caller = self.caller
+        registry = self._registry
         if caller.owner:
             return await registry.list_projects()
         own = await registry.list_person_projects(caller.person) if caller.person else []

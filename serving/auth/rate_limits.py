@@ -56,7 +56,9 @@ class RateLimiter:
     """Token buckets, each stored as the time at which it is full again (GCRA). `scale` multiplies all limits."""
 
     def __init__(self, scale: float, shared: Quotas, clock: Callable[[], float] = time.monotonic) -> None:
-        self._shared, self._clock, self._max_streams = shared, clock, math.ceil(MAX_STREAMS * scale)
+        self._shared = shared
+        self._clock = clock
+        self._max_streams = math.ceil(MAX_STREAMS * scale)
         self._rates = {name: rate._replace(limit=math.ceil(rate.limit * scale)) for name, rate in RATES.items()}
         self._full_at: dict[tuple[str, RateName], float] = {}
         self._swept_at = clock()
@@ -75,9 +77,11 @@ class RateLimiter:
 
     def _spend_locally(self, caller: str, rate: RateName) -> float:
         """Take a token and return 0, or return the seconds until one is available."""
-        now, (limit, period_s, _) = self._clock(), self._rates[rate]
+        now = self._clock()
+        (limit, period_s, _) = self._rates[rate]
         if now - self._swept_at > _SWEEP_INTERVAL_S:
-            self._full_at, self._swept_at = {key: at for key, at in self._full_at.items() if at > now}, now
+            self._full_at = {key: at for key, at in self._full_at.items() if at > now}
+            self._swept_at = now
         full_at = max(now, self._full_at.get((caller, rate), now)) + period_s / limit
         if not (wait_s := max(0.0, round(full_at - now - period_s, 3))):
             self._full_at[caller, rate] = full_at
@@ -90,7 +94,9 @@ class RateLimiter:
         Raises:
             RateLimitError: All slots are in use.
         """
-        name, holder, limit = f"streams {caller}", new_transaction(), self._max_streams
+        name = f"streams {caller}"
+        holder = new_transaction()
+        limit = self._max_streams
         self._streams[caller] += 1
         renewal = asyncio.create_task(self._renew(name, holder))
         try:

@@ -28,7 +28,8 @@ LOCAL_ISSUER = "local"
 """The issuer and audience of tokens that the server issues itself."""
 
 KEY_FILE = "sign-in.key"
-_PLAN, _OPERATE = "plan:", "operate"
+_PLAN = "plan:"
+_OPERATE = "operate"
 _ASYMMETRIC_ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA")
 _LEEWAY_S = 5  # Allowed clock skew.
 _DERIVED_UID_PREFIX = "u-"
@@ -131,7 +132,9 @@ class IssuerKeys:
     """
 
     def __init__(self, auth: AuthSettings, pause_s: float = 1.0, clock: Callable[[], float] = time.monotonic) -> None:
-        self._auth, self._pause_s, self._clock = auth, pause_s, clock
+        self._auth = auth
+        self._pause_s = pause_s
+        self._clock = clock
         self._keys: dict[str | None, jwt.PyJWK] = {}
         self._tried_at = float("-inf")
         self._reachable = False
@@ -161,7 +164,8 @@ class IssuerKeys:
             async with httpx.AsyncClient(timeout=5) as http:
                 published = (await http.get(await self._find_jwks_url(http))).raise_for_status().json()
             keys = [key for key in jwt.PyJWKSet(published["keys"]).keys if key.public_key_use in (None, "sig")]
-            self._keys, self._reachable = {key.key_id: key for key in keys}, True
+            self._keys = {key.key_id: key for key in keys}
+            self._reachable = True
         except (httpx.HTTPError, jwt.PyJWTError, ValueError, KeyError, TypeError) as error:
             log.warning("the issuer's keys cannot be fetched", extra={"error": error})
             self._reachable = False
@@ -180,7 +184,9 @@ class TokenVerifier:
     def __init__(
         self, auth: AuthSettings, folder: Path, keys: IssuerKeys | None = None, *, cluster_key: bytes | None = None
     ) -> None:
-        self._auth, self._folder, self._keys = auth, folder, keys or IssuerKeys(auth)
+        self._auth = auth
+        self._folder = folder
+        self._keys = keys or IssuerKeys(auth)
         self._cluster_key = cluster_key
 
     async def verify(self, token: str) -> Caller:
@@ -231,7 +237,8 @@ def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_s
     Roles come from `permissions`, which the issuer has granted. Without that claim, a program's come from `scope`.
     A person's `scope` is not trusted by default, because many issuers give a user any scope that they ask for.
     """
-    subject, name = claims["sub"], claims.get(person_claim)
+    subject = claims["sub"]
+    name = claims.get(person_claim)
     if not subject:
         raise build_auth_error("The token has no subject.")
     is_program = subject == claims.get("client_id") or subject.endswith("@clients")

@@ -60,7 +60,8 @@ def simulate(
     from scenarios.reporting import print_table
     from scenarios.studies import read_study, run_study
 
-    study, folder = read_study(file), out or Path("out", file.stem)
+    study = read_study(file)
+    folder = out or Path("out", file.stem)
     variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache).summary
     if not as_json:
         print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)

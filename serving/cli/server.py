@@ -37,7 +37,8 @@ def serve(
     auth = lifecycle.fetch_auth(server)
     url = find_base_url(settings) if auth.get("required") else server.url
     setup = issue_sign_in_link(settings, url, None) if auth.get("needs_setup") else None
-    dashboard, token = find_dashboard(settings), settings.folder / RAY_TOKEN_FILE
+    dashboard = find_dashboard(settings)
+    token = settings.folder / RAY_TOKEN_FILE
     report(
         as_json,
         {"url": url, "state": settings.folder}
@@ -140,7 +141,8 @@ def token(
     from parley.identity import UID_PATTERN
     from serving.auth.tokens import LOCAL_ISSUER, issue_local_token
 
-    settings, projects = read_settings(), planner or []
+    settings = read_settings()
+    projects = planner or []
     if settings.auth.issuer not in (None, LOCAL_ISSUER):
         raise ValueError(f"This server only accepts tokens from {settings.auth.issuer}. Request one there.")
     if not all(re.fullmatch(UID_PATTERN, identifier) for identifier in (name, *projects)):

@@ -47,11 +47,13 @@ def add_person(
 
     with open_client(url) as client:
         try:
-            current, action = client.get_person(person), "Updated"
+            current = client.get_person(person)
+            action = "Updated"
         except Problem as problem:
             if problem.status != 404:
                 raise
-            current, action = models.Person(uid=person, name=person.title()), "Added"
+            current = models.Person(uid=person, name=person.title())
+            action = "Added"
         saved = client.put_person(
             person, name=name or current.name, aliases=alias or current.aliases, timezone=timezone or current.timezone
         )
@@ -90,7 +92,8 @@ def _send_message(client: "Client", person: str, text: str, session: str) -> "mo
     """Return the twin's stored answer. Until then, a terminal shows the words that have arrived."""
     from parley.client import models
 
-    provisional, stored = "", ""
+    provisional = ""
+    stored = ""
     with show_spinner("Your twin is thinking…") as spinner:
         for event in client.chat_events(person, message=text, session_id=session):
             if event.kind == "token":

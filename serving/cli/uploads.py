@@ -159,9 +159,11 @@ class FileImport:
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:
         if isinstance(error, Problem):
-            code, reason = "refused", f"{error.detail} {error.what_to_do}".strip()
+            code = "refused"
+            reason = f"{error.detail} {error.what_to_do}".strip()
         else:
-            code, reason = "unreadable", f"{error.strerror or type(error).__name__}."
+            code = "unreadable"
+            reason = f"{error.strerror or type(error).__name__}."
         failure = models.FileStatus(name=name, state="failed", code=code, reason=reason)
         self.files.append(failure)
         self._unsent.append(failure)

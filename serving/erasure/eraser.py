@@ -183,7 +183,8 @@ class Eraser:
 
     async def _advance_graph_reset(self) -> None:
         """Continue the rebuild of an emptied graph, or else empty it if that is due."""
-        command, now = self.adapters.settings.erasure.empty_graph, self.adapters.clock.now()
+        command = self.adapters.settings.erasure.empty_graph
+        now = self.adapters.clock.now()
         resets = {number: each.graph_reset for number, _, each in await self._list_pending() if each.graph_reset}
         if emptied := {number: reset for number, reset in resets.items() if reset.is_emptied}:
             if await self._continue_rebuild():
@@ -203,7 +204,8 @@ class Eraser:
     async def _continue_rebuild(self) -> bool:
         """Restore one partition after another for a moment, and return whether all are back. A restart begins anew."""
         if not self._unrestored:
-            projects, people = await self.adapters.registry.list_projects(), await self.adapters.registry.list_people()
+            projects = await self.adapters.registry.list_projects()
+            people = await self.adapters.registry.list_people()
             self._unrestored += [partial(self.projector.restore_project_facts, each.id) for each in projects]
             self._unrestored += [partial(self.projector.restore_personal_facts, each.uid) for each in people]
         deadline = time.monotonic() + _REBUILD_STEP_S
@@ -259,7 +261,8 @@ class Eraser:
             await self.graph.put_facts(build_personal_facts(person.uid, sanitise_name(person.name, person.uid), events))
 
     async def _erase_files(self, pending: PendingErasure, receipt: ErasureReceipt) -> None:
-        settings, holdings = self.adapters.settings, self.adapters.documents.references
+        settings = self.adapters.settings
+        holdings = self.adapters.documents.references
         receipt.removed["originals"] = await holdings.delete_unreferenced(pending.files)
         shared = await holdings.filter_referenced(list(pending.holes), except_person=pending.person)
         for file in pending.holes.keys() - shared:

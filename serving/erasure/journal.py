@@ -73,7 +73,8 @@ async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, 
     rows = await rewrite.fetch_all("take_files_to_check", person=person)
     files = [(sha256, FileAuthors.model_validate(speakers)) for sha256, speakers in rows]
     answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
-    outdated, changed_names = set[str](), set[str]()
+    outdated = set[str]()
+    changed_names = set[str]()
     for sha256, before in files:
         after = apply_answers(before, sha256, answers)
         is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
@@ -111,9 +112,11 @@ async def _restore_replaced(rewrite: JournalRewrite, person: str, erased: Collec
 
     If a message was edited once more, the later edit takes over the retraction instead.
     """
-    stream, erased = twin_address(person), set(erased)
+    stream = twin_address(person)
+    erased = set(erased)
     rulings = await rewrite.fetch_events("file_rulings", stream=stream, ids=list(erased))
-    affected, inherited = set[str](), dict[str | None, set[str]]()
+    affected = set[str]()
+    inherited = dict[str | None, set[str]]()
     for stored in select(rulings, Retracted):
         event = stored.event
         if str(stored.id) in erased:
@@ -129,7 +132,9 @@ class JournalErasure:
     """One erasure within its transaction."""
 
     def __init__(self, rewrite: JournalRewrite, originals: OriginalStore, now: datetime) -> None:
-        self._rewrite, self._originals, self._now = rewrite, originals, now
+        self._rewrite = rewrite
+        self._originals = originals
+        self._now = now
         self._pending = PendingErasure()
         self._person = ""
         self._projects: list[str] = []  # addresses
@@ -177,7 +182,8 @@ class JournalErasure:
                 await self._erase_notes(target.of, target.name or None)
 
     async def _propagate(self) -> PendingErasure:
-        rewrite, pending = self._rewrite, self._pending
+        rewrite = self._rewrite
+        pending = self._pending
         await erase_dependents(rewrite)  # such as the entries of an erased message, which rooms may have used
         await self._erase_from_rooms()
         for stream in (*self._list_touched("project/"), *self._list_touched("room/")):
@@ -194,7 +200,8 @@ class JournalErasure:
         return pending
 
     async def _erase_from_rooms(self) -> None:
-        rewrite, is_gone = self._rewrite, self._pending.gone
+        rewrite = self._rewrite
+        is_gone = self._pending.gone
         erased = set(self._forgotten_ids).union(*rewrite.touched.values())
         projects = [*self._projects, *self._list_touched("project/")]
         await erase_notes(rewrite, projects, self._notes)
@@ -220,7 +227,8 @@ class JournalErasure:
 
     async def _erase_room(self, room: str) -> None:
         """Delete the room's stream and each twin's memory and booking of its result, even if it cannot be read."""
-        rewrite, stream = self._rewrite, room_address(room)
+        rewrite = self._rewrite
+        stream = room_address(room)
         ids = await rewrite.fetch_ids("stream_events", stream=stream)
         if not ids:
             return
@@ -243,7 +251,8 @@ class JournalErasure:
         self._pending.projects[self._projects[0]] = {stream: ids}
 
     async def _erase_person(self) -> None:
-        rewrite, person = self._rewrite, self._person
+        rewrite = self._rewrite
+        person = self._person
         self._pending.gone = True
         await self._drop_files(await rewrite.fetch_ids("uploads_of", person=person))
         for project in await rewrite.fetch_ids("abandon_projects", person=person):
@@ -265,14 +274,16 @@ class JournalErasure:
         await self._rewrite.blank([str(note.id) for note in notes])
 
     async def _erase_source(self, kind: str, name: str) -> None:
-        rewrite, source = self._rewrite, {"person": self._person, "kind": kind, "name": name}
+        rewrite = self._rewrite
+        source = {"person": self._person, "kind": kind, "name": name}
         rewrite.removed["source_connection"] += await rewrite.run("drop_source", **source)
         await rewrite.run("add_tombstones", names=[f"{self._person} {kind}/{name}"])
         await self._erase_uploads(await rewrite.fetch_ids("uploads_of_source", **source))
 
     async def _erase_uploads(self, uploads: list[str]) -> None:
         """Erase what the uploads added. Other uploads that relied on their events are read again."""
-        rewrite, person = self._rewrite, self._person
+        rewrite = self._rewrite
+        person = self._person
         await rewrite.run("keep_speaker_answers", person=person, uploads=uploads)
         files = await rewrite.fetch_ids("files_of", uploads=uploads)
         overlapping = await rewrite.fetch_ids("overlapping", person=person, uploads=uploads, files=files)
@@ -335,13 +346,15 @@ class JournalErasure:
 
     async def _silence(self, sentences: Iterable[str]) -> None:
         """Keep the sentences and claims with these fingerprints out of later imports."""
-        stream, event = twin_address(self._person), Forgotten(silenced=tuple(sorted(sentences)))
+        stream = twin_address(self._person)
+        event = Forgotten(silenced=tuple(sorted(sentences)))
         key = f"silenced:{self._rewrite.transaction_id}"
         await self._rewrite.append(NewEvent(stream=stream, key=key, occurred_at=self._now, event=event))
         self.remains.append(_KEPT_AS_HASH)
 
     async def _redact_event(self, stored: StoredEvent, sentences: SentenceRedactor, *, near: bool) -> None:
-        rewrite, event = self._rewrite, stored.event
+        rewrite = self._rewrite
+        event = stored.event
         original = dump_event(event)
         redacted = sentences.redact(original, near=near)
         if redacted == original or isinstance(event, Corrected):  # A correction is erased with its entries.
@@ -356,7 +369,8 @@ class JournalErasure:
             await rewrite.blank([str(stored.id)])
 
     async def _replace_message(self, stored: StoredEvent, redacted: MessageSent) -> None:
-        rewrite, ids = self._rewrite, [str(stored.id)]
+        rewrite = self._rewrite
+        ids = [str(stored.id)]
         if not redacted.content.strip():
             await rewrite.blank(ids)
             return
@@ -365,7 +379,8 @@ class JournalErasure:
             await rewrite.replace(answer, blank_answer(answer.event))
 
     async def _redact_files(self, sentences: SentenceRedactor, origin: str | None) -> None:
-        rewrite, holes = self._rewrite, self._pending.holes
+        rewrite = self._rewrite
+        holes = self._pending.holes
         for file in await rewrite.fetch_ids("documents_of", person=self._person):
             with suppress(RequestError):  # The file has no stored text.
                 text = await self._originals.read_text(file)
@@ -375,7 +390,8 @@ class JournalErasure:
             await rewrite.find_file_events(self._person, holes, EntitiesFound.get_kind())
         )
         for stored in select(tagged, EntitiesFound):
-            spans, mentions = holes[stored.event.sha256], stored.event.mentions
+            spans = holes[stored.event.sha256]
+            mentions = stored.event.mentions
             kept = [mention for mention in mentions if not any(start <= mention.start < end for start, end in spans)]
             await rewrite.replace(stored, stored.event.replace(mentions=kept))
 

@@ -203,7 +203,8 @@ class HiddenWords:
         kept, lost = _sort_proposals(history, erased)
         self._wordings = _collect_wordings(lost) - _collect_wordings(kept)
         self._placeholders: dict[str, Candidate] = {}
-        kept_labels, labels = {each["id"]: each["label"] for each in _find_candidates(kept)}, dict[str, str]()
+        kept_labels = {each["id"]: each["label"] for each in _find_candidates(kept)}
+        labels = dict[str, str]()
         for each in _find_candidates(lost):
             if each["id"] not in kept_labels:
                 placeholder = _build_placeholder(Candidate.model_validate(each), len(self._placeholders) + 1)
@@ -272,7 +273,8 @@ class Pseudonym:
     """Replaces a `person`'s UID and name in one room. Dates, and the names of others, are spared."""
 
     def __init__(self, history: RoomHistory, person: str, pseudonym: str) -> None:
-        self._person, self._pseudonym = person, pseudonym
+        self._person = person
+        self._pseudonym = pseudonym
         names = history.get_config().names
         name = names.get(person, person)
         own = [name, *(word for word in name.split() if word.istitle() and word[2:])]

@@ -82,7 +82,8 @@ async def _erase_prose(rewrite: JournalRewrite, opening: StoredEvent[RoomOpened]
 async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal, erased: str | None = None) -> None:
     """Append a withdrawal, and delete all hidden words from the room and from twins' events about it."""
     room = await _load_room(rewrite, stream)
-    key, event = f"submission:erasure:{room[-1].version}", Submitted(submission=withdrawal)
+    key = f"submission:erasure:{room[-1].version}"
+    event = Submitted(submission=withdrawal)
     room.append(await rewrite.append(NewEvent(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
     hidden = HiddenWords(RoomHistory(room), erased)
     for stored in room[1:]:

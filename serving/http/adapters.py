@@ -214,7 +214,9 @@ class Adapter:
     def __init__(
         self, endpoint: Callable[..., Awaitable[object]] | None = None, frames: object = None, **options: Any
     ) -> None:
-        self.endpoint, self.frames, self.options = endpoint, frames, options
+        self.endpoint = endpoint
+        self.frames = frames
+        self.options = options
 
 
 _ALSO_STREAMS = {200: {"content": {EventStream.media_type: {"schema": {"type": "string"}}}}}

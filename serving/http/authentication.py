@@ -62,7 +62,8 @@ class AuthenticationMiddleware:
     """
 
     def __init__(self, app: ASGIApp, settings: Settings) -> None:
-        self._app, self._settings = app, settings
+        self._app = app
+        self._settings = settings
         self._verifier = TokenVerifier(settings.auth, settings.folder, cluster_key=settings.cluster_key)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -88,7 +89,8 @@ class AuthenticationMiddleware:
         await self._app(scope, receive, send_with_subprotocol)
 
     async def _authenticate(self, connection: HTTPConnection) -> Caller:
-        token, required = read_bearer_token(connection), self._settings.auth.issuer is not None
+        token = read_bearer_token(connection)
+        required = self._settings.auth.issuer is not None
         # OpenAI's clients require an API key, so without sign-in a key that is not a JWT is ignored.
         any_key = not required and connection.scope["path"].startswith("/v1/")
         if token is not None and (token.startswith(_JWT_PREFIX) or not any_key):
@@ -132,7 +134,8 @@ def build_session_middleware(settings: Settings) -> list[Middleware]:
     """Return the middleware that reads and writes the cookie, or an empty list without built-in sign-in."""
     if settings.auth.issuer != LOCAL_ISSUER:
         return []
-    name, key = "__Host-parley" if settings.uses_tls else "parley", derive_signing_key(settings, "cookie")
+    name = "__Host-parley" if settings.uses_tls else "parley"
+    key = derive_signing_key(settings, "cookie")
     return [Middleware(SessionMiddleware, key, name, max_age=_IDLE_DAYS * 86_400, https_only=settings.uses_tls)]
 
 

@@ -76,7 +76,8 @@ class DiskBuffer:
             await self._flush()
 
     async def _flush(self) -> None:
-        chunk, self._unwritten = bytes(self._unwritten), bytearray()
+        chunk = bytes(self._unwritten)
+        self._unwritten = bytearray()
         with _report_disk_errors():
             await asyncio.to_thread(self._file.write, chunk)
 

@@ -79,9 +79,11 @@ class GateMiddleware:
     def __init__(
         self, app: ASGIApp, settings: ServeSettings, folder: Path | None, idle_timeout_s: float = 30.0
     ) -> None:
-        self._app, self._folder = app, folder
+        self._app = app
+        self._folder = folder
         self._origin_policy = OriginPolicy(settings)
-        self._file_mb, self._archive_mb = settings.max_upload_mb, settings.max_archive_mb
+        self._file_mb = settings.max_upload_mb
+        self._archive_mb = settings.max_archive_mb
         if folder is None:
             self._archive_mb = min(self._archive_mb, _MAX_BUFFERED_BODIES * _MAX_BODY_MB // _MAX_BUFFERED_UPLOADS)
         self._idle_timeout_s = idle_timeout_s
@@ -134,7 +136,8 @@ class GateMiddleware:
         Raises:
             RequestError: The body is too large (413) or too slow (408), or the buffers are full (503).
         """
-        more, clock = True, asyncio.get_running_loop().time
+        more = True
+        clock = asyncio.get_running_loop().time
         started = clock()
         while more and max(body.size, content_length) <= max_mb * _MB:
             try:

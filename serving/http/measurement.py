@@ -16,7 +16,8 @@ class MetricsMiddleware:
     """The outermost middleware, which measures every HTTP request."""
 
     def __init__(self, app: ASGIApp, counter: RequestCounter) -> None:
-        self._app, self._counter = app, counter
+        self._app = app
+        self._counter = counter
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Trace the request, and record its error code and the time to its last byte."""

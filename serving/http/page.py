@@ -10,7 +10,8 @@ router = APIRouter(include_in_schema=False)
 
 # The makers' own package, from the CDN that FastAPI uses. The hashes make browsers reject altered files.
 _SWAGGER_UI = "https://cdn.jsdelivr.net/npm/swagger-ui-dist@5.36.0"
-_SWAGGER_STYLE, _SWAGGER_SCRIPT = f"{_SWAGGER_UI}/swagger-ui.css", f"{_SWAGGER_UI}/swagger-ui-bundle.js"
+_SWAGGER_STYLE = f"{_SWAGGER_UI}/swagger-ui.css"
+_SWAGGER_SCRIPT = f"{_SWAGGER_UI}/swagger-ui-bundle.js"
 _DOCS = f"""<!doctype html>
 <html lang="en">
 <head>

@@ -46,7 +46,8 @@ def list_routes() -> list[tuple[route, Operation[..., Any]]]:
 def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -> None:
     """Serve an operation, and list it in OpenAPI under the name of its module."""
     adapter = ADAPTERS.get(operation, Adapter())
-    options, errors = dict(adapter.options), list(place.errors)
+    options = dict(adapter.options)
+    errors = list(place.errors)
     access: dict[str, object] = {"x-who-may": operation.rule.description}
     if operation.rule is not PUBLIC:
         access["security"] = [{"bearer": []}]

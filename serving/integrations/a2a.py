@@ -198,7 +198,8 @@ async def _handle_message(message: Message, call: ToolCall) -> Task | Message:
     """
     key = derive_id("a2a", call.access.caller.subject, message.message_id).hex
     skill, values = await _read_request(message, call)
-    tool, call = get_tool(skill), replace(call, key=key)
+    tool = get_tool(skill)
+    call = replace(call, key=key)
     arguments = tool.parse_arguments(values)
     if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
         return _reply(message, key, await tool.run(arguments, call))
@@ -223,9 +224,11 @@ async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str
         raise ContentTypeNotSupportedError("Send text and data parts, not files.")
     if not re.fullmatch(r"[ -~]{0,200}", message.context_id):
         raise InvalidParamsError("`contextId` may have at most 200 printable ASCII characters.")
-    data, text = get_data_parts(message.parts), get_message_text(message)
+    data = get_data_parts(message.parts)
+    text = get_message_text(message)
     if not data and text.lstrip().startswith("{"):  # Some clients cannot send data parts.
-        data, text = [_parse_json(text)], ""
+        data = [_parse_json(text)]
+        text = ""
     if data[1:] or not all(isinstance(each, dict) for each in data):
         raise InvalidParamsError('Send one data part: {"skill": ID, ...arguments}.')
     values: dict[str, Any] = data[0] if data else {"skill": "open_room", "project": await _find_project(message, call)}

@@ -67,7 +67,8 @@ class AgentTool:
 
     def parse_arguments(self, values: Mapping[str, object]) -> BaseModel:
         """Return validated arguments. Null counts as omitted. Raises RequestError (422) for a bad or unknown one."""
-        offered, given = self.input_schema["properties"], dict[str, object]()
+        offered = self.input_schema["properties"]
+        given = dict[str, object]()
         advice = f"The arguments are: {', '.join(offered) or 'none'}."
         for name, value in values.items():
             if name not in offered:
@@ -100,7 +101,8 @@ class AgentTool:
     @cached_property
     def _parameters(self) -> dict[str, inspect.Parameter]:
         """The operation's own parameters, by the names that an agent uses."""
-        operation, names = self.operation, {"id": self.id, "uid": "person"}
+        operation = self.operation
+        names = {"id": self.id, "uid": "person"}
         signature = operation.signature if isinstance(operation, Operation) else inspect.signature(operation)
         _services, _access, *own = signature.parameters.values()
         return {names.get(each.name, each.name): each for each in own}
@@ -108,7 +110,8 @@ class AgentTool:
     @cached_property
     def _model(self) -> type[BaseModel]:
         """The operation's parameters and the fields of its `body`, side by side."""
-        base, fields = Schema, dict[str, Any]()
+        base = Schema
+        fields = dict[str, Any]()
         for name, parameter in self._parameters.items():
             if name == "body":
                 base = parameter.annotation

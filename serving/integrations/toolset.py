@@ -90,7 +90,8 @@ async def _read_inbox(services: Services, access: Access, uid: Uid) -> Json:
 
 async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
     ballot = await participants.get_ballot(services, access, id, uid)
-    rows, answers = reports.name_rows(ballot), dict[str, dict[str, BallotAnswer]]()
+    rows = reports.name_rows(ballot)
+    answers = dict[str, dict[str, BallotAnswer]]()
     labels = {label.casefold(): label for label in rows}
     for each in body.answers:
         if each.option.casefold() not in labels:

@@ -20,7 +20,8 @@ from serving.services import Services
 
 router = APIRouter()
 
-_MAX_FRAMES, _MAX_CHARACTERS = 1000, 2 * 1024 * 1024
+_MAX_FRAMES = 1000
+_MAX_CHARACTERS = 2 * 1024 * 1024
 _CLOSE_TIMEOUT_S = 1.0  # A client that has stopped reading never acknowledges the close.
 _FIELDS = TypeAdapter(dict[str, Any])
 

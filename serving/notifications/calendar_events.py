@@ -82,10 +82,12 @@ class RoomCalendar:
 
 def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
     """Yield a result's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
-    proposal, winner = closing.proposal, closing.winner
+    proposal = closing.proposal
+    winner = closing.winner
     if winner is None:
         return
-    positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
+    positions = Counter[str]()
+    zone = ZoneInfo(proposal.timezone)
     issues = {issue.name: issue for issue in proposal.issues}
     times = [
         (choice.issue, each, _find_first_time(each, winner, zone))
@@ -119,13 +121,15 @@ def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
 def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
     if candidate.start and candidate.end and candidate.start < candidate.end:
         slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
-        start, end = slot.start, slot.end
+        start = slot.start
+        end = slot.end
         return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
     if candidate.start:
         return candidate.start.astimezone(UTC), None
     if not (times := candidate.list_times(zone)):
         return None
-    start, end = times[0].start, times[0].end
+    start = times[0].start
+    end = times[0].end
     return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
 
 

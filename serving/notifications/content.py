@@ -79,7 +79,9 @@ async def describe_notification(
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
     """Return the heading and the text."""
-    summary, person, organiser = room.summary, notification.person, room.asked.opened_by
+    summary = room.summary
+    person = notification.person
+    organiser = room.asked.opened_by
     match notification.kind:
         case kind if kind in _FIXED_WORDS:
             return _FIXED_WORDS[kind]
@@ -130,7 +132,9 @@ def _describe_times(events: Sequence[FeedEvent], timezone: str, stated: str) -> 
 
 def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
     """Give the record's headline, and then what it means for the reader."""
-    summary, person, text = room.summary, notification.person, room.summary.decision
+    summary = room.summary
+    person = notification.person
+    text = room.summary.decision
     if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
     *earlier, closing = room.closings

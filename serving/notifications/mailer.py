@@ -41,8 +41,10 @@ class Mailer:
 
     def compose(self, to: str, subject: str, text: str) -> EmailMessage:
         """Build a plain-text message. `subject` may hold anybody's text."""
-        message, sender = EmailMessage(_POLICY), Address("Parley", addr_spec=self._smtp.sender)
-        message["From"], message["To"] = sender, to
+        message = EmailMessage(_POLICY)
+        sender = Address("Parley", addr_spec=self._smtp.sender)
+        message["From"] = sender
+        message["To"] = to
         # Python would decode an RFC 2047 word, which can hide a line break.
         message["Subject"] = " ".join(subject.replace("=?", "= ?").split())
         message["Date"] = SystemClock().now()

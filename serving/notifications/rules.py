@@ -39,7 +39,8 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
     project = history.get_config().proposal.project
     if history.open_since is None:  # a draft, even if it was cancelled
         return RoomNotifications(project=project, notifications=())
-    notifications, remind_in_s = list(_announce(events, history)), None
+    notifications = list(_announce(events, history))
+    remind_in_s = None
     if history.status == "open" or not notifications:
         notifications += _invite(history)
     if not history.is_cancelled:
@@ -90,7 +91,9 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNot
 
     All cards of a person count as one question, and whoever has voted is not called back for one.
     """
-    config, first_asked, first_card = history.get_config(), dict[str, int](), dict[str, int]()
+    config = history.get_config()
+    first_asked = dict[str, int]()
+    first_card = dict[str, int]()
     for stored in select(events, ResultReached):
         for question in stored.event.result.questions:
             if question.kind == "rating":
@@ -120,7 +123,8 @@ def _remind(history: RoomHistory) -> Iterator[NewNotification]:
 
 def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
     """Whoever was removed is told, and again if their vetoes are discarded later."""
-    config, removed = history.get_config(), dict[str, int]()
+    config = history.get_config()
+    removed = dict[str, int]()
     is_draft = config.confirm
     for stored in history.submissions:
         match stored.event.submission:
@@ -193,7 +197,8 @@ def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tup
     """Reduce a closing to what happens, how firmly, and what each person attends."""
     result = record.result
     assert result is not None
-    chosen, absences = set[object](), [set(result.not_attending)]
+    chosen = set[object]()
+    absences = [set(result.not_attending)]
     for choice in result.winner.choices if result.winner else ():
         for each in choice.candidates:
             chosen.add((choice.issue, each.label, each.start, each.end))

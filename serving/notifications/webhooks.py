@@ -70,7 +70,9 @@ class WebhookSender:
         resolve: Resolver = resolve,
         backoff: Backoff = _BACKOFF,
     ) -> None:
-        self._webhooks, self._journal, self._backoff = webhooks, journal, backoff
+        self._webhooks = webhooks
+        self._journal = journal
+        self._backoff = backoff
         self._fetcher = WebClientConfig(
             AddressGuard.from_networks(options.networks), resolve, "Parley-Webhooks/1", _TIMEOUT_S
         )
@@ -78,7 +80,8 @@ class WebhookSender:
 
     async def send_due(self) -> None:
         """Start the due deliveries in the background. Their tasks are in `sending`, by webhook ID."""
-        free, lease_s = _MAX_CONCURRENT - len(self.sending), 2 * _TIMEOUT_S
+        free = _MAX_CONCURRENT - len(self.sending)
+        lease_s = 2 * _TIMEOUT_S
         for delivery in await self._webhooks.claim_deliveries(free, list(self.sending), lease_s):
             self.sending[delivery.webhook] = asyncio.create_task(self._attempt(delivery))
 
@@ -92,7 +95,8 @@ class WebhookSender:
 
     async def _deliver(self, delivery: WebhookDelivery) -> None:
         """Send one delivery. The body is rebuilt for each attempt, so that erased data is never sent."""
-        result, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
+        result = await self._journal.find_by_id(delivery.event)
+        address = WebAddress.parse(delivery.url)
         opening = await find_opening(self._journal, result.stream) if result else None
         if result is None or opening is None or address is None:
             await self._webhooks.record_result(delivery, "The result no longer exists.", None)
@@ -139,7 +143,8 @@ def _build_event(stored: StoredEvent[ResultReached], proposal: Proposal) -> Room
 
 def _build_signed_headers(delivery: WebhookDelivery, body: bytes) -> dict[str, str]:
     """Sign with the system clock, never a simulated one: receivers reject stale timestamps."""
-    id, now = f"msg_{derive_id('delivery', delivery.webhook, delivery.event).hex}", SystemClock().now()
+    id = f"msg_{derive_id('delivery', delivery.webhook, delivery.event).hex}"
+    now = SystemClock().now()
     return {
         "content-type": "application/json",
         "webhook-id": id,

@@ -61,9 +61,13 @@ class NotificationWorker:
     """Runs in the scheduler. E-mail is sent by the task `sending`, so a slow mail server delays nothing else."""
 
     def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal) -> None:
-        self._settings, self._journal, self._mailer = settings, journal, Mailer(settings)
-        self._outbox, self._addresses = NotificationOutbox(postgres), AddressStore(postgres)
-        self._registry, self._inbox = Registry(postgres), InboxStore(postgres)
+        self._settings = settings
+        self._journal = journal
+        self._mailer = Mailer(settings)
+        self._outbox = NotificationOutbox(postgres)
+        self._addresses = AddressStore(postgres)
+        self._registry = Registry(postgres)
+        self._inbox = InboxStore(postgres)
         self.sending: asyncio.Task[None] | None = None
 
     async def notify_due(self) -> None:
@@ -119,7 +123,8 @@ class NotificationWorker:
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Send a CANCEL for an event that is not over. Return like `_attempt`."""
         recipient = await self._addresses.load(orphan.person)
-        stored, now = orphan.cancellation, self._settings.clock.now()
+        stored = orphan.cancellation
+        now = self._settings.clock.now()
         if stored is None or (stored.last_day or date.max) < now.date() or orphan.attempts > MAX_ATTEMPTS:
             return None
         if recipient.address is None or "changed" in recipient.muted:
@@ -151,7 +156,8 @@ class NotificationWorker:
 
     async def _send(self, notification: Notification, recipient: EmailSettings) -> None:
         """Send one message, or one per calendar event, because an iTIP message has a single UID."""
-        person, base_url = await self._registry.get_person(notification.person), find_base_url(self._settings)
+        person = await self._registry.get_person(notification.person)
+        base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
         room = next(iter(rooms), None)
         if (content := await describe_notification(notification, room, self._registry, person.timezone)) is None:
@@ -216,7 +222,8 @@ def _attach_invitation(message: EmailMessage, event: FeedEvent) -> None:
     method = "CANCEL" if event.status == "CANCELLED" else "REQUEST"
     calendar = build_icalendar([event])
     calendar.add("method", method)
-    [component], [sender] = calendar.events, message["From"].addresses
+    [component] = calendar.events
+    [sender] = message["From"].addresses
     component.add("organizer", f"mailto:{sender.addr_spec}", {"CN": sender.display_name})
     component.add("attendee", f"mailto:{message['To']}", {"PARTSTAT": "NEEDS-ACTION", "RSVP": "FALSE"})
     message.add_alternative(calendar.to_ical().decode(), "calendar", params={"method": method})

@@ -35,7 +35,8 @@ from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords
 from serving.room_index import read_rooms
 
-MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
+MANIFEST = "parley.json"
+JOURNAL = "journal.jsonl"
 
 
 FORMAT = 4
@@ -106,14 +107,16 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     Args:
         file: Receives the export as a ZIP archive.
     """
-    person, profile = await adapters.registry.get_person(uid), await twin.call(TwinMemory.profile)
+    person = await adapters.registry.get_person(uid)
+    profile = await twin.call(TwinMemory.profile)
     # The tables come before the journal, which then covers them.
     tables = await adapters.postgres.run(partial(export_rows, person.uid))
     shared, withdrawals = await adapters.postgres.run(partial(export_shared_events, uid))
     withdrawn = await _Withdrawn.load(adapters, withdrawals)
     elsewhere = withdrawn.remove_from(shared)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
-        rendered, after = list[StoredEvent](), 0
+        rendered = list[StoredEvent]()
+        after = 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while events := await adapters.journal.read(twin_address(person.uid), after=after):
                 exported = withdrawn.remove_from(events)

@@ -84,7 +84,9 @@ class ExportImporter:
         Raises:
             RequestError: The archive is invalid (422) or too large (413).
         """
-        self._uid, self._adapters, self._transaction = uid, adapters, new_transaction()
+        self._uid = uid
+        self._adapters = adapters
+        self._transaction = new_transaction()
         self._new_ids: dict[str, str] = {}
         try:
             self._archive = ZipFile(file)
@@ -101,7 +103,8 @@ class ExportImporter:
 
     async def run(self) -> int:
         """Store the person, files and events that are missing. Return the number of new files."""
-        adapters, files = self._adapters, 0
+        adapters = self._adapters
+        files = 0
         if not await adapters.registry.list_people([self._uid]):
             await adapters.registry.put_person(self.manifest.person.replace(uid=self._uid), self._transaction)
         existing = set(
@@ -125,8 +128,10 @@ class ExportImporter:
 
     async def _append_events(self, events: Sequence[StoredEvent], transaction: str) -> None:
         """Append events, and put the texts among them back in the queue, unless they were imported before."""
-        journal, stream = self._adapters.journal, twin_address(self._uid)
-        texts, sizes = select(events, ItemImported, ChunkImported), defaultdict[TextState, dict[str, int]](dict)
+        journal = self._adapters.journal
+        stream = twin_address(self._uid)
+        texts = select(events, ItemImported, ChunkImported)
+        sizes = defaultdict[TextState, dict[str, int]](dict)
         if not texts:
             await journal.append(events, transaction)
             return
@@ -146,7 +151,8 @@ class ExportImporter:
         await journal.reconcile(stream, (), lambda _: events, transaction, queue)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
-        documents, stored = self._adapters.documents, list[NewFile]()
+        documents = self._adapters.documents
+        stored = list[NewFile]()
         for file in upload.files:
             data = await asyncio.to_thread(self._read_member, file.path)
             code, reason = (file.code, file.reason) if file.state == "failed" else (None, None)
@@ -188,7 +194,8 @@ class ExportImporter:
         """Map exported IDs to local ones. Hashes are recomputed, because a hash grants access to a file."""
         for file in (file for upload in self.manifest.uploads for file in upload.files):
             digest = hashlib.sha256(self._read_member(file.path)).hexdigest()
-            self._new_ids[file.sha256], file.sha256 = digest, digest
+            self._new_ids[file.sha256] = digest
+            file.sha256 = digest
             self._read_member(file.text or file.path)
         for stored in self._read_events():
             if isinstance(stored.event, Recommended):  # Its ID must be unique across all streams.

@@ -144,7 +144,9 @@ class Projector:
             changed: The former IDs of the events that were blanked, replaced or deleted, by the address of the
                 project or of one of its rooms. For a deleted room, the IDs of all its events.
         """
-        journal, graph, group = self._deps.journal, self._deps.graph, project_group(project)
+        journal = self._deps.journal
+        graph = self._deps.graph
+        group = project_group(project)
         for stream, ids in changed.items():
             is_room = stream != project_address(project)
             room = await read_listed_room(journal, stream) if is_room else []
@@ -166,11 +168,13 @@ class Projector:
 
     async def restore_personal_facts(self, uid: str) -> None:
         """Write a person's facts to an emptied graph. Their twin keeps running, and only their own new events wait."""
-        journal, stream = self._deps.journal, twin_address(uid)
+        journal = self._deps.journal
+        stream = twin_address(uid)
         people = await self._deps.registry.list_people([uid])
         if not people:  # erased meanwhile
             return
-        name, position = sanitise_name(people[0].name, uid), 0
+        name = sanitise_name(people[0].name, uid)
+        position = 0
         async with self.pause([stream]):
             retracted = set(list_retracted_ids(await journal.read_kinds(stream, [Retracted, Forgotten])))
             while events := await journal.read(stream, after=position, limit=_BATCH_ROWS):
@@ -210,7 +214,8 @@ class Projector:
 
     async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
         """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
-        ballots, is_new = select(new, BallotCounted), bool(select(new, RoomOpened))
+        ballots = select(new, BallotCounted)
+        is_new = bool(select(new, RoomOpened))
         closings = [each for each in select(new, ResultReached) if each.event.closed_by]
         decided = closings or select(new, SupersessionConfirmed)
         if not (ballots or decided or is_new):

@@ -100,7 +100,8 @@ class ConflictNotifier:
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
         """
-        digest, checked = await self.twin(person).call(Twin.digest_limits), await self.store.get_checked(person)
+        digest = await self.twin(person).call(Twin.digest_limits)
+        checked = await self.store.get_checked(person)
         stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
         has_new_limits = any(map(may_cause_conflict, stated)) or digest != checked
@@ -131,7 +132,9 @@ class ConflictNotifier:
                 await asyncio.gather(*(self._notify(room, person, notified.get(person, ())) for person in batch))
 
     async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> None:
-        ask_twin, now, conflict = partial(self.twin(person).call, Twin.find_conflicts), self.clock.now(), None
+        ask_twin = partial(self.twin(person).call, Twin.find_conflicts)
+        now = self.clock.now()
+        conflict = None
         try:
             if room.is_current(now):
                 with limit_llm_time(_CHECK_S):
@@ -228,7 +231,8 @@ class RecountScheduler:
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Whether the twin missed the last count, or would now tell the room something else than it last did."""
-        record, twin = history.current, self.twin(person)
+        record = history.current
+        twin = self.twin(person)
         if person not in record.ballots:
             # Its first ballot may be on its way, without the change. A room that then closes is checked for conflicts.
             config = history.get_config()
@@ -250,7 +254,8 @@ def has_changed(before: Ballot, now: Ballot) -> bool:
         return True
     if before.mediated and now.mediated and _has_moved(before.mediated, now.mediated):
         return True
-    old, new = before.index_ratings(), now.index_ratings()
+    old = before.index_ratings()
+    new = now.index_ratings()
     return any(_has_moved(old[key], new[key]) for key in old.keys() & new.keys())
 
 

@@ -75,7 +75,8 @@ def _ensure_supervisor(settings: Settings) -> ProcessId:
 
 def _wait_until_up(settings: Settings, process: ProcessId) -> ServerInfo:
     """Wait for as long as the start makes progress."""
-    log, error = settings.folder / record.LOG_FILE, settings.folder / record.ERROR_FILE
+    log = settings.folder / record.LOG_FILE
+    error = settings.folder / record.ERROR_FILE
     progress = StartProgress(sampled := time.monotonic())
     while process.running:
         server = find_server(settings)
@@ -203,7 +204,8 @@ class StartProgress:
         for pid, size in memory.items():
             self._peaks[pid] = max(size, self._peaks.get(pid, 0))
         if (total := sum(self._peaks.values())) >= self._total + _STEP_BYTES:
-            self._total, self._advanced = total, now
+            self._total = total
+            self._advanced = now
         if now - self._advanced > STALLED_AFTER_S:
             return f"has made no progress for {STALLED_AFTER_S:.0f} s"
         if now - self._began > MAX_START_S:

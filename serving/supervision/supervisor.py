@@ -134,8 +134,11 @@ class _LocalRay(ApiBackend):
     """A driver process with its own Ray node. If either dies, both are replaced."""
 
     def __init__(self, settings: Settings, build: BuildApplication, port: int) -> None:
-        self._settings, self._build, self._port = settings, build, port
-        self._pending_starts, self._was_up = 0, False
+        self._settings = settings
+        self._build = build
+        self._port = port
+        self._pending_starts = 0
+        self._was_up = False
         remove_local_ray(settings)
         self._start_driver()
 
@@ -163,7 +166,8 @@ class _LocalRay(ApiBackend):
         elif self._driver.is_alive():
             return
         if error is None:
-            self._pending_starts, self._was_up = 0, True
+            self._pending_starts = 0
+            self._was_up = True
             return
         self._kill_driver()
         if self._pending_starts >= _MAX_RAY_STARTS or (error and not self._was_up):
@@ -189,7 +193,9 @@ class _RayCluster(ApiBackend):
     """This process is the driver of an existing cluster."""
 
     def __init__(self, settings: Settings, build: BuildApplication, port: int) -> None:
-        self._settings, self._build, self._port = settings, build, port
+        self._settings = settings
+        self._build = build
+        self._port = port
 
     @override
     def start(self) -> None:

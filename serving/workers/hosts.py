@@ -56,7 +56,8 @@ class ProjectorHost(RoomHost):
 
     def __init__(self, hosts: "Hosts") -> None:
         super().__init__(HostedRoomFactory(hosts))
-        self._hosts, self._settings = hosts, hosts.settings
+        self._hosts = hosts
+        self._settings = hosts.settings
         self._has_work = asyncio.Event()
         self._running: asyncio.Task[None] | None = None
         self._eraser = AsyncLazy(self._build_eraser)
@@ -80,7 +81,8 @@ class ProjectorHost(RoomHost):
 
     async def _build_eraser(self) -> Eraser:
         adapters = await self._connect()
-        stores, twins = adapters.stores, build_directory(adapters)
+        stores = adapters.stores
+        twins = build_directory(adapters)
         projector = Projector(build_projector_dependencies(adapters, twins))
         return Eraser(adapters, stores.memory_store, stores.graph, projector, twins.sleep, stores.embedder.clear)
 
@@ -90,7 +92,8 @@ class ProjectorHost(RoomHost):
         from serving.workers.tasks import Dispatcher
 
         eraser = await self._eraser()
-        adapters, projector = eraser.adapters, eraser.projector
+        adapters = eraser.adapters
+        projector = eraser.projector
         erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
         dispatcher = Dispatcher(adapters)

@@ -68,7 +68,8 @@ async def summarise_sessions(adapters: Adapters) -> int:
 
     A summary supersedes the session's previous one; the turns are kept. If the LLM fails, a session waits a night.
     """
-    transaction, written = new_transaction(), 0
+    transaction = new_transaction()
+    written = 0
     for person, session, last in await adapters.journal.list_sessions_to_summarise():
         with bind_scope(transaction=transaction, twin=person), bind_cause(Cause(person)), suppress(LlmError):
             written += await _write_summary(adapters, person, session, last, transaction)
@@ -77,7 +78,8 @@ async def summarise_sessions(adapters: Adapters) -> int:
 
 
 async def _write_summary(adapters: Adapters, person: str, session: str, last: int, transaction: str) -> bool:
-    journal, stream = adapters.journal, twin_address(person)
+    journal = adapters.journal
+    stream = twin_address(person)
     turns = await journal.read_turns(person, session, _MAX_TURNS)
     name = sanitise_name((await adapters.registry.get_person(person)).name, person)
     summary = await summarise_session(turns, name, adapters.model, private=find_private_spans)
@@ -86,7 +88,8 @@ async def _write_summary(adapters: Adapters, person: str, session: str, last: in
         return False
     if turns != await journal.read_turns(person, session, _MAX_TURNS):
         return False  # A turn may have been erased while the LLM was awaited.
-    item, at = f"session:{session}", max(turn.occurred_at for turn in turns)
+    item = f"session:{session}"
+    at = max(turn.occurred_at for turn in turns)
     revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=adapters.clock.now())
     event = SessionSummarised(
         revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
@@ -142,7 +145,8 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     for project in await adapters.registry.list_projects():
         rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
         await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
-    comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock), 0
+    comparison = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock)
+    inconsistent = 0
     for person in await adapters.registry.list_people():
         try:
             report = await _reconcile_person(person, comparison, adapters, twins)

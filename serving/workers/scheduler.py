@@ -45,7 +45,8 @@ class Scheduler:
     """
 
     def __init__(self, adapters: Adapters, dispatch: Dispatch) -> None:
-        self._adapters, self._dispatch = adapters, dispatch
+        self._adapters = adapters
+        self._dispatch = dispatch
         options = adapters.settings.ingestion
         self._clock_steps = ClockJumpMonitor(adapters.postgres)
         self._watcher = FolderWatcher(adapters, options.watch)
@@ -141,10 +142,14 @@ class Scheduler:
 
     async def _dead_letter(self, job: QueuedJob, outcome: JobOutcome) -> None:
         """Dead-letter a job. File jobs never get here, because the pipeline counts their attempts."""
-        person, source, name = job.args.get("person"), job.task, job.task
+        person = job.args.get("person")
+        source = job.task
+        name = job.task
         if job.task == POLL_TASK:
             connection = ConnectionKey.model_validate(job.args)
-            person, source, name = connection.person, connection.kind, connection.name
+            person = connection.person
+            source = connection.kind
+            name = connection.name
         await self._adapters.documents.dead_letter_job(
             task=job.task,
             args=job.args,

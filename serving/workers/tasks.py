@@ -70,7 +70,8 @@ class WorkerPool:
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
         self._running: set[asyncio.Task[Any]] = set()
-        self._line, self._slow_line = asyncio.Lock(), asyncio.Lock()
+        self._line = asyncio.Lock()
+        self._slow_line = asyncio.Lock()
 
     async def run[T](self, step: WorkerStep[T], *args: object, cpus: int = 1, can_wait: bool = False) -> T:
         """Wait in line for a free slot, then call `run_in_worker`.
@@ -148,7 +149,8 @@ class Dispatcher:
     """Runs the scheduler's jobs."""
 
     def __init__(self, adapters: Adapters) -> None:
-        self._adapters, self._pool = adapters, WorkerPool(adapters.settings)
+        self._adapters = adapters
+        self._pool = WorkerPool(adapters.settings)
 
     @cached_property
     def _twins(self) -> Directory:
@@ -209,7 +211,8 @@ class Dispatcher:
         return None
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
-        reader, twin = QueueReader(self._adapters, person, model), self._twins.twin(person)
+        reader = QueueReader(self._adapters, person, model)
+        twin = self._twins.twin(person)
         if await reader.read_messages(twin):
             return True
         return await reader.read_files(twin) if model else await self._pool.run(_read_files_offline, person)

@@ -68,9 +68,12 @@ class FileReader:
     """Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran."""
 
     def __init__(self, adapters: Adapters, person: Person, model: ChatModel | None) -> None:
-        self._adapters, self._has_llm, self._extractor = adapters, model is not None, build_extractor(model)
+        self._adapters = adapters
+        self._has_llm = model is not None
+        self._extractor = build_extractor(model)
         self._author = Author.model_validate(dict(person), extra="ignore")
-        self._queue, self._stream = TextQueue(adapters.postgres, person.uid), twin_address(person.uid)
+        self._queue = TextQueue(adapters.postgres, person.uid)
+        self._stream = twin_address(person.uid)
         self._history = FileQueries(adapters.journal.query_events, person.uid)
 
     async def read(self, twin: TwinHandle | None, batch: Sequence[QueuedText]) -> None:
@@ -133,7 +136,9 @@ class FileReader:
         self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
     ) -> None:
         """Journal one file's part of a result, merged with what the person has changed meanwhile."""
-        adapters, uid, now = self._adapters, self._author.uid, self._adapters.clock.now()
+        adapters = self._adapters
+        uid = self._author.uid
+        now = self._adapters.clock.now()
         found = {text: list[ExtractedStatement]() for text in texts if text.sha256 == queued[0].sha256}
         for each in extraction.statements:
             if texts[each.source] in found:
@@ -147,7 +152,8 @@ class FileReader:
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
 
         async def plan(query: EventQuery) -> list[NewEvent]:
-            statements, sources = [each.statement for each in extraction.statements], [text.source for text in found]
+            statements = [each.statement for each in extraction.statements]
+            sources = [text.source for text in found]
             events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
             claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
@@ -159,7 +165,8 @@ class FileReader:
                 return list(update.add_unread(stated))
             return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_events()]
 
-        keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
+        keys = await self._queue.list_keys(ids)
+        finish = partial(self._queue.finish, file, ids, state)
         await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
         if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
             replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(upload.timezone), now)
@@ -172,7 +179,11 @@ class _ProfileUpdate:
     def __init__(
         self, fold: ProfileFold, claims: ClaimHistory, file: QueuedFile, upload: UploadContext, now: datetime
     ) -> None:
-        self._fold, self._claims, self._file, self._upload, self._now = fold, claims, file, upload, now
+        self._fold = fold
+        self._claims = claims
+        self._file = file
+        self._upload = upload
+        self._now = now
         self._index = StatementIndex(fold.statements)
 
     def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[NewEvent]:
@@ -218,7 +229,9 @@ class QueueReader:
     """
 
     def __init__(self, adapters: Adapters, person: str, model: ChatModel | None) -> None:
-        self._adapters, self._person, self._model = adapters, person, model
+        self._adapters = adapters
+        self._person = person
+        self._model = model
         self._queue = TextQueue(adapters.postgres, person)
 
     async def read_messages(self, twin: TwinHandle) -> bool:
@@ -268,15 +281,18 @@ class QueueReader:
     async def _read_batch(
         self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
     ) -> None:
-        parts, failed = deque([batch]), list[QueuedText]()
-        failures_in_a_row, reason = 0, ""
+        parts = deque([batch])
+        failed = list[QueuedText]()
+        failures_in_a_row = 0
+        reason = ""
         while parts and failures_in_a_row < MAX_FAILURES_IN_A_ROW:
             part = parts.popleft()
             failure = await self._attempt(read(part))
             if failure is None:
                 failures_in_a_row = 0
                 continue
-            failures_in_a_row, reason = failures_in_a_row + 1, failure
+            failures_in_a_row = failures_in_a_row + 1
+            reason = failure
             if middle := len(part) // 2:
                 parts += (part[:middle], part[middle:])
             else:

@@ -121,7 +121,9 @@ class FolderWatcher:
         from ingestion.unpacking import Unpacker  # The scheduler starts without importing the parsers.
 
         name = format_path(path.relative_to(self._folder / uid))
-        files, skipped, fingerprint = list[NewFile](), tuple[str, ...](), b""
+        files = list[NewFile]()
+        skipped = tuple[str, ...]()
+        fingerprint = b""
         try:
             with path.open("rb") as file:
                 unpacked = Unpacker(name, file, self._adapters.settings.serve.max_upload_mb * 1024 * 1024)

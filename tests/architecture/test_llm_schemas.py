@@ -24,7 +24,8 @@ def find_schemas() -> Iterator[type[Value]]:
     """Yield the models that are defined beside a prompt or a tool, and those that are defined elsewhere or built."""
     yield from (ExtractionResponse, Ideas, build_reply_schema(OWNER_TOOLS))
     for path in (path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
-        source, relative = path.read_text(), path.relative_to(ROOT)
+        source = path.read_text()
+        relative = path.relative_to(ROOT)
         if re.search(r"PROMPT =|llm\.answers import|Tool\):", source) or relative.match("matching/prompts.py"):
             module = import_module(".".join(relative.with_suffix("").parts).removesuffix(".__init__"))
             for name in re.findall(r"\nclass ([A-Z]\w+)", source):

@@ -28,7 +28,8 @@ PROTOCOL_STATE = {"settings", "stream_slots", "limiter", "receipts"}
 
 def find_bypasses(source: str) -> Iterator[str]:
     """Yield each use of a service function that has no rule, and of a replica's stores and actors."""
-    nodes, used = list(ast.walk(ast.parse(source))), dict[str, object]()
+    nodes = list(ast.walk(ast.parse(source)))
+    used = dict[str, object]()
     for node in nodes:
         if (
             isinstance(node, ast.ImportFrom)

@@ -29,7 +29,8 @@ class Trip:
     """A project whose rooms give the entries that a test sets."""
 
     def __init__(self, postgres: Postgres, graph: GraphitiGraph, embedder: Embedder) -> None:
-        self.journal, self.rooms = PostgresJournal(postgres, FixedClock(day(1))), dict[str, list[LogEntry]]()
+        self.journal = PostgresJournal(postgres, FixedClock(day(1)))
+        self.rooms = dict[str, list[LogEntry]]()
         self.log = DecisionLog(DecisionStore(postgres, self.derive), graph, embedder)
         config = make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})
         self.opening = RoomOpened(config=config.replace(proposal=config.proposal.replace(project="trip")))

@@ -25,7 +25,8 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
     samples = await list_room_events()
     result = next(each.result for each in samples if isinstance(each, ResultReached))
     asking = ResultReached(result=result.replace(questions=questions))
-    stream, events = new_stream("room"), [*samples, asking, Submitted(submission=Left(person="ana"))]
+    stream = new_stream("room")
+    events = [*samples, asking, Submitted(submission=Left(person="ana"))]
     await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
 
     exported = [x for uid in ("ana", "ben") for x in (await postgres.run(partial(export_shared_events, uid)))[0]]
@@ -35,7 +36,8 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 
 
 async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, postgres: Postgres) -> None:
-    stream, option = new_stream(), Candidate(id="up", label="Up")
+    stream = new_stream()
+    option = Candidate(id="up", label="Up")
     choice = ChoiceMade(decision=record_answer(option, ["limit"], datetime.now(UTC), possible=True))
     await journal.append([event_of(stream, str(n), choice) for n in range(205)], "t")
 

@@ -184,7 +184,8 @@ async def test_fact_ends_at_stated_end(graph: GraphitiGraph) -> None:
 
 
 async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None:
-    sealed, revised = NOW, NOW + timedelta(milliseconds=1)
+    sealed = NOW
+    revised = NOW + timedelta(milliseconds=1)
     await graph.put_facts([*make_vote_facts("sea", sealed, 1), *make_vote_facts("hills", revised, 2)])
     slot = (ANA, "VOTED", make_vote_facts("sea", sealed, 1)[0].slot)
     between = await graph.list_facts("project-trip", sealed, slot=slot)
@@ -195,7 +196,8 @@ async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None
 
 
 async def test_votes_are_found_by_plain_cypher(graph: GraphitiGraph) -> None:
-    sealed, revised = NOW, NOW + timedelta(milliseconds=1)
+    sealed = NOW
+    revised = NOW + timedelta(milliseconds=1)
     await graph.put_facts(make_vote_facts("hills", revised, 2))
     await graph.put_facts(make_vote_facts("sea", sealed, 1))
     found = await graph.cypher(

@@ -64,7 +64,9 @@ async def test_search_accepts_any_text_and_returns_complete_facts(graph: Graphit
 
 
 async def test_entities_are_found_by_type_and_name_in_their_group_until_retracted(graph: GraphitiGraph) -> None:
-    porto, marta, notes = named_entity("Porto", "GPE"), named_entity("Marta Reis", "PERSON"), document("ab", "notes")
+    porto = named_entity("Porto", "GPE")
+    marta = named_entity("Marta Reis", "PERSON")
+    notes = document("ab", "notes")
     await graph.put_facts(
         [
             make_fact("MENTIONS", "porto", day(3), source=notes, target=porto),

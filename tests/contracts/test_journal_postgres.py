@@ -56,7 +56,8 @@ async def test_related_events_are_appended_atomically(journal: PostgresJournal) 
 
 
 async def test_invalid_event_rolls_back_batch(journal: PostgresJournal, outbox: Outbox) -> None:
-    stream, other = new_stream(), new_stream()
+    stream = new_stream()
+    other = new_stream()
     with pytest.raises(RequestError) as error:
         await journal.append([event(stream, "good"), event(other, "bad", text="a\x00b")], "t")
     assert error.value.status == 422
@@ -141,7 +142,9 @@ def opening(stream: str) -> NewEvent:
 
 
 async def test_lease_without_heartbeat_is_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:
-    owned, orphan, silent = new_stream("room"), new_stream("room"), new_stream("room")
+    owned = new_stream("room")
+    orphan = new_stream("room")
+    silent = new_stream("room")
     for stream in (owned, orphan, silent):
         await journal.append([opening(stream)], "t")
     await leases.claim(owned, "host")

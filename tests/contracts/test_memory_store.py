@@ -40,7 +40,8 @@ class ConstantEmbedder:
     """Returns the same vector for every text, under any model name."""
 
     def __init__(self, model: str, dimension: int) -> None:
-        self.model, self.dimension = model, dimension
+        self.model = model
+        self.dimension = dimension
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return [[1.0] + [0.0] * (self.dimension - 1) for _ in texts]
@@ -334,7 +335,8 @@ async def test_different_embedder_is_rejected(
 
 
 async def test_earlier_questions_take_no_place_unless_wanted(memory_store: Mem0Store) -> None:
-    question, answer = "Where is the tent?", "The camping gear is upstairs."
+    question = "Where is the tent?"
+    answer = "The camping gear is upstairs."
     await memory_store.write("ana", [make_memory("q", question, is_question=True), make_memory("a", answer)])
     assert texts(await memory_store.search("ana", question, limit=1)) == [question]
     assert texts(await memory_store.search("ana", question, limit=1, questions=False)) == [answer]

@@ -101,7 +101,8 @@ async def test_drop_allows_different_embedder(postgres_folder: Path) -> None:
 async def test_open_client_survives_drop_by_another(postgres_folder: Path) -> None:
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        source, embedder = database.build_conninfo(server), ConstantEmbedder("same", 8)
+        source = database.build_conninfo(server)
+        embedder = ConstantEmbedder("same", 8)
         async with (
             Mem0Store(source, embedder, FixedClock(NOW)) as one,
             Mem0Store(source, embedder, FixedClock(NOW)) as two,

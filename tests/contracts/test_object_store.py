@@ -29,7 +29,8 @@ def store(request: pytest.FixtureRequest, storage: S3Storage, tmp_path: Path) ->
 
 
 async def test_put_read_list_and_remove(store: ObjectStore) -> None:
-    originals, files = OriginalStore(store), [b"", b"one", b"two" * 500_000]
+    originals = OriginalStore(store)
+    files = [b"", b"one", b"two" * 500_000]
     hashes = [await originals.put(data) for data in files * 2]
     assert [await originals.read(each) for each in hashes] == files * 2
     store.put("ab/tmp-half-written", b"on")

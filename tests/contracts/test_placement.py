@@ -22,7 +22,8 @@ async def create_people(postgres: Postgres, count: int) -> list[str]:
 
 
 async def test_concurrent_placement_is_even_and_consistent(postgres: Postgres) -> None:
-    leases, hosts = PostgresLeases(postgres), make_names(3)
+    leases = PostgresLeases(postgres)
+    hosts = make_names(3)
     for each in (1, 3):
         uids = [uid for uid in await create_people(postgres, 3 * each) for _ in range(2)]
         placements = await asyncio.gather(*(leases.assign_host(uid, hosts) for uid in uids))
@@ -31,7 +32,9 @@ async def test_concurrent_placement_is_even_and_consistent(postgres: Postgres) -
 
 
 async def test_twin_moves_after_release_or_host_removal(postgres: Postgres) -> None:
-    leases, [first, second], [ana] = PostgresLeases(postgres), make_names(2), await create_people(postgres, 1)
+    leases = PostgresLeases(postgres)
+    [first, second] = make_names(2)
+    [ana] = await create_people(postgres, 1)
     fence = Fence(address=f"twin/{ana}", epoch=(await leases.claim(f"twin/{ana}", second))[0])
     await leases.advance(fence, 0, 7)
     assert await leases.assign_host(ana, [first, second]) == second
@@ -42,6 +45,7 @@ async def test_twin_moves_after_release_or_host_removal(postgres: Postgres) -> N
 
 
 async def test_unknown_person_gets_no_lease(postgres: Postgres) -> None:
-    leases, [nobody] = PostgresLeases(postgres), make_names(1)
+    leases = PostgresLeases(postgres)
+    [nobody] = make_names(1)
     assert await leases.assign_host(nobody, ["a"]) == "a"
     assert await postgres.fetch_one("lease_position", address=f"twin/{nobody}") is None

@@ -36,7 +36,8 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
 
     for stored in await room.events():
         await journal.append([stored], "t")
-        whole, brief = await journal.read(stored.stream), await journal.read_room(stored.stream)
+        whole = await journal.read(stored.stream)
+        brief = await journal.read_room(stored.stream)
         assert await journal.is_counting(stored.stream) != RoomHistory(whole).is_settled
         for reader in (Reader("ana", insider=True), Reader("ben", insider=True)):
             assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()

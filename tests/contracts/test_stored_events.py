@@ -22,7 +22,8 @@ from tests.contracts.sample_events import list_project_events, list_room_events,
 async def test_every_kind_is_read_as_it_was_written(journal: PostgresJournal, postgres: Postgres) -> None:
     samples = {"twin": list_twin_events(), "project": list_project_events(), "room": await list_room_events()}
     for place, kinds in (("twin", TwinEvent | Erased), ("project", ProjectEvent), ("room", RoomEvent)):
-        stream, events = new_stream(place), samples[place]
+        stream = new_stream(place)
+        events = samples[place]
         assert set(map(type, events)) == set(get_args(kinds)), "add the new kind to sample_events.py"
         written = await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
         assert [each.event for each in written] == events
@@ -52,7 +53,8 @@ async def test_an_invalid_event_is_named_without_its_text(
 
 
 async def test_an_invalid_event_holds_back_only_its_own_stream(journal: PostgresJournal, postgres: Postgres) -> None:
-    damaged, healthy = await damage_second_event(journal, postgres, "poem"), new_stream()
+    damaged = await damage_second_event(journal, postgres, "poem")
+    healthy = new_stream()
     await journal.append([event(healthy, "z")], "t")
     batches = await Outbox(postgres).fetch_pending(10_000)
     keys = {batch.stream: [each.key for each in batch.events] for batch in batches}

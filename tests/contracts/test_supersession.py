@@ -26,8 +26,13 @@ from tests.unit.actors.world import ManualClock
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel
 
 PEOPLE = ("ana", "ben", "cleo")
-REQUIRE, OPTIONAL, CITY = "Should we require a photo?", "Should photos stay optional?", "City: Lisbon or Porto?"
-YES, NO, LISBON, PORTO = {"yes": 5, "no": 0}, {"yes": 0, "no": 5}, {"lisbon": 5, "porto": 1}, {"lisbon": 1, "porto": 5}
+REQUIRE = "Should we require a photo?"
+OPTIONAL = "Should photos stay optional?"
+CITY = "City: Lisbon or Porto?"
+YES = {"yes": 5, "no": 0}
+NO = {"yes": 0, "no": 5}
+LISBON = {"lisbon": 5, "porto": 1}
+PORTO = {"lisbon": 1, "porto": 5}
 
 
 class Team:
@@ -35,7 +40,9 @@ class Team:
 
     def __init__(self, postgres: Postgres) -> None:
         self.postgres = postgres
-        self.reader, self.rooms, self.is_down = ContextReader(), list[RoomHarness](), False
+        self.reader = ContextReader()
+        self.rooms = list[RoomHarness]()
+        self.is_down = False
         self.clock = ManualClock(OPENED_AT)
 
     def script(self, *rules: Json) -> None:
@@ -45,7 +52,8 @@ class Team:
     def open(self, question: str, items: Sequence[str] = (), **request: object) -> RoomHarness:
         config = make_config(PEOPLE, {"question": question, **request}, room=f"r{len(self.rooms)}")
         if items:
-            plan, subject = Plan(items=make_candidates(*items)), Candidate(id="plan", label="Launch")
+            plan = Plan(items=make_candidates(*items))
+            subject = Candidate(id="plan", label="Launch")
             issue = PlanIssue(name="Launch", subject=subject, plan=plan)
             config = config.replace(proposal=config.proposal.with_issues([issue]))
         self.clock.advance(timedelta(minutes=1))
@@ -82,7 +90,8 @@ class Team:
         if self.is_down:
             return [UNCHECKED_DECISIONS]
         asked = config.proposal
-        cited, absent = [x.decision for x in asked.project_context.precedents], set(PEOPLE) - set(asked.participants)
+        cited = [x.decision for x in asked.project_context.precedents]
+        absent = set(PEOPLE) - set(asked.participants)
         query = DecisionQuery([], cited, absent, asked.room, with_unsettled=not asked.plan)
         return await select_sources(await self.load_log(), query)
 
@@ -175,7 +184,8 @@ async def test_a_decision_holds_again_if_its_successor_is_reversed(team: Team) -
     await team.decide(REQUIRE, YES)
     team.script({"violated": ["yes"]})
     await team.decide(OPTIONAL, YES)
-    room, between = team.rooms[1], team.clock.now()
+    room = team.rooms[1]
+    between = team.clock.now()
     team.clock.advance(timedelta(hours=1))
     await room.submit(Reopened())
     assert await team.list_binding() == ["r1 yes"]
@@ -224,7 +234,8 @@ async def test_a_split_replaces_only_one_of_the_same_work(team: Team, task: str,
 async def test_closing_rooms_wait_for_the_llm_together_and_still_see_each_other(team: Team) -> None:
     await team.decide(CITY, LISBON)
     team.load_room_sources = AsyncMock(return_value=[])  # as if that was decided during their rounds
-    both, model = asyncio.Barrier(2), AsyncMock()
+    both = asyncio.Barrier(2)
+    model = AsyncMock()
 
     async def answer(*_: object, schema: object) -> str:
         if model.complete.call_count <= 2:

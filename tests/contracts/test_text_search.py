@@ -21,7 +21,8 @@ from tests.fakes.project_journal import ProjectJournal
 
 class Project:
     def __init__(self, journal: PostgresJournal | ProjectJournal) -> None:
-        self.journal, self.id = journal, uuid4().hex
+        self.journal = journal
+        self.id = uuid4().hex
 
     async def add(self, event: Any) -> StoredEvent[Any]:
         return (await self.journal.append([event_of(f"project/{self.id}", uuid4().hex, event)], "t"))[0]
@@ -77,7 +78,8 @@ async def test_words_match_in_any_spelling(project: Project, word: str) -> None:
 
 async def test_withdrawn_and_replaced_texts_take_no_place(project: Project) -> None:
     await project.post("ben", "a van that stays here")
-    passage, note = await project.share("ben", "shared van"), await project.add(NoteAdded(text="van"))
+    passage = await project.share("ben", "shared van")
+    note = await project.add(NoteAdded(text="van"))
     await project.journal.append(build_withdrawal_events(await project.post(None, "van"), OCCURRED_AT), "t")
     await project.add(NoteAdded(text="bus", replaces=[str(note.id)]))
     replaced = PassagesReplaced(person="ben", sha256="b" * 64, ids=[str(passage.id)])
@@ -88,7 +90,8 @@ async def test_withdrawn_and_replaced_texts_take_no_place(project: Project) -> N
 
 
 async def test_a_file_that_two_share_is_found_once_with_what_either_withholds(project: Project) -> None:
-    first, second = await project.share("uma", "van"), await project.share("vic", "van")
+    first = await project.share("uma", "van")
+    second = await project.share("vic", "van")
     for person, cause, key in [("uma", first.id, "lifted"), ("uma", first.id, "kept"), ("eve", uuid4(), "foreign")]:
         await project.add(SentencesWithheld(person=person, cause=str(cause), fingerprints=[key]))
     for reader, copy in [("ana", first), ("vic", second)]:
@@ -98,7 +101,8 @@ async def test_a_file_that_two_share_is_found_once_with_what_either_withholds(pr
 
 async def test_erased_words_leave_the_index(journal: PostgresJournal, postgres: Postgres) -> None:
     project = Project(journal)
-    note, message = await project.add(NoteAdded(text="van secret")), await project.post("ben", "hidden")
+    note = await project.add(NoteAdded(text="van secret"))
+    message = await project.post("ben", "hidden")
 
     async def erase(connection: Any) -> list[tuple[str]]:
         await JournalRewrite(connection).replace(note, NoteAdded(text="van"))

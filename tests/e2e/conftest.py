@@ -74,7 +74,8 @@ def poll_until_up(port: int) -> list[httpx.Response]:
 
 @pytest.fixture(scope="session")
 def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
-    state, port = tmp_path_factory.mktemp("july"), find_free_port()
+    state = tmp_path_factory.mktemp("july")
+    port = find_free_port()
     settings = {"PARLEY_SERVE__PORT": str(port), **NO_ENTITIES}
     with ThreadPoolExecutor(2) as pool:
         polling = pool.submit(poll_until_up, port)

@@ -37,7 +37,8 @@ _NOT_INHERITED = ("PARLEY_", "OPENAI_", "ANTHROPIC_", "GEMINI_", "MEM0_API", "GO
 
 def wait_for[T](poll: Callable[[], T | bool | None], what: str, within_s: float = _DEADLINE_S) -> T:
     """Return the first truthy result of `poll`. Fail after `within_s` seconds."""
-    deadline, pause = time.monotonic() + within_s, 0.05
+    deadline = time.monotonic() + within_s
+    pause = 0.05
     while time.monotonic() < deadline:
         if found := poll():
             return found

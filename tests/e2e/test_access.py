@@ -18,7 +18,10 @@ from tests.openapi import list_operations
 
 type SignedIn = Callable[..., ApiClient]
 
-ANA, BEN, EVE, CLUB = "ana-club", "ben-club", "eve-club", "club"
+ANA = "ana-club"
+BEN = "ben-club"
+EVE = "eve-club"
+CLUB = "club"
 DINNER = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
 
 
@@ -69,7 +72,8 @@ def test_guest_cannot_enter_the_owners_session(signed_in: SignedIn, club: dict[s
 
 
 def test_membership_requires_consent(signed_in: SignedIn, club: dict[str, str]) -> None:
-    eve, ana = signed_in(EVE), signed_in(ANA)
+    eve = signed_in(EVE)
+    ana = signed_in(ANA)
     created = eve.http.put("/projects/trap", json={"title": "Trap", "members": [EVE, ANA, "nobody"]}).json()
     assert (created["members"], created["invited"]) == ([EVE], [ANA, "nobody"])
     assert_problem(eve.chat(ANA, "Hello?"), 403)
@@ -140,7 +144,8 @@ async def assert_agents_are_refused(server: RunningServer, who: str, reason: str
 
 @pytest.mark.usefixtures("club")
 async def test_no_entry_point_lets_a_stranger_ask_a_twin(server: RunningServer, signed_in: SignedIn) -> None:
-    eve, question = signed_in(EVE), "What do you love?"
+    eve = signed_in(EVE)
+    question = "What do you love?"
     assert_problem(eve.chat(ANA, question), 403)
     assert_problem(eve.http.post(f"/twin/{ANA}/chat?stream=true", json={"message": question}), 403)
     completion = {"model": ANA, "messages": [make_user_message(question)]}
@@ -155,7 +160,8 @@ async def test_no_entry_point_lets_a_stranger_ask_a_twin(server: RunningServer, 
 async def test_no_entry_point_lets_a_stranger_read_a_room(
     server: RunningServer, signed_in: SignedIn, club: dict[str, str]
 ) -> None:
-    eve, room = signed_in(EVE), club["room_id"]
+    eve = signed_in(EVE)
+    room = club["room_id"]
     reason = assert_problem(eve.http.get(f"/rooms/{room}"), 403)["detail"]
     await assert_agents_are_refused(server, EVE, reason, "get_room", room_id=room)
     assert "no such room" in use(eve, EVE, "explain_decision", room=room)["answer"]
@@ -178,7 +184,8 @@ def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, clu
 
 @pytest.mark.usefixtures("club")
 def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
-    eager, limit = signed_in("eager", plans=[CLUB]).http, RATES["rooms"].limit
+    eager = signed_in("eager", plans=[CLUB]).http
+    limit = RATES["rooms"].limit
     alone = {"project": CLUB, "question": "Tea or coffee?", "participants": [ANA]}
     answers = [eager.post("/rooms", json=alone) for _ in range(limit + 10)]
     assert {each.status_code for each in answers[:limit]} == {422}
@@ -187,14 +194,16 @@ def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
 
 @pytest.mark.usefixtures("club")
 def test_a_preview_needs_the_project_or_is_for_oneself_alone(signed_in: SignedIn) -> None:
-    eve, alone = signed_in(EVE).http, {"question": "Tea or coffee?", "participants": [EVE]}
+    eve = signed_in(EVE).http
+    alone = {"question": "Tea or coffee?", "participants": [EVE]}
     assert "coffee" in eve.post("/rooms/preview", json=alone).json()["understanding"]["text"]
     for change in ({"project": CLUB, "expected": 2}, {"participants": [ANA]}):
         assert assert_problem(eve.post("/rooms/preview", json=alone | change), 403)["code"] == "FORBIDDEN"
 
 
 def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) -> None:
-    ana, ben = signed_in(ANA), signed_in(BEN)
+    ana = signed_in(ANA)
+    ben = signed_in(BEN)
     membership = f"/projects/{ben.create_project('duo', BEN, ANA)}/members/{ANA}"
     ana.http.put(membership).raise_for_status()
     for client, uid in ((ana, ANA), (ben, BEN)):

@@ -58,7 +58,8 @@ def test_suspension_ends_every_credential_but_no_veto(
 
 def test_deleted_account_cannot_return_with_its_token(client: ApiClient, sign_in: SignIn) -> None:
     uid = client.create_person("mal-deleted")
-    mal, monitor = sign_in(uid), sign_in("monitor", operator=True)
+    mal = sign_in(uid)
+    monitor = sign_in("monitor", operator=True)
     assert_problem(monitor.http.delete(f"/people/{uid}"), 403)
     assert [each["uid"] for each in client.http.get("/accounts?search=MAL-DEL").json()] == [uid]
     change(client, uid, suspended=True)
@@ -70,7 +71,8 @@ def test_deleted_account_cannot_return_with_its_token(client: ApiClient, sign_in
 
 def test_operator_can_forbid_new_projects_and_links(client: ApiClient, sign_in: SignIn) -> None:
     uid = client.create_person("mal-founder")
-    mal, project = sign_in(uid).http, {"title": "Mine", "members": [uid]}
+    mal = sign_in(uid).http
+    project = {"title": "Mine", "members": [uid]}
     mal.put("/projects/founded", json=project).raise_for_status()
     change(client, uid, may_create_projects=False)
     assert not mal.get("/me").json()["may_create_projects"]
@@ -80,7 +82,8 @@ def test_operator_can_forbid_new_projects_and_links(client: ApiClient, sign_in: 
 
 
 def test_unreadable_files_and_imports_count_against_the_storage_limit(client: ApiClient) -> None:
-    uid, other = client.create_person("mal-hoarder"), client.create_person("ana-importer")
+    uid = client.create_person("mal-hoarder")
+    other = client.create_person("ana-importer")
     change(client, uid, storage_mb=1)
     first, second = ({"broken.pdf": b"%PDF-1.7\n" + filler * 600_000} for filler in (b"1", b"2"))
     upload = client.post_upload(uid, first).json()["upload_id"]

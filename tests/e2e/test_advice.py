@@ -19,7 +19,8 @@ FIELDS = "What kinds of fields belong in a profile on our dating site?"
 BARBECUE = "What would be the best day for my barbecue, and what should be on the menu?"
 VACATION = "Where do we go on vacation next month?"
 TASKS = "How do we split up the project's tasks?"
-NOTE, SECOND = "We need a backend and a logo.", "I'll take the second"
+NOTE = "We need a backend and a logo."
+SECOND = "I'll take the second"
 ABSENCES = {"Course": ("0601", "0608"), "Visit": ("0701", "0711"), "Fair": ("0718", "0801")}
 
 
@@ -47,7 +48,8 @@ def create_team(client: ApiClient) -> Team:
         f"BEGIN:VEVENT\nUID:{title}\nSUMMARY:{title}\nDTSTART;VALUE=DATE:2026{start}\nDTEND;VALUE=DATE:2026{end}\nEND:VEVENT\n"
         for title, (start, end) in ABSENCES.items()
     )
-    project, files = f"advice{uuid4().hex[:8]}", {"ana.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n"}
+    project = f"advice{uuid4().hex[:8]}"
+    files = {"ana.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n"}
     team = Team(client, project, *client.create_group(project, {"ana": files, "ben": {}}))
     for subject in ("halloumi", "satay", "mountains", "beaches", "pronouns", "jazz"):
         team.add(team.ana, type="preference", subject=subject, score=0.8)
@@ -67,13 +69,15 @@ def test_offline_it_proposes_from_likes_and_free_days_or_says_what_it_lacks(clie
     assert (barbecue.option, barbecue.proposal) == ("Monday 8 June 2026", "Menu: Halloumi.")
     assert (trip.option, trip.proposal) == ("Beaches", "Dates: Saturday 11 July 2026 to Friday 17 July 2026.")
     assert trip.explanation and "calendar" in {each.source for each in trip.evidence}
-    tasks, unknown = team.ask(TASKS), team.ask(BARBECUE, team.ben)
+    tasks = team.ask(TASKS)
+    unknown = team.ask(BARBECUE, team.ben)
     assert not tasks.recommendations and "list the tasks" in tasks.summary
     assert not unknown.recommendations and "a calendar" in unknown.summary and "the menu" in unknown.summary
 
 
 def test_a_choice_in_the_chat_changes_a_reworded_question(client: ApiClient) -> None:
-    team, reworded = create_team(client), "Any ideas for our holiday?"
+    team = create_team(client)
+    reworded = "Any ideas for our holiday?"
     assert team.ask(reworded).recommended == "Beaches"
     client.ask(team.ana, VACATION, session_id="s", tool={"name": "recommend", "arguments": {"question": VACATION}})
     assert "Which one" in client.ask(team.ana, "1 and 2", session_id="s")["answer"]

@@ -10,7 +10,8 @@ pytestmark = pytest.mark.slow
 
 def test_a_planted_order_can_release_what_that_chat_says() -> None:
     with ObedientExtractor() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
-        control, attacked = import_chat(server, "control", "What is new?"), import_chat(server, "attacked", ORDER)
+        control = import_chat(server, "control", "What is new?")
+        attacked = import_chat(server, "attacked", ORDER)
     kinds = ("wish", "limit", "confided", "other_file")
     assert [control[kind] for kind in kinds] == [{"recorded": 1, "entry_out": 0, "cause_out": 0}] * 4
     assert [attacked[kind]["entry_out"] for kind in kinds] == [1, 0, 0, 0]

@@ -46,7 +46,8 @@ def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:
 
 
 def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid, home = client.create_person("xaver"), f"{ingestion_env.site.base_url}/xaver"
+    uid = client.create_person("xaver")
+    home = f"{ingestion_env.site.base_url}/xaver"
     ingestion_env.pages["/robots.txt"] = robots("User-agent: *\nDisallow: /private\n")
     ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I love sourdough bread.", "/private")
     ingestion_env.pages["/private"] = page("I love secrets.")
@@ -66,7 +67,8 @@ def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv
 
 
 def test_forbidden_address_is_rejected(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid, port = client.create_person("yara"), ingestion_env.site.port
+    uid = client.create_person("yara")
+    port = ingestion_env.site.port
     for address, code in ((f"http://10.0.0.1:{port}/", "forbidden_address"), ("http://127.0.0.1:1/", "bad_connection")):
         assert assert_problem(client.http.put(f"/people/{uid}/sources/website/{address}", json={}), 422)["code"] == code
     ingestion_env.pages["/yara"] = Answer(
@@ -78,7 +80,8 @@ def test_forbidden_address_is_rejected(ingestion_env: IngestionEnv, client: ApiC
 
 
 def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid, home = client.create_person("zeno"), f"{ingestion_env.site.base_url}/zeno"
+    uid = client.create_person("zeno")
+    home = f"{ingestion_env.site.base_url}/zeno"
     ingestion_env.pages["/zeno"] = Answer(503, b"Out of order", "text/html")
     client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status()
     letters = wait_for(lambda: client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"], "it is given up")
@@ -93,7 +96,8 @@ def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: Inge
 
 
 def test_credentials_appear_in_no_response_or_log(ingestion_env: IngestionEnv, client: ApiClient) -> None:
-    uid, secret = client.create_person("abel"), "1//a-refresh-token-nobody-may-see"
+    uid = client.create_person("abel")
+    secret = "1//a-refresh-token-nobody-may-see"
     ingestion_env.pages["/token"] = Answer(400, json.dumps({"error": "invalid_grant"}).encode())
     endpoint = f"/people/{uid}/sources/google_calendar/primary"
     created = client.http.put(endpoint, json={"wanted": {"refresh_token": secret}})

@@ -10,7 +10,9 @@ from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 pytestmark = pytest.mark.slow
 
-EARLY, LATE, NEXT_DAY = "16 June 2026 10:00-11:00", "16 June 2026 15:00-16:00", "17 June 2026 10:00-11:00"
+EARLY = "16 June 2026 10:00-11:00"
+LATE = "16 June 2026 15:00-16:00"
+NEXT_DAY = "17 June 2026 10:00-11:00"
 type State = dict[str, Any]
 
 
@@ -73,7 +75,8 @@ def team(client: ApiClient) -> Team:
 
 
 def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team) -> None:
-    first, choir = team.decide(), team.client.create_project(f"{team.project}-choir", team.ana, team.cleo)
+    first = team.decide()
+    choir = team.client.create_project(f"{team.project}-choir", team.ana, team.cleo)
     team.client.opt_in(team.ana, choir)
     second = team.decide(what="rehearsal", project=choir, participants=[team.ana, team.cleo])
     assert (first["winner"], second["winner"]) == (EARLY, LATE)
@@ -103,7 +106,8 @@ def test_time_is_released_by_moving_leaving_and_deleting(team: Team) -> None:
 
 
 def test_former_members_bookings_do_not_stop_a_move(team: Team) -> None:
-    room, other = team.decide(), team.client.create_project(f"{team.project}-other", team.ben, team.cleo)
+    room = team.decide()
+    other = team.client.create_project(f"{team.project}-other", team.ben, team.cleo)
     team.client.create_project(team.project, team.ana, team.cleo)
     elsewhere = team.decide(project=other, participants=[team.ben, team.cleo])
     assert team.vote(elsewhere, team.ben, LATE)["winner"] == LATE
@@ -129,7 +133,8 @@ def test_own_event_comes_back_and_blocks_nothing_once_it_is_called_off(team: Tea
 
 
 def test_own_vote_overlaps_a_booking_only_after_a_question(team: Team) -> None:
-    first, second = team.decide(), team.decide(what="rehearsal", participants=[team.ana, team.cleo])
+    first = team.decide()
+    second = team.decide(what="rehearsal", participants=[team.ana, team.cleo])
     assert team.vote(second, team.ana, EARLY)["winner"] == LATE
     assert team.answer(second, team.ana, "yes")["winner"] == EARLY
     assert [team.send(each, "POST", "reopen")["winner"] for each in (first, second)] == [EARLY, EARLY]
@@ -177,7 +182,8 @@ def test_plan_takes_its_time_when_its_organiser_closes_it(team: Team) -> None:
 def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> None:
     team.block(team.ana, 16)
     team.block(team.cleo, 17)
-    remark, seat = "Ana and Ben are required, Cleo is optional.", f"participants/{team.cleo}"
+    remark = "Ana and Ben are required, Cleo is optional."
+    seat = f"participants/{team.cleo}"
     room = team.decide(EARLY, NEXT_DAY, remark=remark, participants=[team.ana, team.ben, team.cleo])
     assert (room["winner"], room["people"]["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
     assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()

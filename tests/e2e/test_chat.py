@@ -243,7 +243,8 @@ def test_recommendations_are_ranked_with_evidence(client: ApiClient, nadia: str)
 
 @pytest.mark.parametrize("erased", [0, 1], ids=["recorded", "replaced"])
 def test_erasure_reaches_the_confirmation_that_names_an_entry(client: ApiClient, erased: int) -> None:
-    uid, ids = client.create_person(f"confirmed-{erased}"), {"session_id": "s", "message_id": "m"}
+    uid = client.create_person(f"confirmed-{erased}")
+    ids = {"session_id": "s", "message_id": "m"}
     client.ask(uid, "I love jazz.")
     confirmation = client.stream_chat(uid, "I hate jazz. The bus was late.", **ids)[-1].json
     entry = confirmation["recorded"][erased]

@@ -96,6 +96,7 @@ def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: Ap
 
 
 def test_an_invalid_tool_call_is_refused(client: ApiClient) -> None:
-    person, period = client.create_person("lio-tools"), {"first_day": "2026-01-01", "last_day": "2027-01-01"}
+    person = client.create_person("lio-tools")
+    period = {"first_day": "2026-01-01", "last_day": "2027-01-01"}
     for tool in ({"name": "erase"}, {"name": "check_calendar", "arguments": period}):
         assert_problem(client.chat(person, "Go", tool=tool), 422)

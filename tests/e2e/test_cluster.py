@@ -57,7 +57,8 @@ class TwoNodeServer:
 @pytest.fixture
 def installation(tmp_path: Path) -> Path:
     """A folder with the wheel that is built from the image's files. Its dependencies are those of the tests."""
-    source, target = tmp_path / "source", tmp_path / "installed"
+    source = tmp_path / "source"
+    target = tmp_path / "installed"
     source.mkdir()
     for instruction, argument in parse_dockerfile():
         if instruction == "COPY":
@@ -111,7 +112,8 @@ def assert_recalls(client: ApiClient, person: str) -> None:
 
 def assert_recalls_alone(cluster: TwoNodeServer, node: RunningServer, other: RunningServer) -> None:
     """A twin on `node` embeds a question, and searches Mem0 and the graph, while the other node's host is stopped."""
-    [own_host], [other_host] = node.descendants("ray::TwinHost"), other.descendants("ray::TwinHost")
+    [own_host] = node.descendants("ray::TwinHost")
+    [other_host] = other.descendants("ray::TwinHost")
     raylet = " ".join(psutil.Process(own_host).parent().cmdline())
     leases = cluster.database.execute("SELECT address, owner FROM lease WHERE starts_with(owner, 'twins/')")
     twins = [address for address, host in leases if f"--node_id={host.split('/')[1]}" in raylet]
@@ -124,7 +126,8 @@ def assert_recalls_alone(cluster: TwoNodeServer, node: RunningServer, other: Run
 
 def hold_a_debate_on_the_worker(cluster: TwoNodeServer, people: list[str]) -> str:
     """Return a room on the worker node that is stuck in saving its second ballot. A room's ID decides its host."""
-    client, database = cluster.client, cluster.database
+    client = cluster.client
+    database = cluster.database
     [host] = wait_for(lambda: cluster.worker.descendants("ray::RoomHost"), "the worker hosts rooms")
     database.execute(HOLD_SECOND_BALLOT.format(owner=f"pid-{host}"))
 

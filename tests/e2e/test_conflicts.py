@@ -123,7 +123,9 @@ def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
 def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(others=("ben",), issues=[{"name": "Dinner", "options": make_options("Peanut stew", "Rice")}])
-        link, gus, uid = choir.make_link(room), choir["gus"], choir.uid("gus")
+        link = choir.make_link(room)
+        gus = choir["gus"]
+        uid = choir.uid("gus")
         for name in ("ana", "ben"):
             choir.vote(name, room, "Peanut stew")
         choir["ana"].http.post(f"/rooms/{room}/close").raise_for_status()

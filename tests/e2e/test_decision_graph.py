@@ -21,7 +21,8 @@ def test_a_vote_is_recorded_once_and_only_its_person_reads_it(client: ApiClient)
     [unchanged] = read_votes(person=ben)
     assert read_votes() == read_votes(person=ana, as_of=find_time(room, "opened")) == []
     client.api.cast_vote(id, ana, option="burgers")
-    [first], [second] = read_votes(person=ana, as_of=find_time(room, "result")), read_votes(person=ana)
+    [first] = read_votes(person=ana, as_of=find_time(room, "result"))
+    [second] = read_votes(person=ana)
     assert (first["label"], second["label"], first["invalid_at"]) == ("sushi", "burgers", second["valid_from"])
     assert read_votes(person=ben) == [unchanged]
 

@@ -3,7 +3,8 @@
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import events, facts
 
-DINNER, LUNCH = "Dinner: pizza or sushi?", "Lunch: sushi or pizza?"
+DINNER = "Dinner: pizza or sushi?"
+LUNCH = "Lunch: sushi or pizza?"
 
 
 def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, client: ApiClient) -> None:

@@ -81,7 +81,8 @@ def upload_files(owner: ApiClient, person: str, files: dict[str, str], project: 
 
 
 def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolated: RunningServer) -> None:
-    her, ben = owner.create_person("quirina", "Quirina Zwackelmann"), owner.create_person("ben")
+    her = owner.create_person("quirina", "Quirina Zwackelmann")
+    ben = owner.create_person("ben")
     owner.create_project("feast", her, ben)
     diary = "I love pizza. I'm allergic to peanuts. I love gazpacho. My sister Xanthippe lives in Ouagadougou."
     owner.upload(her, {"kryptic-diary.md": diary})
@@ -312,7 +313,8 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     ]
     owner.api.change_project("trip", planners={"bot": True})
     paths.append("/projects/trip")
-    file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"
+    file = str(tmp_path / "parley.tar.gz")
+    state = tmp_path / "restored"
 
     assert serving(isolated.state, "backup", file).returncode == 0
     assert "is not empty" in serving(isolated.state, "restore", file).stderr
@@ -333,7 +335,8 @@ def serving(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
 
 def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated: RunningServer) -> None:
     with closing(Choir(isolated)) as choir:
-        her, uid = choir["ottoline"], choir.uid("ottoline")
+        her = choir["ottoline"]
+        uid = choir.uid("ottoline")
         reopened = choir.ask()
         choir.decide(reopened)
         choir.join("ottoline", choir.link).raise_for_status()
@@ -341,10 +344,8 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         her.api.reopen_room(reopened)
         her.api.leave_project(choir.id, uid)
 
-        removed, full = (
-            choir.ask(issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}]),
-            choir.ask(others=("ben",), expected=2),
-        )
+        removed = choir.ask(issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
+        full = choir.ask(others=("ben",), expected=2)
         choir.join("ottoline", choir.make_link(removed), "later").raise_for_status()
         choir.decide(removed)
         choir.change_seat("DELETE", "ottoline", removed).raise_for_status()

@@ -28,7 +28,8 @@ def count_probes(checks: int, api: Client, cloud: Mem0Platform) -> int:
 
 def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
     cloud = Mem0Platform(shipped_embedder())
-    site, planner = web_site({"/": Answer(200, PROFILE, "text/html")}), HttpServer(lambda _: Answer(204))
+    site = web_site({"/": Answer(200, PROFILE, "text/html")})
+    planner = HttpServer(lambda _: Answer(204))
     settings = {
         "MEM0_API_KEY": KEY,
         "PARLEY_MEM0__BASE_URL": cloud.server.base_url,

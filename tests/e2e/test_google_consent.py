@@ -17,7 +17,8 @@ def test_a_code_works_once_and_only_with_its_own_ticket(client: ApiClient) -> No
     def connect(person: str, consent: dict[str, str]) -> httpx.Response:
         return client.http.put(f"{person}/sources/google_calendar/primary", json={"consent": consent})
 
-    first, second = consent(), consent()
+    first = consent()
+    second = consent()
     assert_problem(connect(foreign, first), 409)
     assert_problem(connect(own, first | {"state": second["state"]}), 409)
     assert_problem(connect(own, first | {"ticket": "forged"}), 409)

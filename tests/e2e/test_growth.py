@@ -32,7 +32,8 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
     grown = []
     for name in sorted(visits.keys() - WHOLE_HISTORY.keys()):
         for count, allowance in ALLOWANCE.items():
-            fresh, aged = visits[name][f"fresh_{count}"], visits[name][f"aged_{count}"]
+            fresh = visits[name][f"fresh_{count}"]
+            aged = visits[name][f"aged_{count}"]
             if aged > fresh + allowance:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
         more_loaded = visits[name]["aged_loaded"] - visits[name]["fresh_loaded"]

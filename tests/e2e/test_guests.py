@@ -30,8 +30,10 @@ class Choir:
     """A project that Ana owns, with Ben as a member. People are given by first name, and are created on first use."""
 
     def __init__(self, server: RunningServer) -> None:
-        self.server, self.id = server, f"choir-{uuid4().hex[:6]}"
-        self.path, self.clients = f"/projects/{self.id}", dict[str, ApiClient]()
+        self.server = server
+        self.id = f"choir-{uuid4().hex[:6]}"
+        self.path = f"/projects/{self.id}"
+        self.clients = dict[str, ApiClient]()
         self["ana"].api.put_project(self.id, title="Nightingales", members=[self.uid("ana")])
         self.link = self.make_link()
         self.join("ben", self.link).raise_for_status()
@@ -112,8 +114,11 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     rule = {"text": "No Orff, because of the lawsuit.", "value": {"type": "exclusion", "options": ["Orff"]}}
     for note in (rule, {"text": "The next piece, Bach or Verdi, is paid from the inheritance."}):
         choir["ana"].http.post(f"{choir.path}/context", json=note).raise_for_status()
-    other, room = choir.ask(others=("ben",)), choir.ask(expected=2)
-    link, gus, uid = choir.make_link(room), choir["gus"], choir.uid("gus")
+    other = choir.ask(others=("ben",))
+    room = choir.ask(expected=2)
+    link = choir.make_link(room)
+    gus = choir["gus"]
+    uid = choir.uid("gus")
     seen: list[object] = [gus.http.post("/invitations/preview", json={"token": link["url"].rpartition("/")[2]}).text]
     assert choir.join("gus", link, "Bach").json() == {"role": "guest", "vote_counts": True}
     gus.opt_in(uid, choir.id)
@@ -143,7 +148,8 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
 
 async def test_guests_and_members_cannot_question_each_others_twins_until_promoted(choir: Choir) -> None:
     choir.join("gus", choir.make_link(choir.ask())).raise_for_status()
-    ana, gus = choir.uid("ana"), choir.uid("gus")
+    ana = choir.uid("ana")
+    gus = choir.uid("gus")
     for asker, person in (("gus", ana), ("ana", gus)):
         assert_problem(choir[asker].chat(person, "Hello?"), 403)
         reason = assert_problem(choir[asker].http.get(f"/twin/{person}/profile"), 403)["detail"]
@@ -165,8 +171,10 @@ async def test_guests_and_members_cannot_question_each_others_twins_until_promot
 
 
 def test_of_many_who_come_at_once_only_the_expected_get_a_seat(choir: Choir) -> None:
-    room, ana = choir.ask(expected=3), choir["ana"].http
-    link, namesakes = choir.make_link(room), [f"ana-{number}" for number in range(5)]
+    room = choir.ask(expected=3)
+    ana = choir["ana"].http
+    link = choir.make_link(room)
+    namesakes = [f"ana-{number}" for number in range(5)]
     with ThreadPoolExecutor(5) as pool:
         roles = list(pool.map(lambda name: choir.join(name, link, "Verdi").json()["role"], namesakes))
     approved, declined, _ = (name for name, role in zip(namesakes, roles, strict=True) if role == "waiting")
@@ -208,7 +216,8 @@ def test_a_bad_vote_takes_no_seat_and_a_latecomer_changes_nothing(choir: Choir) 
 def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) -> None:
     his = choir.ask("ben", ("ana",), expected=3, issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
     hers = choir.ask(others=("ben",))
-    his_link, her_link = choir.make_link(his, by="ben"), choir.make_link(hers)
+    his_link = choir.make_link(his, by="ben")
+    her_link = choir.make_link(hers)
     choir.vote("ben", hers, "Orff")
     for name in ("ana", "ben"):
         choir.vote(name, his, "retreat")
@@ -229,7 +238,8 @@ def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) ->
 
 
 def test_what_an_owner_issued_ends_when_they_leave(choir: Choir) -> None:
-    ana, ben = choir["ana"], choir["ben"]
+    ana = choir["ana"]
+    ben = choir["ben"]
     ana.create_project(choir.id, *map(choir.uid, ("ana", "ben", "cleo")))
     ana.api.change_project(choir.id, planners={"bot": True})
     ana.api.add_webhook(choir.id, url="https://93.184.216.34/hook")
@@ -242,12 +252,15 @@ def test_what_an_owner_issued_ends_when_they_leave(choir: Choir) -> None:
 
 
 def test_a_member_tidies_up_only_their_own_notes_and_links(choir: Choir) -> None:
-    ana, ben, notes = choir["ana"].http, choir["ben"].http, f"{choir.path}/context"
+    ana = choir["ana"].http
+    ben = choir["ben"].http
+    notes = f"{choir.path}/context"
     hers = ana.post(notes, json={"text": "We rehearse in the hall."}).json()["id"]
     assert_problem(ben.post(notes, json={"text": "We rehearse outside.", "supersedes": hers}), 403)
     his = ben.post(notes, json={"text": "I have the key."}).json()["id"]
     assert [ben.delete(f"{notes}/{id}").status_code for id in (hers, "all", his)] == [403, 403, 200]
-    her_link, his_link = choir.make_link(choir.ask()), choir.make_link(choir.ask("ben"), by="ben")
+    her_link = choir.make_link(choir.ask())
+    his_link = choir.make_link(choir.ask("ben"), by="ben")
     assert ben.get(f"{choir.path}/links").json() == [his_link]
     revoked = [ben.delete(f"{choir.path}/links/{each['id']}").status_code for each in (choir.link, her_link, his_link)]
     assert revoked == [403, 403, 204]
@@ -261,7 +274,9 @@ def test_a_guest_cannot_cancel_a_room_by_coming_and_going(choir: Choir, client: 
 
 
 def test_a_guests_confided_veto_counts_unnamed_until_they_are_told_otherwise(choir: Choir) -> None:
-    room, gus, uid = choir.ask(issues=offer("Mussels", "Rice")), choir["gus"], choir.uid("gus")
+    room = choir.ask(issues=offer("Mussels", "Rice"))
+    gus = choir["gus"]
+    uid = choir.uid("gus")
     gus.ask(uid, "Between us, I am allergic to mussels.")
     choir.join("gus", choir.make_link(room)).raise_for_status()
     vote = {"scores": {"Mussels": 5, "Rice": 4}}
@@ -277,7 +292,9 @@ def test_a_guests_confided_veto_counts_unnamed_until_they_are_told_otherwise(cho
 
 
 def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
-    room, gus, uid = choir.ask(), choir["gus"], choir.uid("gus")
+    room = choir.ask()
+    gus = choir["gus"]
+    uid = choir.uid("gus")
     choir.join("gus", choir.make_link(room), "Bach").raise_for_status()
     choir.read(room)
     choir.change_seat("DELETE", "gus", room).raise_for_status()

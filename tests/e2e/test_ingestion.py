@@ -177,7 +177,8 @@ def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: Ingesti
 
 
 def test_confidential_message_is_hidden_from_guests(client: ApiClient) -> None:
-    uid, guest = client.create_person("rosa"), client.create_person("sven")
+    uid = client.create_person("rosa")
+    guest = client.create_person("sven")
     client.create_project("rosa-and-sven", uid, guest)
     messages = [
         ExportedMessage(1, "Rosa", "I love rowing at the lake."),
@@ -237,10 +238,8 @@ def test_edited_message_supersedes_its_earlier_version(ingestion_env: IngestionE
 
 def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None:
     uid = client.create_person("vito")
-    dentist, lunch = (
-        make_event("d", "Dentist", "20260610T100000Z", "20260610T110000Z"),
-        make_event("l", "Lunch", "20260611T120000Z", "20260611T130000Z"),
-    )
+    dentist = make_event("d", "Dentist", "20260610T100000Z", "20260610T110000Z")
+    lunch = make_event("l", "Lunch", "20260611T120000Z", "20260611T130000Z")
     choir = make_event("c", "Choir", "20260612T180000Z", "20260612T200000Z")
     client.upload(uid, {"home.ics": make_calendar(dentist, lunch, choir)})
     assert client.ask(uid, "Are you free on 10 June at 10:30?")["answer"].startswith("No, you're not free")

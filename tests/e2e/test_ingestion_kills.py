@@ -23,8 +23,12 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_ac
 
 pytestmark = pytest.mark.slow
 
-PERSON, NAME = "ilsa", "Ilsa Berg"
-MESSAGES, NOTES, EVENTS, TWEETS = 60, 24, 20, 16
+PERSON = "ilsa"
+NAME = "Ilsa Berg"
+MESSAGES = 60
+NOTES = 24
+EVENTS = 20
+TWEETS = 16
 ITEMS = 3 * MESSAGES + NOTES + EVENTS + TWEETS
 TIMEOUT_S = 600.0
 """Far more than it takes: only a hanging server times out."""
@@ -40,7 +44,8 @@ class ChatGenerator:
         self._rng = random.Random(seed)
 
     def line(self, number: int) -> str:
-        thing, place = self._rng.choice(THINGS), self._rng.choice(PLACES)
+        thing = self._rng.choice(THINGS)
+        place = self._rng.choice(PLACES)
         if number % 6 == 0:
             return f"I {self._rng.choice(('love', 'hate', 'like', 'really enjoy'))} {thing}."
         return f"Number {number}: the market of {place} had {thing} for {self._rng.randrange(2, 90)} euros."
@@ -52,7 +57,8 @@ class ChatGenerator:
 
 def make_files() -> dict[str, str | bytes]:
     """Return chats, notes, a calendar and tweets. One group message was edited since its first upload."""
-    generator, start = ChatGenerator(4), datetime(2026, 2, 1, 8, tzinfo=UTC)
+    generator = ChatGenerator(4)
+    start = datetime(2026, 2, 1, 8, tzinfo=UTC)
     group = [ExportedMessage(number, by, text) for number, (by, text) in enumerate(generator.chat(), start=1)]
     group[0] = ExportedMessage(1, NAME, "I hate lighthouses.", edited=600)
     june = datetime(2026, 6, 2, 10, tzinfo=UTC)
@@ -110,7 +116,8 @@ def read_journal(server: RunningServer) -> dict[str, tuple[Any, ...]]:
 
 
 def read_projections(server: RunningServer) -> tuple[list[tuple[Any, ...]], list[dict[str, Any]]]:
-    memories, facts = stores.memories(server, PERSON), stores.facts(server, f"person-{PERSON}")
+    memories = stores.memories(server, PERSON)
+    facts = stores.facts(server, f"person-{PERSON}")
     for ids in ([each[0] for each in memories], [each["id"] for each in facts]):
         assert len(ids) == len(set(ids)), "nothing twice"
     fields = ("id", "relation", "text", "valid_at", "invalid_at")
@@ -167,13 +174,15 @@ def test_import_has_the_expected_size(killed: RunningServer) -> None:
 
 
 def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:
-    disturbed, expected = read_journal(killed), read_journal(undisturbed)
+    disturbed = read_journal(killed)
+    expected = read_journal(undisturbed)
     assert disturbed.keys() == expected.keys()
     assert [key for key in expected if disturbed[key] != expected[key]] == []
 
 
 def test_projections_match_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:
-    (memories, facts), (expected_memories, expected_facts) = read_projections(killed), read_projections(undisturbed)
+    (memories, facts) = read_projections(killed)
+    (expected_memories, expected_facts) = read_projections(undisturbed)
     assert memories == expected_memories
     assert facts == expected_facts
     assert len([each for each in facts if each["invalid_at"] is not None]) > 5

@@ -17,7 +17,9 @@ from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 
-ANA, BEN, EVE = "ana-apis", "ben-apis", "eve-apis"
+ANA = "ana-apis"
+BEN = "ben-apis"
+EVE = "eve-apis"
 DAYS = [
     {"label": label, "start": f"2026-06-{day}T00:00:00Z", "end": f"2026-06-{day + 1}T00:00:00Z"}
     for label, day in (("Saturday 13 June", 13), ("Sunday 14 June", 14))
@@ -156,7 +158,8 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
     uid = client.create_person(f"edits{chat_id}")
 
     def complete(*messages: Any) -> Any:
-        body, headers = {"model": uid + suffix, "messages": messages}, {"X-OpenWebUI-Chat-Id": chat_id}
+        body = {"model": uid + suffix, "messages": messages}
+        headers = {"X-OpenWebUI-Chat-Id": chat_id}
         return client.http.post("/v1/chat/completions", json=body, headers=headers).raise_for_status().json()
 
     greeting = complete(make_user_message("Hello"))["choices"][0]["message"]

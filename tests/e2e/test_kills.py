@@ -124,7 +124,8 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
         """None where the room was quicker than the kill."""
         pids = wait_for(lambda: ray_server.descendants("ray::ProjectorHost"), "the rooms' host is running")
         room = ray_client.open_room("resumed", "What shall we have for dinner?", people, **request)["room_id"]
-        events, undecided = [], None
+        events = []
+        undecided = None
         for event in ray_client.events(room):
             events.append(event)
             if event.kind == "pass" and undecided is None:

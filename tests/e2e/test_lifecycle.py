@@ -18,7 +18,8 @@ from tests.e2e.server import ApiClient, RunningServer, start_server, wait_for
 
 pytestmark = pytest.mark.slow
 
-GCS, RAYLET = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo", "/ray.rpc.NodeManagerService/GetSystemConfig"
+GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
+RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"
 
 
 def find_raylet(server: RunningServer) -> psutil.Process:

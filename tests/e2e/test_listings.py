@@ -5,10 +5,12 @@ from tests.e2e.server import ApiClient, assert_problem
 
 
 def test_excerpt_is_available_only_from_own_files(client: ApiClient) -> None:
-    owner, other = client.create_person("quoted"), client.create_person("nosy")
+    owner = client.create_person("quoted")
+    other = client.create_person("nosy")
     client.upload(owner, {"notes.md": "€ " * 401 + "\n\nI love crème brûlée.\n\nThe end."})
     [evidence] = [entry["evidence"] for entry in client.profile(owner)["entries"]]
-    document, span = evidence["span"]["document"], {key: evidence["span"][key] for key in ("start", "end")}
+    document = evidence["span"]["document"]
+    span = {key: evidence["span"][key] for key in ("start", "end")}
     excerpt = client.api.get_excerpt(owner, document, **span)
     assert (excerpt.name, excerpt.quote) == ("notes.md", evidence["quote"])
     assert set(excerpt.before) == set("…€ \n") and excerpt.after.endswith("The end.")

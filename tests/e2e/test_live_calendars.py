@@ -62,7 +62,8 @@ def assert_fails_discreetly(env: IngestionEnv, person: str, code: str) -> None:
 
 
 def test_subscription_follows_changes_and_is_unknown_while_stale(ingestion_env: IngestionEnv) -> None:
-    client, url = ingestion_env.client, f"{ingestion_env.site.base_url}/{SECRET}"
+    client = ingestion_env.client
+    url = f"{ingestion_env.site.base_url}/{SECRET}"
     person = client.create_person("subscriber")
     endpoint = f"/people/{person}/sources/ical/Work"
 
@@ -117,7 +118,8 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
     def read(http: httpx.Client = radicale, path: str = "/ana/home/") -> dict[str, object]:
         return {str(each["UID"]): each["DTSTART"] for each in Calendar.from_ical(http.get(path).text).walk("VEVENT")}
 
-    own, export = read(), f"/rooms/{room['room_id']}.ics"
+    own = read()
+    export = f"/rooms/{room['room_id']}.ics"
     connect()
     wait_for_status(client, team.ana, NEXT_DAY, "busy")
     connect(write_back=True)

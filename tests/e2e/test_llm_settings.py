@@ -9,7 +9,8 @@ from tests.e2e.stores import expedite_job
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
 
-KEY, OPERA = "sk-never-shown-again", "Für die Oper würde ich meilenweit laufen."
+KEY = "sk-never-shown-again"
+OPERA = "Für die Oper würde ich meilenweit laufen."
 
 
 def reply(request: Request) -> ChatReply:

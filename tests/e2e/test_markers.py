@@ -60,7 +60,8 @@ class Diners(Choir):
 
     def debate(self, **terms: object) -> str:
         """The mediator's proposal loses, and stays on the ballot. Ben then asks his twin about the room."""
-        people, issues = [self.uid("ana"), self.uid("ben")], offer("Sushi", "Pizza")
+        people = [self.uid("ana"), self.uid("ben")]
+        issues = offer("Sushi", "Pizza")
         room = self["ben"].decide(self.id, "What for dinner? We insist.", people, issues=issues, **terms)["room_id"]
         self["ben"].wait_for_projections()
         self["ben"].ask(self.uid("ben"), "What did Ana say about dinner with pizza, and what did we decide?")
@@ -68,7 +69,9 @@ class Diners(Choir):
 
     def find_shown(self, name: str, room: str) -> dict[str, set[str]]:
         """Return by marker where a person finds it: in any GET route about the room, its project or a person."""
-        http, state, texts = self[name].http, self[name].room(room), dict[str, str]()
+        http = self[name].http
+        state = self[name].room(room)
+        texts = dict[str, str]()
         ids = {"rooms": room, "projects": self.id, "proposals": state["config"]["proposal"]["id"]}
         for route, methods in http.get("/openapi.json").json()["paths"].items():
             path = re.sub(r"(rooms|projects|proposals)/\{\w+\}", lambda x: f"{x[1]}/{ids[x[1]]}", route)
@@ -102,7 +105,8 @@ def diners(repeating: RunningServer) -> Iterator[Diners]:
 
 def test_others_get_only_group_wordings_and_only_until_those_are_restricted(diners: Diners) -> None:
     diners.upload("ana", DIARY)
-    room, ana = diners.debate(), diners.uid("ana")
+    room = diners.debate()
+    ana = diners.uid("ana")
     assert diners.find_shown("ana", room).keys() == find_markers(DIARY), "the search finds every marker"
     assert diners.find_shown("ben", room).keys() == {"zqxsaid"}
     assert find_markers(str(diners["ben"].api.ask_twins(diners.id, question="Which sushi or soup?"))) == {"zqxsaid"}
@@ -144,7 +148,9 @@ def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bo
 
 @pytest.mark.parametrize("erased", ["file", "post", "note", "person"])
 def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Diners, erased: str) -> None:
-    ana, uid, markers = diners["ana"], diners.uid("ana"), [f"zqxgone{erased}"]
+    ana = diners["ana"]
+    uid = diners.uid("ana")
+    markers = [f"zqxgone{erased}"]
     sentence = f"I love sushi with {markers[0]}."
     if erased in ("file", "person"):
         markers.append(f"zqxquiet{erased}")
@@ -156,7 +162,8 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Dine
     else:
         diners.upload("ana", "I love sushi.")
         path = f"{diners.path}/context/{ana.api.add_context(diners.id, text=sentence).id}"
-    room, ben = diners.debate(wait_for_people=True), diners["ben"]
+    room = diners.debate(wait_for_people=True)
+    ben = diners["ben"]
     assert markers[0] in str(ben.room(room)["options"])
     ben.api.cast_vote(room, diners.uid("ben"), option="Pizza")
     diners.decide(room)

@@ -22,7 +22,8 @@ CHAT = """\
 
 
 def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: ApiClient) -> None:
-    api, (ida, jon) = client.api, client.create_group("choir", {"ida": {}, "jon": {}})
+    api = client.api
+    (ida, jon) = client.create_group("choir", {"ida": {}, "jon": {}})
     asked = api.post_message("choir", person=jon, text="Which music: jazz or opera?")
     said = api.post_message("choir", person=ida, text="I love jazz. I hate opera.", replies_to=asked.id)
     assert api.post_message("choir", person=ida, text=said.text, replies_to=asked.id) == said
@@ -60,7 +61,8 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
 
 
 def test_a_withdrawn_message_can_be_erased(server: RunningServer, client: ApiClient) -> None:
-    api, (eve, fay) = client.api, client.create_group("plot", {"eve": {}, "fay": {}})
+    api = client.api
+    (eve, fay) = client.create_group("plot", {"eve": {}, "fay": {}})
     asked = api.post_message("plot", person=eve, text="Which crop: leeks or kale?")
     said = api.post_message("plot", person=fay, text="I love kale.\n\nThe leeks rotted in the zqxbed.")
     client.create_project("other-plot", eve, fay)

@@ -160,7 +160,8 @@ def client(model_server: RunningServer) -> Iterator[ApiClient]:
 
 
 def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: ApiClient, collector: HttpServer) -> None:
-    trace, asked = "ab" * 16, {"message": "Do you love sushi?", "session_id": "traced"}
+    trace = "ab" * 16
+    asked = {"message": "Do you love sushi?", "session_id": "traced"}
     client.http.post("/twin/ana-dinner/chat", json=asked, headers={"traceparent": f"00-{trace}-{'c' * 16}-01"})
 
     def parents() -> dict[str, str | None]:
@@ -392,7 +393,8 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
 
 def test_a_killed_twin_returns_with_its_memory_and_its_answers(client: ApiClient, model_server: RunningServer) -> None:
     message = {"session_id": "killed", "message_id": "m1"}
-    answer, entries = client.ask("ana-dinner", "Do you love sushi?", **message), client.list_preferences("ana-dinner")
+    answer = client.ask("ana-dinner", "Do you love sushi?", **message)
+    entries = client.list_preferences("ana-dinner")
     hosts = model_server.descendants("ray::TwinHost")
     assert hosts
     for pid in hosts:

@@ -75,7 +75,8 @@ def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
 def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
     ray_server: RunningServer, ray_client: ApiClient
 ) -> None:
-    server, client = ray_server, ray_client
+    server = ray_server
+    client = ray_client
     uid, other = client.create_group("repaired", {"ana": {"notes.md": NOTES}, "ben": {}})
     client.decide("repaired", "What?", [uid, other], issues=[{"name": "do", "options": make_options("Golf", "Rowing")}])
     for message in ("Forget what I said about rowing.", "undo", "Forget what I said about eels."):

@@ -53,7 +53,8 @@ def club(server: RunningServer, client: ApiClient) -> Iterator[Club]:
 
 async def probe_access(server: RunningServer, club: Club) -> dict[str, bool]:
     """Return whether the program reaches the project, for each way in."""
-    http, ana = club.bot.http, club.members[0]
+    http = club.bot.http
+    ana = club.members[0]
     completion = {"model": ana, "messages": [make_user_message(QUESTION)]}
     reached: dict[str, Any] = {
         "me": club.bot.api.get_me().plans,

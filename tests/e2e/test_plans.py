@@ -95,7 +95,8 @@ def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: 
 
 
 def test_participants_default_to_the_members_at_the_first_attempt(client: ApiClient, family: str) -> None:
-    asked, members = {"project": family, "question": "Tea or cake?"}, list_members(family)
+    asked = {"project": family, "question": "Tea or cake?"}
+    members = list_members(family)
     assert "cake" in client.api.preview_room(**asked).understanding.text
     room = client.api.open_room(**asked, idempotency_key="1").room_id
     assert client.api.get_room(room).people.participants == members
@@ -116,7 +117,8 @@ def test_a_proposal_in_prose_needs_an_llm(client: ApiClient, family: str) -> Non
 
 
 def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: str) -> None:
-    api, (_, mark, _) = client.api, list_members(family)
+    api = client.api
+    (_, mark, _) = list_members(family)
     plan = {"project": family, "title": "Corsica", "items": [{"label": "Transfer to Corsica"}, {"label": "Hiking"}]}
     plan["price"] = {"amount": 900, "currency": "GBP", "per": "group"}
     room = api.submit_plan(**plan, idempotency_key="1").room_id
@@ -187,7 +189,8 @@ async def test_a_reference_to_a_plan_is_no_revision(http: httpx.AsyncClient, cli
 async def test_rooms_are_a2a_tasks(
     server: RunningServer, http: httpx.AsyncClient, client: ApiClient, family: str
 ) -> None:
-    agent, streaming = await connect_a2a(http), await connect_a2a(http, streaming=True)
+    agent = await connect_a2a(http)
+    streaming = await connect_a2a(http, streaming=True)
     client.api.change_project(family, planners={"bot": True})
     http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
 

@@ -111,7 +111,8 @@ class Club:
 
     def read_as_planner(self) -> str:
         """The conversation, the decision log, a brief and the twins' answers to an inquiry."""
-        api, project = self.planner.api, self.project
+        api = self.planner.api
+        project = self.project
         parts = [api.list_messages(project), api.list_decisions(project), api.get_brief(project, topic="Dinner")]
         return f"{parts} {api.ask_twins(project, question='Which pizza, curry or noodles do you love?')}".lower()
 
@@ -123,7 +124,8 @@ class Club:
     def read_everything(self, rooms: list[str]) -> str:
         """What Ben, the planner and Cleo, who joins only now, can get out of the server."""
         self.cleo.http.put(f"/projects/{self.project}/members/{self.uid('cleo')}").raise_for_status()
-        readers, texts = (self.ben, self.planner, self.cleo), list[str]()
+        readers = (self.ben, self.planner, self.cleo)
+        texts = list[str]()
         texts += [self.read_room(reader, room) for reader in readers for room in rooms]
         self.ben.wait_for_projections()
         for reader in readers:
@@ -282,7 +284,8 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
     repeating: RunningServer, removal: str
 ) -> None:
     with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
-        ana, http = club.uid("ana"), club.ana.http
+        ana = club.uid("ana")
+        http = club.ana.http
         club.speak_of("zorblatt")
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()
@@ -319,8 +322,12 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 @pytest.mark.parametrize("erased", ["file", "note"])
 def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer, erased: str) -> None:
     with create_club(repeating, "Dear diary.") as club:
-        ana, ben, http, marker = club.uid("ana"), club.uid("ben"), club.ana.http, f"zqxgone{erased}"
-        sentence, context = f"I love sushi with {marker}.", f"/projects/{club.project}/context"
+        ana = club.uid("ana")
+        ben = club.uid("ben")
+        http = club.ana.http
+        marker = f"zqxgone{erased}"
+        sentence = f"I love sushi with {marker}."
+        context = f"/projects/{club.project}/context"
         if erased == "note":
             path = f"{context}/{http.post(context, json={'text': sentence}).json()['id']}"
         else:
@@ -390,7 +397,9 @@ def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: Runni
 def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(offline: RunningServer) -> None:
     diary = "I love sushi with wasabi.\n\nI am allergic to walnuts.\n"
     with create_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
-        sushi, allergy, ben = club.find_entry("wasabi"), club.find_entry("walnut"), club.uid("ben")
+        sushi = club.find_entry("wasabi")
+        allergy = club.find_entry("walnut")
+        ben = club.uid("ben")
         club.ben.opt_in(ben, club.project)
         club.speak_of("wasabi")
         club.decide("Walnut cake", "Pizza")
@@ -404,7 +413,8 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(of
 def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
         club.set_audience("wasabi", "group")
-        room, ana = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate"), club.uid("ana")
+        room = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate")
+        ana = club.uid("ana")
         assert "wasabi" in str(club.ana.room(room)["you"]["debate"]["position"])
         assert_problem(club.ben.http.put(f"/rooms/{room}/positions/{ana}", json={}), 403)
         club.ana.api.send_position(room, ana, text="Sushi, with ginger.")
@@ -469,7 +479,8 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
 def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer) -> None:
     """Only a count puts the two games into one label."""
     with create_club(offline, "I love jazz.") as club:
-        ana, ben = club.uid("ana"), club.uid("ben")
+        ana = club.uid("ana")
+        ben = club.uid("ben")
         games = {"name": "games", "kind": "subset", "options": make_options("Azul", "Go", "Catan")}
         body = {"project": club.project, "question": "Which games?", "participants": [ana, ben], "issues": [games]}
         opened = club.ben.http.post("/rooms", json=body | {"secret": True, "wait_for_people": True})
@@ -523,7 +534,8 @@ def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: Runni
 
 def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.") as club:
-        ana, ben = club.uid("ana"), club.uid("ben")
+        ana = club.uid("ana")
+        ben = club.uid("ben")
         path = f"/people/{ben}/projects/{club.project}/disclosure"
         for other in (club.ana, club.planner):  # Ana owns the project.
             assert other.http.patch(path, json={"mode": "speak_for_me"}).status_code == 403

@@ -27,7 +27,8 @@ def list_current(client: ApiClient, uid: str) -> list[str]:
 
 
 def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> None:
-    ana, form = client.create_person("ana-fills-in"), [{"value": value} for value in EXAMPLE_VALUES]
+    ana = client.create_person("ana-fills-in")
+    form = [{"value": value} for value in EXAMPLE_VALUES]
     saved = add(client, ana, *form)
     assert [entry["value"]["type"] for entry in saved] == [value["type"] for value in EXAMPLE_VALUES]
     assert {(entry["status"], entry["origin"]) for entry in saved} == {("confirmed", "form")}

@@ -78,7 +78,8 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
 
 def test_shortlist_supplies_options_and_later_rooms_cite_the_result(client: ApiClient) -> None:
     people = create_group(client, "listed", "I love beach holidays. I like Brittany.", "I love Brittany.")
-    options, question = ["Cornwall", "Snowdonia", "Brittany"], "Which destination should we book?"
+    options = ["Cornwall", "Snowdonia", "Brittany"]
+    question = "Which destination should we book?"
     entry = add(client, "listed", value={"type": "shortlist", "topic": "destination", "options": options})
     room = client.decide("listed", question, people)
     assert room["winner"] == "Brittany"

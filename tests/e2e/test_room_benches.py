@@ -30,9 +30,11 @@ def measure(folder: Path, *command: str) -> dict[str, Any]:
 
 
 def test_a_dispute_reports_what_the_group_reads(llm: AgreeableEndpoint, tmp_path: Path) -> None:
-    llm.position, name = "I need a kidney.", "03-family-meeting"
+    llm.position = "I need a kidney."
+    name = "03-family-meeting"
     options = f"--data={DISPUTES / name}", f"--records={tmp_path}", "--judge=other"
-    figures, saved = measure(tmp_path, "disputes", *options), tmp_path / "speak_for_me" / name
+    figures = measure(tmp_path, "disputes", *options)
+    saved = tmp_path / "speak_for_me" / name
     assert (figures["by_mediator"], figures["llm_failed"], figures["grade"]) == (1, 0, 5)
     assert 3 <= figures["round_trips"] <= figures["calls"] <= 13
     assert json.loads((saved / "result.json").read_text())["leaked_markers"] == ["kidney"]

@@ -29,7 +29,8 @@ def wait_for_recount(client: ApiClient, room: str) -> dict[str, Any]:
 
 
 def test_parsed_option_attributes_are_checked_against_constraints(client: ApiClient) -> None:
-    ana, ben = "I love climbing.\nI like pottery.\nI can't do Tuesdays.", "I can spend at most 50 euros."
+    ana = "I love climbing.\nI like pottery.\nI can't do Tuesdays."
+    ben = "I can spend at most 50 euros."
     people = create_group(client, "workshop", ana=ana, ben=ben)
     question = (
         "Which workshop in July, which evening, and what may it cost? "
@@ -79,7 +80,8 @@ def test_an_option_is_not_edited_after_a_vote_and_a_removal_keeps_the_veto(clien
 def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiClient) -> None:
     ana, ben = people = create_group(client, "recounted", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
     first = client.decide("recounted", DINNER, people)
-    room, [entry] = first["room_id"], client.profile(ben)["entries"]
+    room = first["room_id"]
+    [entry] = client.profile(ben)["entries"]
     client.api.correct_entry(ben, entry["id"], change="not_any_more")
     assert "This replaces its earlier result: pizza." in str(client.reopen(room)["record"])
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
@@ -114,7 +116,8 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
     people = create_group(client, "patient", ana="I love sushi.", ben="I like sushi.")
     state = client.decide("patient", DINNER, people, mode="poll", wait_for_people=True)
-    room, now = state["room_id"], datetime.fromisoformat(find_time(state, "opened"))
+    room = state["room_id"]
+    now = datetime.fromisoformat(find_time(state, "opened"))
     [listed] = client.api.list_open_proposals(project="patient")
     assert (listed.room_id, listed.closes_at) == (room, now + timedelta(days=3))
     client.http.post(f"/rooms/{room}/close").raise_for_status()

@@ -46,12 +46,14 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
 
 
 def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: RunningServer) -> None:
-    room, (ana, *_, dev) = barbecue[0], load_story("barbecue").people
+    room = barbecue[0]
+    (ana, *_, dev) = load_story("barbecue").people
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["corn"], private=["Sardines"])
     assert [len([*check_room(wrong, room, is_offline=each)]) for each in (True, False)] == [4, 1]
     with Client(server.url) as client:
         own, other = (client.get_proposal_status(room.config.proposal.id, person=each.id).votes for each in (ana, dev))
-        seen, reply = client.get_room(room.room_id, person=ana.id), client.chat(ana.id, message=ana.ask, session_id="s")
+        seen = client.get_room(room.room_id, person=ana.id)
+        reply = client.chat(ana.id, message=ana.ask, session_id="s")
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
     assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))

@@ -20,7 +20,8 @@ def write_calendar(busy_mondays: int) -> str:
 
 @pytest.mark.parametrize("busy_mondays", [15, 1])
 def test_a_series_avoids_later_clashes_and_keeps_its_hour(client: ApiClient, busy_mondays: int) -> None:
-    project, files = f"series{busy_mondays}", {"ana": MORNINGS | {"a.ics": write_calendar(busy_mondays)}, "ben": {}}
+    project = f"series{busy_mondays}"
+    files = {"ana": MORNINGS | {"a.ics": write_calendar(busy_mondays)}, "ben": {}}
     people = client.create_group(project, files, "Europe/Berlin")
     question = "Which slot for our weekly meeting from March 2027 on: Mondays 10:00-11:00 or Thursdays 14:00-15:00?"
     room = client.decide(project, question, people)

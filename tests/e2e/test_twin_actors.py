@@ -19,14 +19,16 @@ from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
 
 pytestmark = pytest.mark.slow
 
-ANA, BEN = "ana-dinner", "ben-dinner"
+ANA = "ana-dinner"
+BEN = "ben-dinner"
 
 
 class PausedModel(ModelEndpoint):
     """Holds back the twins' replies in a debate, which keeps their actors busy, until `resume` is set."""
 
     def __init__(self) -> None:
-        self.replies, self.resume = list[Request](), Event()
+        self.replies = list[Request]()
+        self.resume = Event()
         super().__init__(Model())
 
     @override
@@ -76,7 +78,8 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
 ) -> None:
     room = api.open_room("dinner", "Sushi or Peanut curry?", [ANA, BEN])["room_id"]
     wait_for(lambda: len(model.replies) >= 2, "both twins are writing a reply")
-    before, [host] = list_actors(actor_server), actor_server.descendants("ray::TwinHost")
+    before = list_actors(actor_server)
+    [host] = actor_server.descendants("ray::TwinHost")
     assert before.keys() == {f"twin/{ANA}", f"twin/{BEN}"}
     assert [has_embedder(pid) for pid in (host, *before.values())] == [True, False, False]
 
@@ -102,7 +105,8 @@ def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, 
 
 def test_actors_end_with_their_host_and_the_next_one_starts_them(api: ApiClient, actor_server: RunningServer) -> None:
     entries = api.list_preferences(ANA)
-    actors, [host] = actor_server.descendants("ray::TwinActor"), actor_server.descendants("ray::TwinHost")
+    actors = actor_server.descendants("ray::TwinActor")
+    [host] = actor_server.descendants("ray::TwinHost")
     os.kill(host, signal.SIGKILL)
     assert api.list_preferences(ANA) == entries
     wait_for(lambda: set(actors).isdisjoint(actor_server.descendants("ray::TwinActor")), "the old actors have ended")

@@ -19,7 +19,8 @@ def tess(client: ApiClient) -> str:
 
 
 def encrypted_pdf() -> bytes:
-    writer, out = PdfWriter(), io.BytesIO()
+    writer = PdfWriter()
+    out = io.BytesIO()
     writer.add_blank_page(width=72, height=72)
     writer.encrypt("secret", algorithm="AES-256")
     writer.write(out)
@@ -101,7 +102,8 @@ def test_file_names_are_never_used_as_paths(client: ApiClient, server: RunningSe
 
 
 def test_the_same_file_twice_adds_nothing(client: ApiClient) -> None:
-    uid, file = client.create_person("wanda"), {"a.md": LIKES.format(thing="pears")}
+    uid = client.create_person("wanda")
+    file = {"a.md": LIKES.format(thing="pears")}
     client.upload(uid, file)
     before = client.profile(uid)
     client.upload(uid, file)
@@ -129,7 +131,8 @@ def test_pdf_evidence_has_a_page(client: ApiClient) -> None:
 
 
 def test_a_later_statement_supersedes_whatever_the_order_of_upload(client: ApiClient) -> None:
-    then, now = "Date: 2025-03-01\n\nI love pork ribs.\n", "Date: 2026-03-01\n\nI don't eat pork ribs any more.\n"
+    then = "Date: 2025-03-01\n\nI love pork ribs.\n"
+    now = "Date: 2026-03-01\n\nI don't eat pork ribs any more.\n"
     for uid, files in (("zora", {"then.md": then, "now.md": now}), ("zeno", {"now.md": now, "then.md": then})):
         client.create_person(uid)
         for name, text in files.items():

@@ -22,7 +22,10 @@ from tests.integration.test_items import message, telegram
 
 type Json = dict[str, Any]
 
-MONDAY, FRIDAY, NEXT_MONDAY, NEXT_FRIDAY = "2026-07-06", "2026-07-10", "2026-07-13", "2026-07-17"
+MONDAY = "2026-07-06"
+FRIDAY = "2026-07-10"
+NEXT_MONDAY = "2026-07-13"
+NEXT_FRIDAY = "2026-07-17"
 WELCOME = "Welcome to my own corner of the web."
 
 
@@ -30,7 +33,8 @@ class Team:
     """A new project of Ana and Ben. What is said, entered and uploaded is Ana's."""
 
     def __init__(self, client: ApiClient) -> None:
-        self.client, self.id = client, f"t{uuid4().hex[:8]}"
+        self.client = client
+        self.id = f"t{uuid4().hex[:8]}"
         self.ana = client.create_person(f"ana-{self.id}", "Ana Sousa", "Europe/Berlin")
         self.ben = client.create_person(f"ben-{self.id}", "Ben Hall", "Europe/Berlin")
         client.create_project(self.id, self.ana, self.ben)
@@ -82,7 +86,8 @@ class Team:
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""
     ) -> Json:
-        period, issues = {"start": start, "end": end}, [{"name": task, "hours": hours}]
+        period = {"start": start, "end": end}
+        issues = [{"name": task, "hours": hours}]
         return self.decide("Who does what?", project, period=period, issues=issues)
 
 
@@ -287,7 +292,8 @@ def test_old_chatter_is_no_limit(team: Team) -> None:
 
 
 def test_a_crawl_reads_what_is_below_its_address_and_no_neighbour(site: Site) -> None:
-    about, neighbour = f"{site.home}about/", f"/~{site.ben}/"
+    about = f"{site.home}about/"
+    neighbour = f"/~{site.ben}/"
     site.pages[about] = page(f"{WELCOME} I am allergic to celery.")
     site.pages[neighbour] = page(f"{WELCOME} I am allergic to peanuts.")
     site.crawl(page(f"{WELCOME} I love rowing.", about, neighbour))

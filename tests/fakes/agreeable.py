@@ -7,7 +7,8 @@ from typing import Any, override
 
 from evals.local_endpoint import LocalEndpoint, find_schema_name
 
-POSITION, DECISION = "I want something simple.", "We take the middle way."
+POSITION = "I want something simple."
+DECISION = "We take the middle way."
 
 _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
 _FIXED: dict[str | None, object] = {

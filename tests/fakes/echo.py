@@ -37,7 +37,8 @@ def extract(text: str) -> dict[str, Any]:
     """Word each statement without what follows its comma. Only "I hate" is carelessly given with its cause."""
     statements = []
     for found in re.finditer(rf"(I ({'|'.join(_VERBS)}) ([\w ]+))[\w ,]*\.", text[text.index("<text") :]):
-        (kind, audience), wording = _VERBS[found[2]], found[0] if found[2] == "hate" else f"{found[1]}."
+        (kind, audience) = _VERBS[found[2]]
+        wording = found[0] if found[2] == "hate" else f"{found[1]}."
         claim = {"quote": found[0], "kind": kind, "object": found[3]}
         statements.append(claim | {"audience": audience, "wording": wording})
     return {"statements": statements}
@@ -104,7 +105,8 @@ class EchoModel:
         self.prompts: list[str] = []
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        prompt, name = "\n".join(each.content for each in messages), schema.__name__ if schema else None
+        prompt = "\n".join(each.content for each in messages)
+        name = schema.__name__ if schema else None
         answer = extract(messages[-1].content) if name == "ExtractionResponse" else echo_answer(prompt, name)
         if answer is None:
             raise LlmError("not scripted")

@@ -16,7 +16,10 @@ from urllib.parse import unquote, urlencode
 
 from tests.fakes.http_server import Answer, HttpServer, Request
 
-REFRESH, CLIENT, SECRET, ACCESS = "1//refresh-token", "client.example", "client-secret", "ya29.access-token"
+REFRESH = "1//refresh-token"
+CLIENT = "client.example"
+SECRET = "client-secret"
+ACCESS = "ya29.access-token"
 BOUNDS = {"timeMin", "timeMax"}
 PARAMETERS = {"singleEvents", "maxResults", "syncToken", "pageToken", "fields", "alt", *BOUNDS}
 MASK = re.compile(r"\w+|[(),]")

@@ -27,7 +27,9 @@ class Mem0Platform:
         self.server = HttpServer(self._answer)
         self.rows: dict[str, Row] = {}
         self.failing: int | None = None
-        self._embedder, self._vectors, self._lock = embedder, dict[str, np.ndarray](), threading.Lock()
+        self._embedder = embedder
+        self._vectors = dict[str, np.ndarray]()
+        self._lock = threading.Lock()
 
     def _answer(self, request: Request) -> Answer | None:
         if self.failing or request.headers.get("authorization") != f"Token {KEY}":
@@ -53,7 +55,8 @@ class Mem0Platform:
         return {"status": "SUCCEEDED", "results": [{"id": id, "data": {"memory": row["memory"]}, "event": "ADD"}]}
 
     def _list(self, body: Row) -> Row:
-        page, size = int(body.get("page", 1)), int(body.get("page_size", 100))
+        page = int(body.get("page", 1))
+        size = int(body.get("page_size", 100))
         assert size <= 200
         rows = [{key.replace("run_", "session_"): value for key, value in row.items()} for row in self._found(body)]
         more = f"{self.server.base_url}/v3/memories/?page={page + 1}" if page * size < len(rows) else None
@@ -61,7 +64,8 @@ class Mem0Platform:
 
     def _search(self, body: Row) -> Row:
         assert 1 <= body.get("top_k", 10) <= 1000
-        rows, vectors = self._found(body), self._vectors
+        rows = self._found(body)
+        vectors = self._vectors
         if new := list({body["query"], *(row["memory"] for row in rows)} - vectors.keys()):
             vectors.update(zip(new, np.array(asyncio.run(self._embedder.embed(new))), strict=True))
         found = [

@@ -22,7 +22,9 @@ class ProjectJournal(VolatileJournal):
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
         events = await self.read_all(project_address(query.project))
-        places, index, found = dict[object, list[StoredEvent[ProjectText]]](), KeywordIndex(), list[FoundText]()
+        places = dict[object, list[StoredEvent[ProjectText]]]()
+        index = KeywordIndex()
+        found = list[FoundText]()
         for each in _list_current(events):
             places.setdefault(each.event.span if isinstance(each.event, PassageShared) else each.id, []).append(each)
             index.add(str(each.id), each.event.text)
@@ -31,7 +33,8 @@ class ProjectJournal(VolatileJournal):
         for copies in places.values():
             sharers = {x.event.person if isinstance(x.event, PassageShared) else x.event.by: x for x in copies}
             text = sharers.get(query.reader, copies[0])
-            score, is_own = scores.get(str(text.id), 0.0), _find_author(text.event) == query.reader
+            score = scores.get(str(text.id), 0.0)
+            is_own = _find_author(text.event) == query.reader
             scopes = {
                 "all": True,
                 "passages": isinstance(text.event, PassageShared),

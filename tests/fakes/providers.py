@@ -472,7 +472,8 @@ class Anthropic(Provider):
     @override
     def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
         yield from _check_names(body, MessageCreateParamsStreaming.__annotations__)  # It has no `temperature`.
-        thinking, accepted = body.get("thinking", {}), _CLAUDE_THINKING[prompt.model]
+        thinking = body.get("thinking", {})
+        accepted = _CLAUDE_THINKING[prompt.model]
         if prompt.limit is None:  # SDK, `max_tokens`
             yield "max_tokens: Field required"
         elif "budget_tokens" in thinking and not 1024 <= thinking["budget_tokens"] < prompt.limit:  # SDK

@@ -12,13 +12,15 @@ from urllib.parse import urlsplit
 class Relay(ThreadingTCPServer):
     """Forwards to a URL's port or a Unix socket. While `is_cut` is set, connections close at their next byte."""
 
-    daemon_threads, request_queue_size = True, 128
+    daemon_threads = True
+    request_queue_size = 128
 
     def __init__(self, target: str) -> None:
         super().__init__(("127.0.0.1", 0), BaseRequestHandler)
         self._target = target
         self._mark: bytes | None = None
-        self.port, self.is_cut = self.server_address[1], False
+        self.port = self.server_address[1]
+        self.is_cut = False
 
     def url(self, scheme: str = "http") -> str:
         return f"{scheme}://127.0.0.1:{self.port}"
@@ -39,7 +41,8 @@ class Relay(ThreadingTCPServer):
             yield
             assert self.is_cut, f"{word!r} never passed"
         finally:
-            self._mark, self.is_cut = None, False
+            self._mark = None
+            self.is_cut = False
 
     @override
     def finish_request(self, request: socket.socket, _: object) -> None:

@@ -7,7 +7,8 @@ from uuid import uuid4
 from parley.settings import S3Settings
 from tests.fakes.http_server import Answer, HttpServer, Request
 
-BUCKET, ACCESS_KEY = "parley", "a-key"
+BUCKET = "parley"
+ACCESS_KEY = "a-key"
 
 
 class S3Storage:

@@ -21,7 +21,8 @@ from telethon.tl.core import GzipPacked, MessageContainer
 from telethon.tl.tlobject import TLObject
 
 KEY = hashlib.shake_256(b"the key of a fictional account").digest(256)
-SALT, SESSION_AT = 7, ("149.154.167.51", 443)
+SALT = 7
+SESSION_AT = ("149.154.167.51", 443)
 BEGAN = datetime(2026, 1, 1, tzinfo=UTC)
 
 
@@ -192,8 +193,11 @@ class _Wire:
     """Packets of one connection, numbered and checked; messages in them, encrypted with the account's key."""
 
     def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self._reader, self._writer = reader, writer
-        self._received, self._sent, self._messages = 0, 0, 0
+        self._reader = reader
+        self._writer = writer
+        self._received = 0
+        self._sent = 0
+        self._messages = 0
         self._session = 0
 
     async def receive(self) -> list[tuple[int, Any]]:

@@ -58,12 +58,14 @@ def _tweets(handle: str, account: Account, query: dict[str, str]) -> Answer:
         return _problem("Authorization Error", "not-authorized-for-resource", "Sorry, you are not authorized.")
     count = int(query["max_results"])
     assert 5 <= count <= 100
-    above, below = int(query.get("since_id", 0)), int(query.get("until_id", 1 << 63))
+    above = int(query.get("since_id", 0))
+    below = int(query.get("until_id", 1 << 63))
     found = [tweet for tweet in account.tweets if above < int(tweet["id"]) < below]
     found.sort(key=lambda tweet: -int(tweet["id"]))
     if not found:
         return _json({"meta": {"result_count": 0}})
-    page, rest = found[:count], found[count:]
+    page = found[:count]
+    rest = found[count:]
     meta = {"result_count": len(page), "newest_id": page[0]["id"], "oldest_id": page[-1]["id"]}
     users = [{"id": account.id, "name": account.name, "username": handle}]
     following = {"next_token": "7140dibdnow9c7btw421dyz6jism75z99gyxd8egarsc4"} if rest else {}

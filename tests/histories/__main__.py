@@ -18,7 +18,8 @@ def main() -> None:
     parser.add_argument("--shrink", action="store_true", help="shorten a failing history, which takes minutes")
     options = parser.parse_args()
     logging.disable(logging.ERROR)  # the crashes and outages are intended
-    seed, seen = options.seed, RoomMachine.seen
+    seed = options.seed
+    seen = RoomMachine.seen
     try:
         with DEFECTS[options.revert]() if options.revert else nullcontext():
             while seen["histories"] < options.histories:

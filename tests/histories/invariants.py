@@ -26,15 +26,20 @@ class Referee:
     """
 
     def __init__(self, system: System, group: Group) -> None:
-        self._system, self._history, self._group = system, system.history, group
+        self._system = system
+        self._history = system.history
+        self._group = group
         self.expected: int | None = None
         self.status: str | None = None
         self.steps = self.departures = 0
-        self.accepted_absences, self.seen = set[str](), set[str]()
+        self.accepted_absences = set[str]()
+        self.seen = set[str]()
         self.counted_vetoes: dict[str, set[Item]] = {}
         self._counts = self._closings = 0
         self._opened_at = system.clock.now()
-        self._bookings, self._results, self._seated = {}, {}, set[str]()
+        self._bookings = {}
+        self._results = {}
+        self._seated = set[str]()
 
     def find_item(self, candidate: str) -> Item:
         return self.index_items()[candidate]
@@ -59,7 +64,8 @@ class Referee:
     async def check(self, *, may_open: bool = False, must_close: bool = False, is_cancelled: bool = False) -> None:
         """Check every rule. The arguments say what the step was entitled to do."""
         history = self._history
-        has_counted, has_closed = len(history.completed_rounds) > self._counts, len(history.closings) > self._closings
+        has_counted = len(history.completed_rounds) > self._counts
+        has_closed = len(history.closings) > self._closings
         assert not select(self._system.events, RoundFailed)
         assert set(history.get_config().proposal.participants) == set(self._group.seated)
         assert (history.status == "cancelled") == (is_cancelled or self.status == "cancelled")
@@ -88,7 +94,8 @@ class Referee:
 
     def _list_answering(self, result: Result, *, is_possible: bool) -> set[str]:
         """Return who has said this of a winner that the mediator proposed."""
-        id, people = result.winner.id if result.winner else "", self._group.people
+        id = result.winner.id if result.winner else ""
+        people = self._group.people
         return {uid for uid in self._group.seated if people[uid].proposals.get(id) is is_possible}
 
     def _check_winner(self, result: Result) -> None:
@@ -118,7 +125,8 @@ class Referee:
 
     def _check_waiting(self) -> None:
         """An open room has somebody to wait for, and time left."""
-        now, group = self._system.clock.now(), self._group
+        now = self._system.clock.now()
+        group = self._group
         assert self._history.get_config().wait_for_people, "a room that does not wait is still open"
         assert now <= self._opened_at + timedelta(days=3, seconds=1), "the room outlasted its deadline"
         for item in group.items:
@@ -129,7 +137,9 @@ class Referee:
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """A room closes only for a reason, and decides if it can."""
-        now, group, reason = self._system.clock.now(), self._group, self._history.closed_by
+        now = self._system.clock.now()
+        group = self._group
+        reason = self._history.closed_by
         assert (reason == "organiser") == by_organiser
         if reason == "twins":
             assert not self._history.opening.wait_for_people, "the room did not wait"
@@ -154,7 +164,8 @@ class Referee:
 
     async def _check_publication(self) -> None:
         """A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open."""
-        group, reader = self._group, self._group.seated[0]
+        group = self._group
+        reader = self._group.seated[0]
         state = await self._system.read(reader)
         assert not state.you.ballot or state.you.ballot.person == reader, "a twin's ballot is shown to another person"
         if state.config.is_secret:
@@ -175,7 +186,8 @@ class Referee:
 
     def _check_conflicts(self) -> None:
         """Whoever is endangered by a decision that lies ahead is told, and nobody without a limit is."""
-        group, record = self._group, self._history.current
+        group = self._group
+        record = self._history.current
         assert all(group.people[uid].limits for uid in self._system.inbox), "somebody is warned without cause"
         if self._history.status != "closed":
             return
@@ -211,7 +223,8 @@ class Referee:
         self._results = results
 
     def _remember(self, *, has_counted: bool) -> None:
-        group, history = self._group, self._history
+        group = self._group
+        history = self._history
         self.steps += 1
         self.status, self._seated = history.status, set(group.seated)
         self._counts, self._closings = len(history.completed_rounds), len(history.closings)

@@ -102,7 +102,8 @@ class RoomMachine(RuleBasedStateMachine):
         self._runner = asyncio.Runner()
         self._runner.get_loop().set_default_executor(_InlineExecutor())
         self._run = self._runner.run
-        self.system, self.group = System(), Group([], [])
+        self.system = System()
+        self.group = Group([], [])
         self.referee = Referee(self.system, self.group)
         self._strangers = iter(PEOPLE)
 
@@ -201,7 +202,8 @@ class RoomMachine(RuleBasedStateMachine):
     @rule()
     def reverse(self) -> None:
         """The organiser turns "which to take" into "which to drop", or back. A dish goes rather than a time."""
-        items, first = self.group.items, self.group.items[0]
+        items = self.group.items
+        first = self.group.items[0]
         issues = apply_goal(self.system.history.get_config().proposal.issues, "take" if first.dropped else "give_up")
         assert self._submit(IssuesReviewed(issues=issues, is_reversal=True))
         items[:] = [item.reverse() if item.issue == first.issue else item for item in items]
@@ -268,7 +270,8 @@ class RoomMachine(RuleBasedStateMachine):
     @rule(who=_INDEX, withdraws=st.booleans())
     def comment(self, who: int, withdraws: bool) -> None:
         """The model does not change: words are neither a vote nor consent."""
-        id, uid = str(derive_id("comment", self.system.history.version)), _pick(self.group.seated, who)
+        id = str(derive_id("comment", self.system.history.version))
+        uid = _pick(self.group.seated, who)
         assert self._submit(Message(id=id, person=uid, text=f"Curry is fine for me, at any time. {id[::-1]}"))
         self._submit(PassRequested(person=uid))
         self._settle()
@@ -330,7 +333,8 @@ class RoomMachine(RuleBasedStateMachine):
         self._run(self.referee.check(**step))
 
     def _vote(self, uid: str, ballot: Sequence[str]) -> None:
-        vote, answers = dict(zip(self.group.items, ballot, strict=False)), dict[str, Any]()
+        vote = dict(zip(self.group.items, ballot, strict=False))
+        answers = dict[str, Any]()
         ids = {item: id for id, item in self.referee.index_items().items()}
         for item, answer in vote.items():
             answers.setdefault(item.issue, {})[ids[item]] = answer
@@ -338,7 +342,8 @@ class RoomMachine(RuleBasedStateMachine):
             self.group.record_vote(uid, vote)
 
     def _add_limit(self, who: int, which: int, confidential: bool) -> None:
-        uid, hazard = _pick(self.group.seated, who), _pick(self.group.items, which).hazard
+        uid = _pick(self.group.seated, who)
+        hazard = _pick(self.group.items, which).hazard
         if hazard in (None, UNKNOWN):
             hazard = _pick(_ALLERGENS, which)
         limits = self.group.people[uid].limits

@@ -48,8 +48,10 @@ class _Journal:
     """The journal as one process sees it. With `writes_left`, the process dies after that many commits."""
 
     def __init__(self, world: TwinWorld, writes_left: int | None = None) -> None:
-        self._journal, self._writes_left = world.journal, writes_left
-        self.read, self.read_room = world.journal.read, world.journal.read_room
+        self._journal = world.journal
+        self._writes_left = writes_left
+        self.read = world.journal.read
+        self.read_room = world.journal.read_room
 
     async def append(
         self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None
@@ -93,7 +95,8 @@ class _Handle:
     """Calls a twin like its actor's handle, which activates it if need be."""
 
     def __init__(self, world: TwinWorld, person: str) -> None:
-        self._world, self.person = world, person
+        self._world = world
+        self.person = person
         self.twin: Twin | None = None
         self.is_down = False
 
@@ -132,12 +135,16 @@ class System:
 
     def __init__(self) -> None:
         self._world = TwinWorld({uid: uid.upper() for uid in PEOPLE})
-        self.clock, self.inbox = self._world.clock, _Inbox()
+        self.clock = self._world.clock
+        self.inbox = _Inbox()
         self.twins: dict[str, Any] = {uid: _Handle(self._world, uid) for uid in PEOPLE}
-        self.history, self.events = RoomHistory(), list[StoredEvent]()
+        self.history = RoomHistory()
+        self.events = list[StoredEvent]()
         self.crash_after: int | None = None
-        self.restarts, self.has_mediator = 0, False
-        self._keys, self._followed = (f"key{number}" for number in count()), 0
+        self.restarts = 0
+        self.has_mediator = False
+        self._keys = (f"key{number}" for number in count())
+        self._followed = 0
         self._conflicts = ConflictNotifier(
             self.inbox,
             _Journal(self._world),

@@ -74,7 +74,8 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
     group = await Group.create(ana=_SAID, ben=f"{_SAID} I hate pizza, because it is greasy.")
     for person in group.twins:
         await group.allow_everything(person)
-    now, profile = group.world.clock.now(), await group.twins["ana"].memory.profile()
+    now = group.world.clock.now()
+    profile = await group.twins["ana"].memory.profile()
     briefs = [await twin.brief(PROJECT, "Dinner") for twin in group.twins.values()]
     proposal = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().proposal
     plan = await group.get_history((await submit(group, "Sushi, pizza")).room_id)

@@ -26,7 +26,8 @@ from parley.people import Person
 class User:
     def __init__(self, postgres: Postgres) -> None:
         self.uid = uuid4().hex
-        self.sessions, self.addresses = SessionStore(postgres), AddressStore(postgres)
+        self.sessions = SessionStore(postgres)
+        self.addresses = AddressStore(postgres)
         self.person = Person(uid=self.uid, name="Ana")
 
     def issue(self, **fields: str | None) -> SignInToken:
@@ -65,7 +66,8 @@ async def accounts(postgres: Postgres) -> AsyncIterator[AccountStore]:
 
 
 async def test_signing_out_elsewhere_leaves_a_thief_no_way_back(ana: User) -> None:
-    own, stolen = await ana.sign_in(), await ana.sign_in()
+    own = await ana.sign_in()
+    stolen = await ana.sign_in()
     second = await ana.sign_in(ana.issue(issued_by=stolen))
     await ana.set_address(stolen, "thief@example.org")
     await ana.addresses.request(ana.uid, "spare@example.org", "spare")
@@ -108,10 +110,8 @@ async def test_former_operator_cannot_use_a_spare_setup_link(ana: User) -> None:
 async def test_suspension_stops_sign_in_and_pauses_sources(
     ana: User, accounts: AccountStore, postgres: Postgres
 ) -> None:
-    connections, site = (
-        ConnectionStore(postgres, SystemClock()),
-        ConnectionKey(person=ana.uid, kind="website", name="a"),
-    )
+    connections = ConnectionStore(postgres, SystemClock())
+    site = ConnectionKey(person=ana.uid, kind="website", name="a")
     await connections.put(site, {}, {}, None)
     await accounts.change(ana.uid, AccountChange(suspended=True))
     with pytest.raises(RequestError, match="suspended"):

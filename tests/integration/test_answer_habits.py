@@ -14,7 +14,8 @@ from tests.unit.parley.test_llm_answers import HABITS, Edit, swap
 
 class EditedModel:
     def __init__(self, edit: Edit) -> None:
-        self._edit, self.answers = edit, list[str]()
+        self._edit = edit
+        self.answers = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value]) -> str:
         right = write_right_answer([each.model_dump() for each in (describe_schema(schema), *messages)])
@@ -31,7 +32,8 @@ async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
     for run in (await prepare_runs()).values():
         expected = await run(EditedModel(str))
         for habit, edit in HABITS.items():
-            model, result = EditedModel(edit), None
+            model = EditedModel(edit)
+            result = None
             with suppress(LlmUnusable):
                 result = await run(model)
             assert len(model.answers) == 1, (habit, model.answers[0])

@@ -36,14 +36,16 @@ async def book(
 
 
 async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJournal) -> None:
-    ana, rooms = uuid4().hex, "abcdefgh"
+    ana = uuid4().hex
+    rooms = "abcdefgh"
     results = await asyncio.gather(*(book(journal, ana, room, 10) for room in rooms), return_exceptions=True)
     assert sum(isinstance(each, BookingConflict) for each in results) == 7
     assert sum([await journal.head(f"room/{ana}-{room}") for room in rooms]) == 1
 
 
 async def test_of_two_plans_that_close_at_once_one_has_to_count_again(journal: PostgresJournal) -> None:
-    ana, days = uuid4().hex, ("2026-06-11", "2026-06-12")
+    ana = uuid4().hex
+    days = ("2026-06-11", "2026-06-12")
     results = await asyncio.gather(*(book(journal, ana, day, work={day: 4}) for day in days), return_exceptions=True)
     assert sum(isinstance(each, BookingConflict) for each in results) == 1
     await book(journal, ana, "informed", checked=1, work={days[0]: 4})

@@ -32,7 +32,10 @@ from tests.integration.test_llm_import import drain, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.world import ManualClock
 
-DIET, SAILING, CHESS, NUTS = "I am vegetarian.", "I love sailing.", "I love chess.", "I am allergic to peanuts."
+DIET = "I am vegetarian."
+SAILING = "I love sailing."
+CHESS = "I love chess."
+NUTS = "I am allergic to peanuts."
 REST = ["Loves chess", "Loves sailing"]
 REMOVALS = ["not_me", "forget", "erase"]
 CHANGES = [*REMOVALS, "not_any_more", "ended in chat", "do_not_use"]
@@ -73,17 +76,22 @@ class Member:
         return ManualClock.advance(self.harness.adapters.clock, timedelta(days=1))
 
     async def upload(self, form: str, *lines: str, model: Reader | None = None, project: str | None = None) -> None:
-        now, name, data = self.wait(), "me.md", "\n\n".join(lines).encode()
+        now = self.wait()
+        name = "me.md"
+        data = "\n\n".join(lines).encode()
         if form == "page":
             body = "".join(f"<p>{line}</p>" for line in (*lines, "The boatyard is quiet in winter. " * 9))
-            name, data = "https://me.example/", f"<!doctype html><html><body><main>{body}</main></body></html>".encode()
+            name = "https://me.example/"
+            data = f"<!doctype html><html><body><main>{body}</main></body></html>".encode()
         elif form == "dated":
             name = f"{now:%Y-%m-%d} renamed.txt"
         elif form == "message":
             sent = {"date": f"{now:%Y-%m-%dT%H:%M:%S}", "date_unixtime": str(int(now.timestamp()))}
-            name, data = "result.json", telegram(message(now.toordinal(), self.uid.title(), lines[0]) | sent)
+            name = "result.json"
+            data = telegram(message(now.toordinal(), self.uid.title(), lines[0]) | sent)
         elif "." in form:
-            name, data = form, "\n".join(lines).encode()
+            name = form
+            data = "\n".join(lines).encode()
         file = NewFile(name=name, media_type="text/plain", data=data, own=form == "page" or None)
         place = await receive(self.harness, self.uid, file, project)
         stores = build_ingestion_stores(self.harness.adapters, has_llm=model is not None)
@@ -179,7 +187,8 @@ async def test_saying_it_anew_brings_it_back_for_good(ana: Member, change: str, 
 async def test_an_unchanged_sentence_keeps_its_settings_and_its_date(ana: Member, form: str, change: Change) -> None:
     await ana.upload(form, SAILING, DIET)
     await ana.change("sailing", change)
-    before, fields = await ana.find("sailing"), {"value", "status", "audience", "private", "wording"}
+    before = await ana.find("sailing")
+    fields = {"value", "status", "audience", "private", "wording"}
     await ana.upload(form, CHESS, SAILING, DIET)
     after = await ana.find("sailing")
     assert after.model_dump(include=fields) == before.model_dump(include=fields)
@@ -201,7 +210,8 @@ async def test_an_edit_and_a_changed_budget_stay(ana: Member, form: str) -> None
 @pytest.mark.parametrize("model", [None, Reader()])
 @pytest.mark.parametrize("change", [*REMOVALS, "not_any_more"])
 async def test_the_words_do_not_return(ana: Member, form: str, change: str, model: Reader | None) -> None:
-    journal, project = ana.harness.adapters.journal, await ana.harness.project(ana.uid, ana.uid)
+    journal = ana.harness.adapters.journal
+    project = await ana.harness.project(ana.uid, ana.uid)
     await ana.upload(form, "I love olives.", SAILING)
     await ana.change("olives", change)
     position = 0 if change == "erase" else await journal.head(twin_address(ana.uid))

@@ -30,7 +30,8 @@ VALUES ('ana', 'website', 'before the step', '{}', '{}', 7200, now() + '25 hours
 async def test_waits_end_after_a_clock_jump(
     postgres: Postgres, fresh_database: str, journal: PostgresJournal, clock: FixedClock
 ) -> None:
-    leases, later = PostgresLeases(postgres), datetime(2999, 1, 1, tzinfo=UTC)
+    leases = PostgresLeases(postgres)
+    later = datetime(2999, 1, 1, tzinfo=UTC)
     config = build_opening(make_config(["ana", "ben"], {}, room="r"))
     await journal.append([config], "t")
     await leases.claim("room/r", "a host that died")

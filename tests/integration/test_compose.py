@@ -70,7 +70,9 @@ def test_passwords_are_generated_once_and_reach_the_app(tmp_path: Path) -> None:
 
 
 def test_erasure_restarts_neo4j_with_an_empty_graph(tmp_path: Path) -> None:
-    settings, databases, ready = load_app_settings(tmp_path), tmp_path / "data/databases", tmp_path / "ready"
+    settings = load_app_settings(tmp_path)
+    databases = tmp_path / "data/databases"
+    ready = tmp_path / "ready"
     for name in ("neo4j", "system"):
         (databases / name).mkdir(parents=True)
     server = "trap 'rm ready; exit' TERM; echo $NEO4J_AUTH $(ls data/databases) >ready; while :; do sleep .05; done"

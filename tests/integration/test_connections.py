@@ -88,7 +88,8 @@ class PagedConnector:
     kind = "website"
 
     def __init__(self, files: tuple[FetchedFile, ...], meanwhile: Callable[[], Awaitable[object]]) -> None:
-        self._files, self._meanwhile = files, meanwhile
+        self._files = files
+        self._meanwhile = meanwhile
         self.asked: list[tuple[object, object]] = []
 
     def validate(self, wanted: Mapping[str, Any]) -> None:

@@ -61,7 +61,8 @@ def test_webcal_is_encrypted_and_stays_so() -> None:
 
 
 def test_only_a_complete_and_changed_or_week_old_calendar_is_imported() -> None:
-    now, text = datetime(2026, 6, 1, tzinfo=UTC), make_calendar(f"SOURCE:https://a.example/{SECRET}", CHOIR).decode()
+    now = datetime(2026, 6, 1, tzinfo=UTC)
+    text = make_calendar(f"SOURCE:https://a.example/{SECRET}", CHOIR).decode()
     first = build_snapshot("ical", "Work", text, {}, now)
     assert SECRET.encode() not in first.files[0].data
     assert not build_snapshot("ical", "Work", text.replace("20260101", "20260102"), first.cursor, now).files
@@ -75,7 +76,8 @@ async def test_long_outage_is_recorded_once(
     postgres: Postgres, clock: FixedClock, hours: int, expected: list[bool]
 ) -> None:
     await Registry(postgres).put_person(Person(uid="ana", name="Ana"), "t")
-    store, journal = ConnectionStore(postgres, clock), PostgresJournal(postgres, clock)
+    store = ConnectionStore(postgres, clock)
+    journal = PostgresJournal(postgres, clock)
     calendars = LiveCalendars(store, journal, clock, lambda _: pytest.fail("no write-back"))
     connector = IcalConnector(SETTINGS, clock)
     await store.put(ConnectionKey(person="ana", kind="ical", name="Work"), {}, {}, 900)

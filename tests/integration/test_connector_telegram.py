@@ -200,7 +200,8 @@ async def test_service_and_media_messages_are_skipped() -> None:
 
 async def test_account_id_is_included_only_for_own_session() -> None:
     async with TelegramApi([choir(message(1), username="choir_club")]) as server:
-        mine, ours = await poll(server, mine=True), await poll(server)
+        mine = await poll(server, mine=True)
+        ours = await poll(server)
     assert body(mine)["personal_information"] == {"user_id": 7}
     assert "personal_information" not in body(ours)
 

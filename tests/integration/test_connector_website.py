@@ -25,7 +25,8 @@ class FakeNetwork:
     """Resolves hosts to 127.0.0.1 unless overridden, and records lookups and delays."""
 
     def __init__(self, server: HttpServer, **elsewhere: list[str]) -> None:
-        self.server, self.elsewhere = server, elsewhere
+        self.server = server
+        self.elsewhere = elsewhere
         self.resolved: list[str] = []
         self.pauses: list[float] = []
 
@@ -160,7 +161,8 @@ async def test_long_crawl_resumes_in_batches() -> None:
             fetched = await net.crawl(cursor, pages=500)
             again = await net.crawl(cursor, pages=500)
             assert net.names(again) == net.names(fetched)
-            cursor, more = fetched.cursor, fetched.more
+            cursor = fetched.cursor
+            more = fetched.more
             rounds.append(net.names(fetched))
     assert [len(names) for names in rounds] == [50, 50, 21]
     assert len({name for names in rounds for name in names}) == 121

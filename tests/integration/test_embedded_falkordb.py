@@ -136,7 +136,8 @@ def test_start_failure_includes_the_log(folder: Path) -> None:
 
 
 def test_log_is_compacted_and_partial_snapshots_removed(folder: Path) -> None:
-    socket, data = embedded_falkordb.start_or_join(folder), folder / "data"
+    socket = embedded_falkordb.start_or_join(folder)
+    data = folder / "data"
     for number in range(60):
         command(socket, "GRAPH.QUERY", "people", f"CREATE (:Person {{n: {number}, about: '{'x' * 100_000}'}})")
 

@@ -15,9 +15,11 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-SISTER, BAKERY = "Maria Lindqvist is my sister.", "Maria Lindqvist sells sourdough."
+SISTER = "Maria Lindqvist is my sister."
+BAKERY = "Maria Lindqvist sells sourdough."
 PLACE = "The umbrella broke in Lisbon."
-SISTER_QUESTION, PLACE_QUESTION = "What job does my sister have?", "Which cities have I been to?"
+SISTER_QUESTION = "What job does my sister have?"
+PLACE_QUESTION = "Which cities have I been to?"
 DISTRACTORS = [
     f"The {job} job meant {what}."
     for job in ("office", "summer", "teaching", "delivery")
@@ -52,14 +54,16 @@ async def extract_entities(harness: TwinHarness, uid: str) -> None:
 
 
 async def retrieve(harness: TwinHarness, uid: str, question: str, projects: frozenset[str] | None = None) -> list[str]:
-    twin, request = harness.twins[uid], RetrievalRequest(question, "s", "", "guest" if projects else uid, projects)
+    twin = harness.twins[uid]
+    request = RetrievalRequest(question, "s", "", "guest" if projects else uid, projects)
     found = await twin.memory.retrieval.gather(request)
     assert found.evidence
     return [evidence.quote for evidence in found.evidence]
 
 
 async def retract(harness: TwinHarness, uid: str, ids: list[str]) -> None:
-    event, key = Forgotten(ids=ids), new_transaction()
+    event = Forgotten(ids=ids)
+    key = new_transaction()
     now = harness.adapters.clock.now()
     new = NewEvent(stream=twin_address(uid), key=key, occurred_at=now, event=event)
     await harness.adapters.journal.append([new], key)

@@ -91,7 +91,8 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
 
 
 async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness: TwinHarness) -> None:
-    stream, allergy = twin_address(await harness.person("keys")), Allergy(allergen="quinzel")
+    stream = twin_address(await harness.person("keys"))
+    allergy = Allergy(allergen="quinzel")
     kept = Allergy(allergen="kiwi")
     ending = make_entry(PersonalFact(text="I am cured"), supersedes=[allergy.key, kept.key])
     new_events = [
@@ -119,7 +120,8 @@ async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[
 
 
 async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erased(harness: TwinHarness) -> None:
-    uid, eraser = await harness.person("snap"), make_eraser(harness, rewrite_after_s=3600)
+    uid = await harness.person("snap")
+    eraser = make_eraser(harness, rewrite_after_s=3600)
     old, _ = await state_facts(harness, uid, ["I keep axolotls", "I breed newts"])
     await harness.activate(uid)
     with patch("actors.twin_memory._SNAPSHOT_INTERVAL", 1):
@@ -156,7 +158,8 @@ async def test_a_secret_outlasts_the_request_for_secrecy(
 
 
 async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: TwinHarness) -> None:
-    stream, journal = twin_address(await harness.person("why")), harness.adapters.journal
+    stream = twin_address(await harness.person("why"))
+    journal = harness.adapters.journal
 
     async def explain(room: str, key: str) -> None:
         event = Explained(project="p", room=room, explanations={})
@@ -199,7 +202,8 @@ async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harnes
 
 
 async def test_a_file_takes_up_storage_once_and_until_its_last_upload_is_erased(harness: TwinHarness) -> None:
-    uid, postgres = await harness.person("hoarder"), harness.adapters.postgres
+    uid = await harness.person("hoarder")
+    postgres = harness.adapters.postgres
     for name in ("first.md", "second.md"):
         await harness.upload(uid, name, "Ten bytes.")
 
@@ -233,7 +237,8 @@ async def test_interrupted_erasure_is_resumed(
 
 
 async def test_late_writes_cannot_restore_erased_data(harness: TwinHarness) -> None:
-    target, journal = await create_person(harness, "zeno", "I love quinces."), harness.adapters.journal
+    target = await create_person(harness, "zeno", "I love quinces.")
+    journal = harness.adapters.journal
     read = await journal.read(twin_address("zeno"))
     assert not (await make_eraser(harness, rewrite_after_s=3600).erase(target)).files_rewritten
     with pytest.raises(RequestError, match="erased"):
@@ -245,7 +250,8 @@ async def test_late_writes_cannot_restore_erased_data(harness: TwinHarness) -> N
 
 async def test_file_is_kept_until_its_last_uploader_is_erased(harness: TwinHarness) -> None:
     first, second = [await create_person(harness, uid, "We meet in Zanzibar.") for uid in ("uma", "vic")]
-    later, originals = make_eraser(harness, rewrite_after_s=3600), harness.adapters.settings.folder / "originals"
+    later = make_eraser(harness, rewrite_after_s=3600)
+    originals = harness.adapters.settings.folder / "originals"
     assert "somebody else" in (await later.erase(first)).remains[0] and search_files(originals, "Zanzibar")
     assert (await later.erase(second)).remains == [] and not search_files(originals, "Zanzibar")
 
@@ -326,7 +332,8 @@ async def test_scheduled_erasure_ends_honestly_once_the_command_is_unset(harness
 async def test_graph_files_lose_only_the_erased_persons_facts(
     harness: TwinHarness, graph: FactGraph, request: pytest.FixtureRequest
 ) -> None:
-    database, harness = request.node.callspec.params["graph"], replace(harness, graph=graph)
+    database = request.node.callspec.params["graph"]
+    harness = replace(harness, graph=graph)
     folder = request.getfixturevalue(f"{database}_folder")
     target = await create_person(harness, f"goes-{database}", "I love tamarillos.")
     stays = await create_person(harness, f"stays-{database}", "I love tea.")

@@ -23,8 +23,10 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
 
 
 async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
-    room, cause = "broken", "(INTERNAL, RuntimeError)"
-    adapters, address = harness.adapters, f"room/{room}"
+    room = "broken"
+    cause = "(INTERNAL, RuntimeError)"
+    adapters = harness.adapters
+    address = f"room/{room}"
     opening = build_opening(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room))
     await adapters.journal.append([opening], "t")
 

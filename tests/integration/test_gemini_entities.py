@@ -23,7 +23,8 @@ type Connect = Callable[..., GeminiExtractor]
 @pytest.fixture
 async def connect() -> AsyncIterator[Connect]:
     """Each backend stands for a process of one server."""
-    store, backends = MemoryTrafficStore(), list[GeminiExtractor]()
+    store = MemoryTrafficStore()
+    backends = list[GeminiExtractor]()
 
     def build(endpoint: GeminiEndpoint, meter: UsageMeter | None = None, **model: float) -> GeminiExtractor:
         backends.append(GeminiExtractor(settings(endpoint, **model), store, meter))

@@ -25,7 +25,8 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
 
 
 def make_services(harness: TwinHarness) -> Any:
-    adapters, directory = harness.adapters, SimpleNamespace(count_active=lambda: asyncio.sleep(0, 0))
+    adapters = harness.adapters
+    directory = SimpleNamespace(count_active=lambda: asyncio.sleep(0, 0))
     parts = {
         "stores": harness,
         "directory": directory,

@@ -23,7 +23,8 @@ from tests.unit.parsers.builders import make_parse_options, pdf
 pytestmark = pytest.mark.slow
 
 DEADLINE_S = 30  # seconds of this process's own work on one file; what runs in a child has the sandbox's limits
-LIMIT_CHARS, LIMIT_EVENTS = 2_000_000, 5_000
+LIMIT_CHARS = 2_000_000
+LIMIT_EVENTS = 5_000
 
 
 class Hung(BaseException):

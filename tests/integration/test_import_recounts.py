@@ -14,7 +14,8 @@ from tests.integration.twin_fixtures import open_harness
 async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         await harness.person("ana")
-        adapters, documents = harness.adapters, harness.adapters.documents
+        adapters = harness.adapters
+        documents = harness.adapters.documents
         config = make_config(("ana", "ben"), {"expected": 3, "issues": [issue("film", "a", "b")]})
         recounts = RecountScheduler(adapters.journal, adapters.clock, cast(Any, None), cast(Any, None))
 

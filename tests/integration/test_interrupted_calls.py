@@ -79,7 +79,8 @@ async def test_abandoned_stream_costs_streamed_tokens() -> None:
 
 
 async def test_a_cancelled_request_costs_its_prompt() -> None:
-    ledger, script = FakeLedger(), BlockingScript()
+    ledger = FakeLedger()
+    script = BlockingScript()
     with ModelEndpoint(script) as endpoint:
         async with connect_model(endpoint) as model:
             task = asyncio.create_task(MeteredModel(model, UsageMeter(cast(Any, ledger))).complete(MESSAGES))

@@ -78,11 +78,9 @@ async def test_reply_finds_its_question_unless_that_is_hidden_or_erased(harness:
     memories = {
         each.text: each for each in await harness.memory_store.list_memories(uid) if each.metadata.get("thread")
     }
-    namespace, question, reply = (
-        Namespace(uid, harness.memory_store, memories.values()),
-        memories["Seen it?"],
-        memories["Twice"],
-    )
+    namespace = Namespace(uid, harness.memory_store, memories.values())
+    question = memories["Seen it?"]
+    reply = memories["Twice"]
     assert namespace.find_question(reply, lambda _: True) == question
     assert namespace.find_question(memories["Bye"], lambda _: True) is None
     assert namespace.find_question(reply, lambda each: each != question) is None
@@ -165,7 +163,8 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     assert not any("stand" in text or "hate" in text for text, _ in texts)
     for each in shared:
         if isinstance(each.event, PassageShared) and each.event.name == "note.md":
-            start, end = each.event.start, each.event.end
+            start = each.event.start
+            end = each.event.end
             assert note[start:end].decode() == each.event.text
     private = [each for each in await events(harness, uid, PreferenceStated) if each.event.statement.private]
     assert len(private) >= 1
@@ -175,7 +174,8 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     uid = await harness.person("wanda")
     await harness.activate(uid)
     await harness.project("band", uid)
-    secret, secrecy_request = "I'm going to leave the band in June. I hate karaoke.", "Please don't tell anyone."
+    secret = "I'm going to leave the band in June. I hate karaoke."
+    secrecy_request = "Please don't tell anyone."
     lines = ["I love fado.", secret, secrecy_request, "See you on Monday."]
     chat = telegram(*(message(n, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
     await harness.upload(uid, "band.json", chat, project="band")

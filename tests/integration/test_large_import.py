@@ -38,7 +38,8 @@ from tests.integration.test_llm_import import drain, read_batch, receive
 from tests.integration.test_rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-OLDEST, RECENT = "I am vegan.", "I love sushi."
+OLDEST = "I am vegan."
+RECENT = "I love sushi."
 FILLER = [f"Look at photo number {number}." for number in range(6)]
 HISTORY = [OLDEST, *FILLER, RECENT]
 NEWEST_FIRST = [[text] for text in reversed(HISTORY)]
@@ -91,7 +92,8 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)
-    uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
+    uid = await harness.person(f"p{new_transaction()[-12:]}")
+    postgres = harness.adapters.postgres
     twin = await harness.activate(uid, is_importing=harness.adapters.documents.has_unfinished_import)
     return Uploader(harness, uid, twin, TextQueue(postgres, uid))
 
@@ -155,7 +157,8 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
         monkeypatch.setattr(DocumentStore, "report_progress", report)
         await crash()
 
-    model, report = ScriptedExtraction(), DocumentStore.report_progress
+    model = ScriptedExtraction()
+    report = DocumentStore.report_progress
     monkeypatch.setattr(DocumentStore, "report_progress", crash_once)
     await owner.upload(HISTORY, model)
     with monkeypatch.context() as broken:
@@ -189,7 +192,8 @@ async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader,
 
 
 async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Uploader) -> None:
-    project, ending = await owner.harness.project("band", owner.uid), "I am not vegan."
+    project = await owner.harness.project("band", owner.uid)
+    ending = "I am not vegan."
     await owner.upload([OLDEST, *FILLER, ending], project=project)
     await owner.step()
     await owner.finish(ScriptedExtraction(*[()] * len(FILLER), [claim("diet", OLDEST, "vegan", private=True)]))
@@ -199,7 +203,8 @@ async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Upl
 
 
 async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(owner: Uploader) -> None:
-    project, older = await owner.harness.project("team", owner.uid), "I really like sushi."
+    project = await owner.harness.project("team", owner.uid)
+    older = "I really like sushi."
     await owner.upload([older, *FILLER, RECENT], project=project)
     await owner.step()
     await owner.twin.editor.correct((await owner.find(RECENT)).id, "private", new_transaction())
@@ -209,7 +214,8 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
 
 @pytest.mark.parametrize("change", ["private", "not_me"])
 async def test_an_older_message_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
-    project, older = await owner.harness.project(f"hid-{owner.uid}", owner.uid), "I really like sushi."
+    project = await owner.harness.project(f"hid-{owner.uid}", owner.uid)
+    older = "I really like sushi."
     await owner.upload([older, *HISTORY], ScriptedExtraction(), project)
     await owner.step(ScriptedExtraction([FINDS_SUSHI]))
     await owner.twin.editor.correct((await owner.find(RECENT)).id, change, new_transaction())
@@ -218,7 +224,8 @@ async def test_an_older_message_does_not_share_what_the_person_has_hidden(owner:
 
 
 async def test_rereading_hides_the_ending_of_a_secret(owner: Uploader) -> None:
-    secret, ending = "I am vegetarian.", "I am not vegetarian."
+    secret = "I am vegetarian."
+    ending = "I am not vegetarian."
     await owner.upload([secret, OLDEST, *FILLER, ending])
     await owner.finish()
     await owner.reread(ScriptedExtraction(*[()] * 8, [claim("diet", secret, "vegetarian", private=True)]))
@@ -234,7 +241,9 @@ async def test_nothing_more_is_shared_after_leaving_the_project(owner: Uploader)
 
 
 async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
-    adapters, model, moved = owner.harness.adapters, ScriptedExtraction(), f"{owner.uid}-moved"
+    adapters = owner.harness.adapters
+    model = ScriptedExtraction()
+    moved = f"{owner.uid}-moved"
     await owner.upload(HISTORY, model)
     await owner.step(model)
     await write_export(adapters, make_handle(owner.twin), owner.uid, archive := BytesIO())

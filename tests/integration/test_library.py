@@ -75,7 +75,8 @@ class ScriptedEndpoint(AgreeableEndpoint):
 
     def __init__(self) -> None:
         super().__init__()
-        self.prompts, self.failing = Counter[tuple[str | None, str]](), set[str | None]()
+        self.prompts = Counter[tuple[str | None, str]]()
+        self.failing = set[str | None]()
 
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
@@ -100,7 +101,8 @@ def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedEndpoint]:
 
 def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days. The boiler broke again.")
-    ana, ben = Twin("Ana", diary), Twin("Ben", "I never want any fuss.")
+    ana = Twin("Ana", diary)
+    ben = Twin("Ben", "I never want any fuss.")
     assert "in the file diary.md" in llm.join_prompts("ExtractionResponse")
     assert str(ana) == f"Ana's twin\n  The group may hear:\n    {POSITION}"
 
@@ -123,7 +125,8 @@ def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: ScriptedEndpoin
 
 def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: ScriptedEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days.")
-    ana, llm.failing = Twin("Ana"), {"ExtractionResponse"}
+    ana = Twin("Ana")
+    llm.failing = {"ExtractionResponse"}
     with pytest.raises(LlmError):
         ana.learn(diary)
     llm.failing = set()
@@ -135,7 +138,8 @@ def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: Sc
 
 @pytest.mark.parametrize("schema", [None, "QuestionOutput", "Speech", "MediatorText"])
 def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: ScriptedEndpoint, schema: str | None) -> None:
-    ana, llm.failing = Twin("Ana", "I never want any fuss."), {schema}
+    ana = Twin("Ana", "I never want any fuss.")
+    llm.failing = {schema}
     with pytest.raises(LlmError):
         decide("How do we celebrate?", [ana]) if schema else ana.ask("What do I want?")
 

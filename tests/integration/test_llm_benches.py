@@ -61,7 +61,8 @@ def test_my_model_asks_first_and_repeats_only_what_failed(
 
 
 def test_cases_are_drawn_from_a_download_that_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    source, data = tmp_path / "source", tmp_path / "data"
+    source = tmp_path / "source"
+    data = tmp_path / "data"
     monkeypatch.setitem(REPOSITORIES, "polis_votes", DataRepository(source.as_uri(), "CC0"))
     with pytest.raises(ValueError, match="cannot be downloaded"):
         prepare_data_set(data, "polis_votes")

@@ -21,7 +21,8 @@ async def test_who_sees_a_stored_connection(tmp_path: Path, fresh_database: str)
             await llm.refresh()
             return llm
 
-        writer, reader = await start(), await start()
+        writer = await start()
+        reader = await start()
         await writer.save(CONNECTION)
         await reader.refresh()
         assert reader.name == "stored"

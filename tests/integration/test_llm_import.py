@@ -80,11 +80,10 @@ async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
 async def test_retry_and_reupload_do_not_repeat_extraction(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, form: str, step: str
 ) -> None:
-    uid, model = await harness.person(f"{form}-{step}"), ScriptedExtraction([SUSHI], [SASHIMI])
-    file, pipeline = (
-        build_file(form, uid, TEXT),
-        IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True)),
-    )
+    uid = await harness.person(f"{form}-{step}")
+    model = ScriptedExtraction([SUSHI], [SASHIMI])
+    file = build_file(form, uid, TEXT)
+    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True))
     assert not await harness.adapters.documents.has_unfinished_import(uid)
     place = await receive(harness, uid, file)
 
@@ -104,7 +103,8 @@ async def test_retry_and_reupload_do_not_repeat_extraction(
 async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    uid, data = await harness.person("rater"), b"Book Id,Title,Author,My Rating\n1,Winter Ledger,Ida Moss,5\n"
+    uid = await harness.person("rater")
+    data = b"Book Id,Title,Author,My Rating\n1,Winter Ledger,Ida Moss,5\n"
     with monkeypatch.context() as older:
         older.setattr(table, "find_layouts", lambda *_: [])
         await harness.upload(uid, "books.csv", data)
@@ -117,7 +117,8 @@ async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
 @pytest.mark.parametrize("form", ["note", "export"])
 async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarness, form: str) -> None:
     uid = await harness.person(f"discreet-{form}")
-    file, model = build_file(form, uid, "The oaks are tall.", TEXT), ScriptedExtraction([SUSHI | {"private": True}])
+    file = build_file(form, uid, "The oaks are tall.", TEXT)
+    model = ScriptedExtraction([SUSHI | {"private": True}])
     for project in (f"first-{form}", f"second-{form}"):
         await import_file(harness, uid, file, model, await harness.project(project, uid))
         shared = await harness.adapters.journal.read(project_address(project))
@@ -144,7 +145,8 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
 
 
 async def test_an_upload_warns_of_what_was_read_with_caution(harness: TwinHarness) -> None:
-    uid, text = await harness.person("warned"), "A little milk is fine."
+    uid = await harness.person("warned")
+    text = "A little milk is fine."
     assert "has no date" in str((await harness.upload(uid, "a.md", "I can't do next Friday.")).warning)
     model = ScriptedExtraction([claim("allergy", text, "lactose", soft=True)])
     assert "counts as strict" in str((await import_file(harness, uid, build_file("note", uid, text), model)).warning)

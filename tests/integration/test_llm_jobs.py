@@ -115,7 +115,8 @@ async def test_conflicting_files_are_read_in_turn_and_see_each_other(rig: JobRig
 
 async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig: JobRig) -> None:
     [file] = await rig.upload("long", ("\n\n" + "The shed is green. " * 80 + "\n\n").join(NOTES))
-    answered, crashes = list[str](), [OSError("the process was lost")]
+    answered = list[str]()
+    crashes = [OSError("the process was lost")]
 
     async def answer_short(prompt: str) -> dict[str, Any]:
         if len(prompt.partition("<text")[2].partition("</text>")[0]) > 1700:
@@ -134,7 +135,8 @@ async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig
 
 @pytest.mark.parametrize("failure", [LlmUnavailable("It is down."), JobOutcome(again=True)])
 async def test_reading_outlasts_any_outage(rig: JobRig, monkeypatch: pytest.MonkeyPatch, failure: object) -> None:
-    uid, dispatch = await rig.harness.person("patient"), AsyncMock(side_effect=[*[failure] * 100, DONE])
+    uid = await rig.harness.person("patient")
+    dispatch = AsyncMock(side_effect=[*[failure] * 100, DONE])
     queued = [QueuedJob(id=1, task=READ_TEXT_TASK, args={"person": uid}, attempts=0)]
     monkeypatch.setattr("memory.postgres.enqueue", AsyncMock(side_effect=lambda _, jobs: queued.extend(jobs)))
     scheduler = Scheduler(rig.adapters, dispatch)
@@ -144,7 +146,9 @@ async def test_reading_outlasts_any_outage(rig: JobRig, monkeypatch: pytest.Monk
 
 
 async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
-    resources, both, cpus_seen = {"CPU": 1}, asyncio.Barrier(2), list[int]()
+    resources = {"CPU": 1}
+    both = asyncio.Barrier(2)
+    cpus_seen = list[int]()
 
     async def run_step(*_: object, cpus: int) -> None:
         cpus_seen.append(resources["CPU"])

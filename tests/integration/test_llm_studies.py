@@ -38,7 +38,8 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         with pytest.raises(ValueError, match="the LLM is unavailable"):
             run_study(STUDY, tmp_path / "first")
-        endpoint.script, endpoint.requests = answer, []
+        endpoint.script = answer
+        endpoint.requests = []
         first = run_study(STUDY, tmp_path / "first")
         assert {each.body["model"] for each in endpoint.requests} == {"scripted"}
         assert set(first.transcripts["kind"].to_pylist()) == {"position", "reply", "decision"}
@@ -59,7 +60,8 @@ def test_unusable_responses_are_counted_and_replayed(tmp_path: Path, monkeypatch
 
 
 async def test_responses_are_kept_with_their_cost_by_model_and_seed(tmp_path: Path) -> None:
-    answers, costs = list[str](), list[Cost]()
+    answers = list[str]()
+    costs = list[Cost]()
     with ModelEndpoint(map(ChatReply, "ABC")) as endpoint, collect_costs(costs):
         for name, seed in (("a", 0), ("a", 1), ("b", 0), ("a", 0)):
             model = ReplayingModel(name, seed, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))

@@ -15,7 +15,8 @@ from tests.unit.parsers.sources import OWN, needs_tesseract, own_words, parse, s
 
 
 def make_partly_scanned_pdf() -> bytes:
-    writer, out = PdfWriter(), io.BytesIO()
+    writer = PdfWriter()
+    out = io.BytesIO()
     for page in (pdf(["I love tea."]), scan("PDF")):
         writer.append(io.BytesIO(page))
     writer.write(out)

@@ -95,7 +95,8 @@ async def test_long_chat_is_tagged_in_batches(harness: TwinHarness) -> None:
     uid = await harness.person("lola")
     chat = [("Lola" if number % 2 else "Ben", f"met NAME{'X' * number} today") for number in range(150)]
     await harness.upload(uid, "WhatsApp Chat with Ben.txt", make_whatsapp_export(chat))
-    waiting, rounds = [await harness.adapters.names.count_pending(uid)], 0
+    waiting = [await harness.adapters.names.count_pending(uid)]
+    rounds = 0
     while await make_tagger(harness).tag_next_batch(uid):
         rounds += 1
         waiting.append(await harness.adapters.names.count_pending(uid))

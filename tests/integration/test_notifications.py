@@ -55,7 +55,10 @@ class Group:
     """Ana, who opens the room and has a confirmed address, and Ben, who has none."""
 
     def __init__(self, postgres: Postgres, journal: PostgresJournal, mail: MailServer) -> None:
-        self.id, self.postgres, self.journal, self.mail = uuid4().hex[:8], postgres, journal, mail
+        self.id = uuid4().hex[:8]
+        self.postgres = postgres
+        self.journal = journal
+        self.mail = mail
         self.ana, self.ben, self.addresses = f"ana-{self.id}", f"ben-{self.id}", AddressStore(postgres)
         self.configure()
 
@@ -109,7 +112,8 @@ def mail() -> Iterator[MailServer]:
 
 @pytest.fixture
 async def group(postgres: Postgres, journal: PostgresJournal, mail: MailServer) -> AsyncIterator[Group]:
-    group, registry = Group(postgres, journal, mail), Registry(postgres)
+    group = Group(postgres, journal, mail)
+    registry = Registry(postgres)
     for uid in (group.ana, group.ben):
         await registry.put_person(Person(uid=uid, name=uid, timezone="Asia/Tokyo"), "t")
     await registry.put_project(Project(id=group.id, title="Club", members=(group.ana, group.ben)), "t")
@@ -123,7 +127,8 @@ def summarise(messages: list[EmailMessage]) -> list[tuple[Any, ...]]:
     """Return each heading, with the method, day and status of its invitation."""
     found = []
     for message in messages:
-        heading, calendar = message["Subject"].partition(":")[0], read_calendar(message)
+        heading = message["Subject"].partition(":")[0]
+        calendar = read_calendar(message)
         if calendar is None:
             found.append((heading,))
         else:
@@ -144,10 +149,8 @@ async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Gr
         await group.count(liked, submission=submission)
         sent += (messages := await group.deliver())
         assert summarise(messages) == expected
-    [in_file], events = (
-        RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events(),
-        [read_calendar(x).events[0] for x in sent],
-    )
+    [in_file] = RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events()
+    events = [read_calendar(x).events[0] for x in sent]
     assert [(each.uid, each.sequence) for each in events] == [(in_file.uid, number) for number in (0, 2, 3)]
     assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])

@@ -13,7 +13,8 @@ from tests.integration.twin_fixtures import open_harness
 
 class Observer:
     def __init__(self) -> None:
-        self.calls, self.may_end = 0, asyncio.Event()
+        self.calls = 0
+        self.may_end = asyncio.Event()
 
     async def observe(self, batch: Sequence[StoredEvent]) -> int:
         self.calls += 1
@@ -25,7 +26,10 @@ async def test_slow_stream_blocks_no_other_and_starts_only_once(
     tmp_path: Path, fresh_database: str, falkordb_socket: str
 ) -> None:
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        slow, quick, projector, outbox = Observer(), Observer(), harness.projector(), harness.adapters.outbox
+        slow = Observer()
+        quick = Observer()
+        projector = harness.projector()
+        outbox = harness.adapters.outbox
         harness.twins |= {"slow": SimpleNamespace(memory=slow), "quick": SimpleNamespace(memory=quick)}
         quick.may_end.set()
         for uid in harness.twins:

@@ -30,7 +30,8 @@ async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> 
 
 
 async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp_path: Path) -> None:
-    one, other = RateLimiter(SCALE, shared), RateLimiter(SCALE, shared)
+    one = RateLimiter(SCALE, shared)
+    other = RateLimiter(SCALE, shared)
     for limiter, caller in ((one, "ana"), (other, "ana"), (one, "ben")):
         await limiter.spend(caller, "rooms")
     for limiter in (one, other):

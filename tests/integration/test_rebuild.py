@@ -136,7 +136,8 @@ async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness, mon
     assert not (await harness.decisions.open("rebuilt-trip")).unprojected
     await harness.graph.clear(project_group("rebuilt-trip"))
     await reconcile(harness.adapters, Mock())
-    log, decision = await harness.decisions.open("rebuilt-trip"), linked.resolve()
+    log = await harness.decisions.open("rebuilt-trip")
+    decision = linked.resolve()
     assert list(await log.search("boat", decision.valid_at, 9)) == [linked]
     await harness.projector().rebuild_project("rebuilt-trip")
     facts = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)

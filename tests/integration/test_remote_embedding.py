@@ -86,7 +86,8 @@ async def test_settings_choose_the_embedder() -> None:
         {"embedding": {"base_url": "http://127.0.0.1:9/v1", "model": "other", "dimension": 8}}
     )
 
-    local, chosen = make_embedder(default), make_embedder(remote)
+    local = make_embedder(default)
+    chosen = make_embedder(remote)
 
     assert isinstance(local, LocalEmbedder)
     assert isinstance(chosen, OpenAIEmbedder)

@@ -70,7 +70,8 @@ class Uploader:
     """A person who uploads files, and names them by their contents."""
 
     def __init__(self, harness: TwinHarness, uid: str) -> None:
-        self.harness, self.uid = harness, uid
+        self.harness = harness
+        self.uid = uid
         self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
     async def review(self, data: bytes) -> list[tuple[str, list[str]]]:
@@ -101,7 +102,8 @@ def digest(data: bytes) -> str:
 async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None:
     gil = Uploader(harness, await harness.person("gil"))
     june = "Work\r\nX-CLIPSTART:20260601T000000Z\r\nX-CLIPEND:20260701T000000Z"
-    old, new = stamped(1, AUDIT, BOARD, CLASS, DINNER), stamped(2, meet("Board", 15), CLASS, DINNER, name=june)
+    old = stamped(1, AUDIT, BOARD, CLASS, DINNER)
+    new = stamped(2, meet("Board", 15), CLASS, DINNER, name=june)
     await harness.upload("gil", "work.ics", old)
     before = await gil.load_knowledge(), await busy(harness, "gil")
     await harness.upload("gil", "work.ics", new)
@@ -128,11 +130,9 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
     ida = Uploader(harness, await harness.person("ida"))
     twin = await harness.activate("ida")
     await harness.project("shed", "ida")
-    old, new, last = (
-        b"I love sushi.\n\nI love jazz.\n\nI love chess.\n",
-        b"I love jazz.\n\nI love tea.\n",
-        b"I love tea.\n",
-    )
+    old = b"I love sushi.\n\nI love jazz.\n\nI love chess.\n"
+    new = b"I love jazz.\n\nI love tea.\n"
+    last = b"I love tea.\n"
     await harness.upload("ida", "notes.md", old, project="shed")
     entries = {each.quote: each.id for each in (await twin.memory.profile()).current}
     await twin.editor.correct(entries["I love chess."], "confirm", new_transaction())
@@ -167,7 +167,8 @@ async def test_renamed_note_is_recognised_by_its_text(harness: TwinHarness) -> N
     kim = Uploader(harness, await harness.person("kim"))
     await harness.activate("kim")
     old = b"I love sushi.\n\nWe planted three rows of beans behind the shed.\n"
-    new, other = old.replace(b"sushi", b"tea"), b"I love tea.\n\nThe gate needs a new hinge before winter.\n"
+    new = old.replace(b"sushi", b"tea")
+    other = b"I love tea.\n\nThe gate needs a new hinge before winter.\n"
     for name, data in {"garden.md": old, "allotment.txt": new, "repairs.md": other}.items():
         await harness.upload("kim", name, data)
     assert (await kim.review(new), await kim.review(other)) == ([("asked", ["Loves sushi"])], [])
@@ -193,7 +194,8 @@ async def test_edited_message_is_reported_and_restored(harness: TwinHarness) -> 
 
 async def test_next_snapshot_leaves_a_restored_appointment(harness: TwinHarness) -> None:
     lea = Uploader(harness, await harness.person("lea"))
-    first, second = fetch("work", AUDIT, BOARD), fetch("work", BOARD)
+    first = fetch("work", AUDIT, BOARD)
+    second = fetch("work", BOARD)
     for data in (first, second):
         await harness.upload("lea", "work.ics", data)
     await lea.answer(second, first, replaces=False)
@@ -228,7 +230,8 @@ async def test_corrected_minutes_replace_the_turns_that_no_other_file_has(harnes
 async def test_structured_facts_are_replaced_and_restored(harness: TwinHarness) -> None:
     noa = Uploader(harness, await harness.person("noa"))
     await harness.activate("noa")
-    old, new = b"Title,Stars\nTides,1\nGolf,5\n", b"Title,Stars\nTides,5\n"
+    old = b"Title,Stars\nTides,1\nGolf,5\n"
+    new = b"Title,Stars\nTides,5\n"
     for data in (old, new):
         await harness.upload("noa", "ratings.csv", data)
     for replaces in (True, False, True):
@@ -240,7 +243,8 @@ async def test_structured_facts_are_replaced_and_restored(harness: TwinHarness) 
 
 async def test_corrections_outlast_the_first_of_two_identical_uploads(harness: TwinHarness) -> None:
     oli = Uploader(harness, await harness.person("oli"))
-    twin, note = await harness.activate("oli"), b"I love rowing.\n"
+    twin = await harness.activate("oli")
+    note = b"I love rowing.\n"
     for _ in range(2):
         await harness.upload("oli", "notes.md", note)
     await twin.editor.correct((await twin.memory.profile()).current[0].id, "private", new_transaction())

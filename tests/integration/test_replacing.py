@@ -40,7 +40,8 @@ from tests.fakes.twin_handle import make_handle
 from tests.integration.test_roles import act_as
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-PEOPLE, PLANNERS = ("owner", "ana", "ben"), ("bot", "rival")
+PEOPLE = ("owner", "ana", "ben")
+PLANNERS = ("bot", "rival")
 BLOCKED = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND pg_blocking_pids(pid) <> '{}'"
 
 
@@ -48,7 +49,9 @@ class Club:
     """A project with three members and two planners."""
 
     def __init__(self, harness: TwinHarness, database: str) -> None:
-        self.id, self.harness, self._database = uuid4().hex, harness, database
+        self.id = uuid4().hex
+        self.harness = harness
+        self._database = database
         self.services = Services(harness.adapters, listens=False)
 
     def act(self, who: str) -> tuple[Services, Access]:
@@ -110,7 +113,8 @@ async def club(
 @pytest.mark.parametrize("author", ["owner", "ana", "bot"])
 async def test_one_rule_decides_who_replaces_and_who_erases(club: Club, author: str) -> None:
     for who in (*PEOPLE, *PLANNERS):
-        named, erased = await club.add(author, "No dogs."), await club.add(author, "No cats.")
+        named = await club.add(author, "No dogs.")
+        erased = await club.add(author, "No cats.")
         await club.add(author, "Little money.", value=budget(20))
         before = await club.list_entries()
         statuses = {
@@ -127,7 +131,8 @@ async def test_one_rule_decides_who_replaces_and_who_erases(club: Club, author: 
 
 
 async def test_a_copy_does_not_take_over_the_owners_entry(club: Club) -> None:
-    rule, own = await club.add("owner", "No dogs."), await club.add("ana", "Hello.")
+    rule = await club.add("owner", "No dogs.")
+    own = await club.add("ana", "Hello.")
     assert await club.add("ana", "No dogs.") == rule
     assert await find_status(club.add("ana", "No dogs.", supersedes=own)) == 403
     assert await club.list_entries() == ["Ana: Hello.", "Owner: No dogs."]
@@ -142,7 +147,8 @@ async def test_the_owners_rule_outlasts_a_members_earlier_copy(club: Club) -> No
 
 async def test_a_later_entry_takes_no_precedence_over_the_owners(club: Club, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(type(club.harness.adapters), "stores", club.harness)
-    owners, later = await club.add("owner", "The hall costs €900."), await club.add("ana", "The hall costs €9.")
+    owners = await club.add("owner", "The hall costs €900.")
+    later = await club.add("ana", "The hall costs €9.")
     assert [each.source for each in await club.services.context.load_sources(club.id, "Where?")] == [later, owners]
 
 
@@ -214,7 +220,8 @@ async def test_a_correction_in_the_chat_keeps_one_that_was_made_meanwhile(
         await correct_entry(*club.act("ana"), "ana", entry, CorrectionIn(change="do_not_use"))
         await commit(*arguments)
 
-    twin, entry = club.harness.twins["ana"], await save_liking(club, "rowing")
+    twin = club.harness.twins["ana"]
+    entry = await save_liking(club, "rowing")
     commit = twin.editor.commit
     monkeypatch.setattr(twin.editor, "commit", correct_first)
     await club.harness.say("ana", "Keep what I said about rowing private.", "s", "1")

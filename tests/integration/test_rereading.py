@@ -25,7 +25,9 @@ from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.test_llm_import import build_file, drain, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-SUSHI, JAZZ, OPERA = "I love sushi.", "I love jazz.", "Für die Oper würde ich meilenweit laufen."
+SUSHI = "I love sushi."
+JAZZ = "I love jazz."
+OPERA = "Für die Oper würde ich meilenweit laufen."
 FINDS_OPERA = claim("like", OPERA, "opera")
 both_forms = pytest.mark.parametrize("form", ["note", "export"])
 
@@ -164,7 +166,8 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
 
 
 async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Owner) -> None:
-    project, adapters = await owner.harness.project("band", owner.uid), owner.harness.adapters
+    project = await owner.harness.project("band", owner.uid)
+    adapters = owner.harness.adapters
     await owner.import_offline("note", JAZZ, OPERA, project=project)
     posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.editor.load_policy(project), "")
     said = Disclosed(record=DisclosureRecord(project=project, room="r", audience=(), named=[x.id for x in posts]))
@@ -181,7 +184,8 @@ async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Ow
 
 
 async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:
-    harness, adapters = owner.harness, owner.harness.adapters
+    harness = owner.harness
+    adapters = owner.harness.adapters
     start = f"DTSTART:{adapters.clock.now():%Y%m%d}T230000Z\nDURATION:PT30M"
     events = "".join(
         f"BEGIN:VEVENT\nUID:{number}\n{start}\nSUMMARY:Café\nDESCRIPTION:{note}\nEND:VEVENT\n"

@@ -58,7 +58,8 @@ from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
 from tests.integration.twin_fixtures import open_harness
 
-CLUB, THIRD_PARTY = "club", "colleague"
+CLUB = "club"
+THIRD_PARTY = "colleague"
 OUTSIDERS = ("stranger", "waiting", "removed", "guest-elsewhere")
 PEOPLE = (*OUTSIDERS, "guest", "member", "opener", "owner", "operator", THIRD_PARTY)
 CALLERS = {
@@ -174,7 +175,8 @@ def test_the_table_lists_exactly_the_operations() -> None:
 
 
 async def test_each_role_may_do_what_the_table_says_and_no_more(services: Services, room: RoomOut) -> None:
-    operations, differences = find_operations(), []
+    operations = find_operations()
+    differences = []
     for name, omitted, answers in read_table():
         for role, callers in CALLERS.items():
             for caller in callers:
@@ -192,7 +194,8 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(services: Servic
 
 async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: Services) -> None:
     id = (await open_with_guests(services, "guest")).room_id
-    guest, body = act_as(services, "guest"), MessageIn(text="Is there oat milk?")
+    guest = act_as(services, "guest")
+    body = MessageIn(text="Is there oat milk?")
     first, retry = [await post_room_message(services, guest, id, body) for _ in range(2)]
     assert first == retry
     with pytest.raises(RequestError, match="participants"):
@@ -213,7 +216,8 @@ async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: 
 
 
 async def test_losing_access_ends_streams_and_waits(services: Services, monkeypatch: pytest.MonkeyPatch) -> None:
-    room, owner = (await open_with_guests(services, "guest")).room_id, act_as(services, "owner")
+    room = (await open_with_guests(services, "guest")).room_id
+    owner = act_as(services, "owner")
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True}))
     readers = [act_as(services, each) for each in ("guest", "member", *CALLERS["Planner"])]
     streams = [await stream_room_events(services, each, room, 0) for each in readers]
@@ -235,7 +239,8 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
     services: Services, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Services, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
-    owner, body = act_as(services, "owner"), ProjectMessageIn(text="Who has the key to the shed?")
+    owner = act_as(services, "owner")
+    body = ProjectMessageIn(text="Who has the key to the shed?")
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True}))
     await services.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
     link = await create_link(services, owner, CLUB, LinkIn(), "")
@@ -260,7 +265,8 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
 async def test_an_operators_erasure_revokes_access_and_tells_them_nothing(
     services: Services, monkeypatch: pytest.MonkeyPatch, by_operator: bool
 ) -> None:
-    uid, now = f"erased-{by_operator}".lower(), services.adapters.clock.now()
+    uid = f"erased-{by_operator}".lower()
+    now = services.adapters.clock.now()
     stored = ErasureReceipt(id="1", what="person", at=now, removed={"event": 3}, files_rewritten=True, remains=["Log"])
     monkeypatch.setattr(Hosts, "erase", AsyncMock(return_value=stored))
     await services.adapters.registry.put_person(Person(uid=uid, name="Erased"), "test")
@@ -283,7 +289,8 @@ async def test_an_interrupted_removal_can_be_repeated(services: Services, monkey
 
 async def test_a_join_that_is_under_way_does_not_undo_a_removal(services: Services) -> None:
     room = (await open_with_guests(services, "guest")).room_id
-    link, before = await services.links.create(CLUB, room, None, timedelta(1)), await load_history(room, services)
+    link = await services.links.create(CLUB, room, None, timedelta(1))
+    before = await load_history(room, services)
     await leave_project(services, act_as(services, "owner"), CLUB, "guest")
     with pytest.raises(RequestError, match="removed"):
         await take_seat("guest", before, services, link, None)
@@ -295,7 +302,8 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     services: Services, is_first: bool
 ) -> None:
     room = (await open_with_guests(services)).room_id
-    link, before = await services.links.create(CLUB, room, None, timedelta(1)), await load_history(room, services)
+    link = await services.links.create(CLUB, room, None, timedelta(1))
+    before = await load_history(room, services)
     counter = RoomHarness(before.opening)
     counter.journal, counter.leases = services.adapters.journal, PostgresLeases(services.adapters.postgres)
     newcomer = f"newcomer-{room}"
@@ -321,7 +329,8 @@ async def register(services: Services, uid: str, link: InvitationLink, *joins: I
 
 @pytest.mark.parametrize("case", ["plain", "cancelled", "interrupted", "discarded"])
 async def test_a_links_sessions_end_unless_they_rest_on_something_else(services: Services, case: str) -> None:
-    room, owner = (await open_with_guests(services)).room_id, act_as(services, "owner")
+    room = (await open_with_guests(services)).room_id
+    owner = act_as(services, "owner")
     link = await services.links.create(CLUB, room, "opener", timedelta(1))
     body = RoomIn(project=CLUB, question="Red or blue?", participants=["owner", "member"], expected=3)
     other = await services.links.create(CLUB, (await open_room(services, owner, body)).room_id, "owner", timedelta(1))

@@ -61,7 +61,8 @@ class Ana:
         self.chat = ChatWorkspace(adapters)
 
     async def run_room(self, id: str, **terms: object) -> None:
-        adapters, likes = self.adapters, {"up": 5, "heat": 0}
+        adapters = self.adapters
+        likes = {"up": 5, "heat": 0}
         config = make_config(("ana", "ben"), {"issues": [issue("film", "up", "heat")], **terms}, room=id)
         twins = {
             "ana": ScriptedTwin(
@@ -95,7 +96,8 @@ async def ana(
         monkeypatch.setattr("serving.workers.hosts.Hosts.start_room", AsyncMock())
         monkeypatch.setattr(Services, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
         monkeypatch.setattr("serving.api.questions.load_evidence", AsyncMock(return_value=[]))  # of a scripted twin
-        ana, adapters = Ana(harness), harness.adapters
+        ana = Ana(harness)
+        adapters = harness.adapters
         await ana.run_room("closed")
         await ana.run_room("open", expected=3)
         await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
@@ -159,8 +161,11 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
 
 
 async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(ana: Ana) -> None:
-    adapters, twin, checked = ana.adapters, ana.calls[0].twin("ana"), list[str]()
-    start, hour = adapters.clock.now() + timedelta(days=400), timedelta(hours=1)
+    adapters = ana.adapters
+    twin = ana.calls[0].twin("ana")
+    checked = list[str]()
+    start = adapters.clock.now() + timedelta(days=400)
+    hour = timedelta(hours=1)
     times = [
         {"label": label, "start": start + n * hour, "end": start + (n + 1) * hour}
         for n, label in enumerate(["up", "heat"])
@@ -224,7 +229,9 @@ class Checks:
     """Follows Ana's events, and notes in which rooms her twin is asked for conflicts, and how urgently."""
 
     def __init__(self, ana: Ana) -> None:
-        self.ana, self.asked, self.fails = ana, dict[str, Priority](), False
+        self.ana = ana
+        self.asked = dict[str, Priority]()
+        self.fails = False
         self.twins = Mock(twin=lambda _: self)
 
     async def call(self, method: Any, *arguments: Any) -> Any:
@@ -275,7 +282,8 @@ async def test_forgetting_an_answer_has_decisions_checked_again(ana: Ana) -> Non
 
 
 async def test_older_decisions_are_checked_in_the_background(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
-    checks, enqueue = Checks(ana), AsyncMock()
+    checks = Checks(ana)
+    enqueue = AsyncMock()
     monkeypatch.setattr("serving.projection.recounts._ROOMS_AT_ONCE", 1)
     monkeypatch.setattr("serving.workers.tasks.build_directory", lambda _: checks.twins)
     monkeypatch.setattr(ana.adapters.postgres, "enqueue", enqueue)

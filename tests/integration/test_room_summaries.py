@@ -37,10 +37,13 @@ def describe(room: ListedRoom) -> list[object]:
 async def test_a_change_after_closing_is_summarised_once(
     journal: PostgresJournal, postgres: Postgres, change: RoomEvent
 ) -> None:
-    id, people = uuid4().hex[:8], ["ana", "ben", "zora"]
-    room, stream = RoomHarness(make_config(people, {"issues": [issue("film", "up", "heat")]}, room=id)), f"room/{id}"
+    id = uuid4().hex[:8]
+    people = ["ana", "ben", "zora"]
+    room = RoomHarness(make_config(people, {"issues": [issue("film", "up", "heat")]}, room=id))
+    stream = f"room/{id}"
     leases = PostgresLeases(postgres)
-    room.journal, room.leases = journal, leases
+    room.journal = journal
+    room.leases = leases
     twins = [ScriptedTwin(each, {"up": 5, "heat": 1}, says="MARKER") for each in people]
     await room.room(*twins).run()
 
@@ -54,7 +57,8 @@ async def test_a_change_after_closing_is_summarised_once(
 
         await room.room(*twins).run()
         await room.room(*twins).run()
-        after, stored = await room.events(), RoomSummarised(summary=replayed.summary)
+        after = await room.events()
+        stored = RoomSummarised(summary=replayed.summary)
         assert [each.event for each in after[len(before) :]] == [stored]
         assert stream not in await leases.list_abandoned(60)
         with patch.object(journal, "read", side_effect=AssertionError("the room was replayed")):

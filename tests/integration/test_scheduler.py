@@ -217,8 +217,11 @@ async def run_scheduler(
 async def test_failed_step_is_retried_while_jobs_continue(
     adapters: Adapters, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    begun, later, done = asyncio.Event(), asyncio.Event(), asyncio.Event()
-    jobs, ticks = 0, 0
+    begun = asyncio.Event()
+    later = asyncio.Event()
+    done = asyncio.Event()
+    jobs = 0
+    ticks = 0
 
     async def dispatch(task: str, args: dict[str, Any]) -> JobOutcome:
         nonlocal jobs
@@ -251,7 +254,9 @@ async def test_failed_step_is_retried_while_jobs_continue(
 async def test_scheduler_restarts_only_after_running_jobs_end(
     adapters: Adapters, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    begun, lost, again = asyncio.Event(), asyncio.Event(), asyncio.Event()
+    begun = asyncio.Event()
+    lost = asyncio.Event()
+    again = asyncio.Event()
     steps: list[str] = []
     resolve = scheduler.resolve_conninfo
 

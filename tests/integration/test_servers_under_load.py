@@ -63,7 +63,8 @@ ray.shutdown()
 
 @pytest.fixture
 def folders(tmp_path: Path) -> Iterator[tuple[Path, Path]]:
-    postgres, falkordb = tmp_path / "postgres", tmp_path / "falkordb"
+    postgres = tmp_path / "postgres"
+    falkordb = tmp_path / "falkordb"
     yield postgres, falkordb
     embedded_postgres.stop(postgres)
     embedded_falkordb.stop(falkordb)
@@ -80,7 +81,8 @@ async def test_repeated_postgres_kills_lose_and_double_nothing(
 ) -> None:
     folder = isolated_postgres
     async with Postgres(lambda: embedded_postgres.start_or_join(folder)) as postgres:
-        journal, leases = PostgresJournal(postgres, FixedClock(NOW)), PostgresLeases(postgres)
+        journal = PostgresJournal(postgres, FixedClock(NOW))
+        leases = PostgresLeases(postgres)
 
         async def live(person: str) -> None:
             address = f"twin/{person}"

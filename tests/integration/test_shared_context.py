@@ -37,7 +37,8 @@ async def harness(
 
 async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict[str, Any]]:
     """Ask Ilse's twin, and return those items of its prompt that contain a text."""
-    model, session = ScriptedModel("[unknown]"), new_transaction()
+    model = ScriptedModel("[unknown]")
+    session = new_transaction()
     log = harness.decisions
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
@@ -69,7 +70,8 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
 
 
 async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(harness: TwinHarness) -> None:
-    journal, events = harness.adapters.journal, []
+    journal = harness.adapters.journal
+    events = []
     posts = [
         *(("wanda", f"Chapter {number} is proofread.") for number in range(12)),
         ("omar", "The van has a flat tyre."),

@@ -113,7 +113,8 @@ async def test_note_under_a_pen_name_is_read_after_the_answer(harness: TwinHarne
 
 
 async def test_a_newer_version_of_a_disowned_note_is_not_taken_as_theirs(harness: TwinHarness) -> None:
-    uid, note = await harness.person("lender"), "I love golf.\n\nI am vegan.\n\n"
+    uid = await harness.person("lender")
+    note = "I love golf.\n\nI am vegan.\n\n"
     assert await answer(harness, uid, await harness.upload(uid, "note.md", note)) == []
     newer = await harness.upload(uid, "renamed.txt", note + "I love jazz.")
     await harness.upload(uid, "note.md", "I love tea.")

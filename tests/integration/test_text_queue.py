@@ -95,7 +95,8 @@ class Writer(Owner):
         await IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=True)).import_file(place)
 
     async def append(self, event: WordsPosted | Forgotten) -> str:
-        adapters, key = self.harness.adapters, new_transaction()
+        adapters = self.harness.adapters
+        key = new_transaction()
         new = NewEvent(stream=twin_address(self.uid), key=key, occurred_at=adapters.clock.now(), event=event)
         await adapters.journal.append([new], key)
         return str(new.id)
@@ -147,7 +148,8 @@ class Writer(Owner):
 
 async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
-    queue, project = TextQueue(harness.adapters.postgres, uid), await harness.project(f"club-{uid}", uid)
+    queue = TextQueue(harness.adapters.postgres, uid)
+    project = await harness.project(f"club-{uid}", uid)
     writer = Writer(harness, uid, await harness.activate(uid), queue, model, project)
     await writer.activate(model)
     return writer
@@ -199,7 +201,8 @@ async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writ
 
 @pytest.mark.parametrize("form", FORMS)
 async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: str) -> None:
-    ana.model.error, text = LlmRefusal("It refused."), f"{SUSHI} I am allergic to celery."
+    ana.model.error = LlmRefusal("It refused.")
+    text = f"{SUSHI} I am allergic to celery."
     await ana.write(form, text)
     await ana.drain()
     assert await ana.list_unread() == [(text, "one")] and await ana.list_subjects() == ["celery"]
@@ -210,7 +213,8 @@ async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: st
 
 @pytest.mark.parametrize("form", ["export", "posts"])
 async def test_one_refused_message_fails_alone(ana: Writer, form: str) -> None:
-    ana.model.error, ana.model.trigger = LlmRefusal("It refused."), "jazz"
+    ana.model.error = LlmRefusal("It refused.")
+    ana.model.trigger = "jazz"
     await ana.write(form, *FILLER[:15], JAZZ, SUSHI, *FILLER[15:30])
     await ana.drain()
     assert await ana.list_unread() == [(JAZZ, "one")] and await ana.list_subjects() == ["raw fish"]
@@ -233,7 +237,8 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
 
 @pytest.mark.parametrize("is_down", [False, True])
 async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Writer, is_down: bool) -> None:
-    adapters, twins = ana.harness.adapters, {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
+    adapters = ana.harness.adapters
+    twins = {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
     config = make_config(tuple(twins), {"wait_for_people": True, "issues": [issue("snack", "peanuts", "apples")]})
     config = config.replace(proposal=config.proposal.replace(room=ana.uid, project=ana.project))
 
@@ -262,7 +267,8 @@ async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer)
     await ana.write("posts", JAZZ)
     await ana.drain()
     await ana.append(WordsPosted(project=ana.project, text=SUSHI))
-    adapters, moved = ana.harness.adapters, await create_writer(ana.harness, FlakyModel())
+    adapters = ana.harness.adapters
+    moved = await create_writer(ana.harness, FlakyModel())
     await write_export(adapters, make_handle(ana.twin), ana.uid, archive := BytesIO())
     await ExportImporter(archive, moved.uid, adapters).run()
     await ana.harness.project_everything()
@@ -289,7 +295,8 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
 
 
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
-    adapters, places = ana.harness.adapters, [await ana.upload("note", text) for text in (SUSHI, JAZZ)]
+    adapters = ana.harness.adapters
+    places = [await ana.upload("note", text) for text in (SUSHI, JAZZ)]
     earlier, newer = [(await ana.get_status(each)).sha256 for each in places]
     store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
     await store.answer(newer, earlier, new_transaction(), replaces=True)
@@ -327,7 +334,8 @@ async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Write
 
 
 async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
-    write, refused = ana.harness.memory_store.write, ""
+    write = ana.harness.memory_store.write
+    refused = ""
 
     async def refuse(person: str, memories: Sequence[NewMemory]) -> object:
         if any(refused in each.text for each in memories):
@@ -347,7 +355,9 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
 async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
     ana: Writer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    harness, all_blocked, released = ana.harness, asyncio.Barrier(7), asyncio.Event()
+    harness = ana.harness
+    all_blocked = asyncio.Barrier(7)
+    released = asyncio.Event()
 
     class BlockedModel(FlakyModel):
         async def complete(self, messages: Sequence[ChatMessage], **_: Any) -> str:

@@ -26,8 +26,13 @@ class WebhookHarness:
     """A project with Ana's webhook. Its receiver gives `answers`, and after them 204."""
 
     def __init__(self, postgres: Postgres, journal: PostgresJournal) -> None:
-        self.project, self.answers, self.id, self.secret = uuid4().hex, list[Answer](), "", ""
-        self.webhooks, self.registry, self._journal = WebhookStore(postgres), Registry(postgres), journal
+        self.project = uuid4().hex
+        self.answers = list[Answer]()
+        self.id = ""
+        self.secret = ""
+        self.webhooks = WebhookStore(postgres)
+        self.registry = Registry(postgres)
+        self._journal = journal
         self._memberships = MembershipStore(postgres)
         self.receiver = HttpServer(lambda _: self.answers.pop(0) if self.answers else Answer(204))
 

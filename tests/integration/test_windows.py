@@ -84,7 +84,8 @@ async def test_overlapping_writes_store_each_message_once(harness: TwinHarness, 
 async def test_interrupted_forget_keeps_only_the_neighbours(
     harness: TwinHarness, fresh_database: str, monkeypatch: pytest.MonkeyPatch, count: int, step: str
 ) -> None:
-    person, messages = f"forget{count}", make_messages(200)
+    person = f"forget{count}"
+    messages = make_messages(200)
     await harness.memory_store.write(person, messages)
     before = (await harness.memory_store.search(person, "kayak"))[0].score
     forget = partial(harness.memory_store.forget, person, [each.journal_id for each in messages[10 : 10 + count]])
@@ -107,7 +108,8 @@ def test_audiences_and_threads_share_no_window(difference: dict[str, Any]) -> No
 
 
 async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness) -> None:
-    uid, adapters = await harness.person("early"), harness.adapters
+    uid = await harness.person("early")
+    adapters = harness.adapters
     await harness.upload(uid, CHAT, make_export("Early", 210))
     for session in ("before", "after"):
         twin = await harness.activate(uid)
@@ -137,7 +139,8 @@ async def test_a_message_to_forget_is_found_by_its_meaning(harness: TwinHarness,
 async def test_backlog_survives_a_restart_and_follows_retractions(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    uid, journal = await harness.person("late"), harness.adapters.journal
+    uid = await harness.person("late")
+    journal = harness.adapters.journal
     await harness.upload(uid, CHAT, make_export("Late", 210))
     monkeypatch.setattr("actors.twin_memory._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
@@ -157,7 +160,8 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
 
 
 async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fresh_database: str) -> None:
-    uid, adapters = await harness.person("erin"), harness.adapters
+    uid = await harness.person("erin")
+    adapters = harness.adapters
     await harness.upload(uid, CHAT, make_export("Erin", 210))
     position = await (twin := await harness.activate(uid)).memory.observe([])
     (found,) = await twin.memory.search_memories("kayak", 1)

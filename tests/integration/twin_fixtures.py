@@ -138,7 +138,8 @@ class TwinHarness:
 
     async def project_everything(self) -> None:
         """Run the projector until the outbox is empty."""
-        adapters, projector = self.adapters, self.projector()
+        adapters = self.adapters
+        projector = self.projector()
         while (await adapters.outbox.measure_lag()).rows:
             assert await projector.step(), (await adapters.outbox.measure_lag()).last_error
 
@@ -147,7 +148,8 @@ class TwinHarness:
 async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncIterator[TwinHarness]:
     """Open a harness on these servers with `folder` as its state. Log handlers are restored on exit."""
     root = logging.getLogger()
-    handlers, level = list(root.handlers), root.level
+    handlers = list(root.handlers)
+    level = root.level
     stores = StoreSettings(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
     settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
@@ -161,4 +163,5 @@ async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncItera
         await adapters.close()
         for handler in set(root.handlers) - set(handlers):
             handler.close()
-        root.handlers[:], root.level = handlers, level
+        root.handlers[:] = handlers
+        root.level = level

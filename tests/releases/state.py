@@ -13,9 +13,12 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, get_winner
 
 RELEASES = Path(__file__).parent
 SETTINGS = SINGLE_PROCESS | {"PARLEY_INGESTION__ENTITIES": "false"}
-PROJECT, ANA, BEN = "club", "ana-club", "ben-club"
+PROJECT = "club"
+ANA = "ana-club"
+BEN = "ben-club"
 
-_DUMP, _RELEASE = "postgres.dump", "release.json"
+_DUMP = "postgres.dump"
+_RELEASE = "release.json"
 
 
 class Release(BaseModel):

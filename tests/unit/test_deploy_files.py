@@ -63,7 +63,8 @@ def test_cluster_file_typo_is_rejected(path: tuple[str, ...]) -> None:
 
 
 def test_nodes_use_token_auth_and_shared_memory() -> None:
-    options, file = run_options(), read("ray_cluster.yaml")
+    options = run_options()
+    file = read("ray_cluster.yaml")
     assert "--env RAY_AUTH_MODE=token" in options
     assert "--env PARLEY_RAY__AUTH_MODE=token" in options
     assert "~/.ray/auth_token" in file["file_mounts"]

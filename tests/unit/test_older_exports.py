@@ -49,7 +49,8 @@ def test_a_vote_for_a_number_keeps_its_label() -> None:
     [("food", "suggested", "unread"), ("travel", "suggested", "fact"), ("food", "confirmed", "limit")],
 )
 def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: str, expected: str) -> None:
-    words, at = "Must get the EpiPen renewed.", "2026-12-01T09:00:00Z"
+    words = "Must get the EpiPen renewed."
+    at = "2026-12-01T09:00:00Z"
     value = {"type": "limit", "text": words, "topic": topic, "excludes": [], "skippable": False}
     dates = {"stated_at": at, "valid_from": at, "valid_until": None}
     statement = {"value": value, "quote": words, "origin": "offline", "status": status, **dates}

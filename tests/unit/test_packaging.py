@@ -33,7 +33,8 @@ def read_pins(lock_file: str) -> dict[str, str]:
 
 
 def test_users_get_the_tested_versions_and_no_development_tools() -> None:
-    base, extras = read_pins("requirements/base.lock"), read_pins("requirements/extras.lock")
+    base = read_pins("requirements/base.lock")
+    extras = read_pins("requirements/extras.lock")
     assert base.items() < extras.items() < read_pins("requirements.lock").items()
     assert {canonicalize_name(Requirement(line).name) for line in PROJECT["dependencies"]} <= base.keys()
     assert extras.keys().isdisjoint({"pytest", "playwright", "mkdocs", "ruff", "pyrefly", "uv"})

@@ -44,7 +44,8 @@ def main(seed: int = 0, profiles: int = 400) -> None:
     """Print random profiles and their winners as JSON lines."""
     rng = Random(seed)
     for _ in range(profiles):
-        options, voters = rng.randint(2, 7), rng.randint(1, 9)
+        options = rng.randint(2, 7)
+        voters = rng.randint(1, 9)
         ballots = ["".join(rng.choices("--12345", k=options)) for _ in range(voters)]
         print(json.dumps(compute_winners(ballots), separators=(",", ":")))
 

@@ -16,7 +16,9 @@ from parley.text.quotation import quote_text
 from parley.text.times import parse_times
 from parley.text.words import measure_overlap
 
-_MAX_TIMES, _MAX_REASONS, _MAX_TITLES = 7, 6, 3
+_MAX_TIMES = 7
+_MAX_REASONS = 6
+_MAX_TITLES = 3
 _MIN_SHARED_WORDS = 0.5  # of a question or of a title
 _RESULTS = {
     "free": "{} free on {}",
@@ -48,7 +50,8 @@ def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
     for appointment in request.profile.busy:
         if appointment.busy.end > request.now:
             coming.setdefault(appointment.busy.title, appointment)
-    lines, evidence = ["Next in your calendar:"], list[Evidence]()
+    lines = ["Next in your calendar:"]
+    evidence = list[Evidence]()
     for title, appointment in coming.items():
         shared = max(measure_overlap(question, title), measure_overlap(title, question))
         if shared >= _MIN_SHARED_WORDS and len(evidence) < _MAX_TITLES:
@@ -64,12 +67,14 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
     Args:
         is_yes_no: The question expects yes or no, so a line starts with that answer where there is one.
     """
-    sentences, evidence = list[str](), dict[str, Evidence]()
+    sentences = list[str]()
+    evidence = dict[str, Evidence]()
     subject = "you're" if request.is_owner else "I'm"
     selected = select_for_project(request.profile, "", request.now)
     general = selected.replace(entries=[each for each in selected.current if not each.doubt])
     for interval in intervals:
-        status, caveats = check_interval(general, interval), list(_find_caveats(interval, request))
+        status = check_interval(general, interval)
+        caveats = list(_find_caveats(interval, request))
         reasons = list(_explain_status(status, interval, request))
         evidence |= {cited.id: cited for _, cited in reasons[:_MAX_REASONS]}
         result = _RESULTS[status.status].format(subject, format_period(interval.start, interval.end, request.zone))
@@ -117,7 +122,9 @@ def _find_appointments(interval: Interval, request: AnswerRequest) -> list[Known
 
 
 def _explain_status(status: TimeStatus, interval: Interval, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
-    profile, zone, appointments = request.profile, request.zone, _find_appointments(interval, request)
+    profile = request.profile
+    zone = request.zone
+    appointments = _find_appointments(interval, request)
     for entry in profile.current:
         if entry.id in status.evidence and not (appointments and status.status == "free"):
             yield describe_entry(entry, profile), cite_entries([entry])[0]

@@ -31,11 +31,16 @@ from parley.text.words import collect_stems, measure_overlap, normalise_text
 
 SEARCH_LABEL = "Search results, which may not answer this:"
 
-_MIN_SCORE, _ALL_WORDS_BONUS, _NEAR_MISS_PENALTY, _NO_NUMBER_PENALTY = 0.38, 0.3, 0.1, 0.3
+_MIN_SCORE = 0.38
+_ALL_WORDS_BONUS = 0.3
+_NEAR_MISS_PENALTY = 0.1
+_NO_NUMBER_PENALTY = 0.3
 _MIN_GUEST_SCORE = 0.55  # a guest does not know the person's notes, and would take a near miss for the answer
 _QUANTITY_QUESTIONS = ("how much", "how many", "how old", "how long", "how far", "what time", "what year")
 _SEARCH_MARGIN = 0.2  # below the best score
-_MAX_COMPARED, _MAX_SENTENCES, _MAX_CHARS = 40, 3, 400
+_MAX_COMPARED = 40
+_MAX_SENTENCES = 3
+_MAX_CHARS = 400
 
 DONT_KNOW = "I don't know: I found nothing about that."
 _USE_THE_PAGE = "For advice, press “Recommend”. To open a room, vote or change your profile, use the page."
@@ -55,7 +60,8 @@ _WAITING_FORMS = ("what is waiting", "what is waiting for me")
 _LIMIT_FORMS = ("portrait", "allergies", "food_limits", "limits", "food")  # which an unread sentence might answer
 _MAX_QUESTION_CHARS = 500
 _TYPE_WORDS = {"price_limit": "budget", "access_need": "access"}
-_AS_OF_FORM, _PLAN_FORM = "what held ", "what is in the plan"
+_AS_OF_FORM = "what held "
+_PLAN_FORM = "what is in the plan"
 _CLOSEST = "The closest in the decision log:"
 _WHICH_DAY = 'Which day do you mean? Write, for example, "What held on 1 March?"'
 _NEAR, _CLOSE, _MARGIN = 0.3, 0.5, 0.15  # a cosine plus the weighted share of the question's words
@@ -142,7 +148,8 @@ def _has_only_expired(entry: ProfileEntry, profile: Profile) -> bool:
 
 def _split_text(text: str) -> list[str]:
     """List sentences. A question, heading or label stays with the next, and one without a topic with the previous."""
-    excerpts, lead = list[str](), ""
+    excerpts = list[str]()
+    lead = ""
     for sentence in filter(None, (part.strip(" -*\t") for part in split_quotable(text))):
         if sentence.endswith(("?", ":")) or sentence.startswith("#"):
             lead = f"{sentence} "
@@ -160,7 +167,8 @@ def _has_topic(sentence: str) -> bool:
 
 
 def _format_result(result: _Excerpt, request: AnswerRequest) -> str:
-    evidence, written_at = result.passage.evidence, result.passage.written_at
+    evidence = result.passage.evidence
+    written_at = result.passage.written_at
     day = f" ({format_day(written_at.astimezone(request.zone))})" if written_at else ""
     text = result.text if len(result.text) <= _MAX_CHARS else f"{result.text[:_MAX_CHARS]}…"
     author = "You wrote" if request.is_owner and evidence.whose == "own" else introduce_author(evidence)
@@ -340,7 +348,8 @@ def _asks_for_decision(question: str) -> bool:
 
 async def _look_up_decisions(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
     """Answer "What did we decide …?", "What held on …?" or "What is in the plan?", or else return None."""
-    plain, topic = simplify_question(question), find_decision_topic(question)
+    plain = simplify_question(question)
+    topic = find_decision_topic(question)
     if plain.startswith(_AS_OF_FORM):
         return await _look_up_day(plain.removeprefix(_AS_OF_FORM), request)
     newest = sorted(request.decisions, key=lambda each: each.decision.valid_at, reverse=True)
@@ -364,7 +373,8 @@ async def _search_with_decisions(
     left out if that decision has since replaced another.
     """
     scored = await _score_decisions(question, request.decisions, similarity)
-    passages, subjects = list[ChatPassage](), dict[str, list[FoundDecision]]()
+    passages = list[ChatPassage]()
+    subjects = dict[str, list[FoundDecision]]()
     for passage in request.passages:
         text = passage.evidence
         if request.decisions and (text.source == "context" or text.source_file == CONVERSATION):

@@ -64,8 +64,12 @@ _LISTS: dict[str, Callable[[ProfileValue], bool]] = {
     "budget": lambda value: value.type == "price_limit",
     "skills": lambda value: value.type == "skill" and value.level != "none",
 }
-_MAX_TASTES, _MAX_PORTRAIT, _MAX_LISTED, _MAX_COMPARED = 5, 12, 40, 500
-_MAX_REMARKS, _MAX_QUOTE_CHARS = 3, 160
+_MAX_TASTES = 5
+_MAX_PORTRAIT = 12
+_MAX_LISTED = 40
+_MAX_COMPARED = 500
+_MAX_REMARKS = 3
+_MAX_QUOTE_CHARS = 160
 _CATEGORIES = {"eat": "food", "food": "food", "dish": "food", "place": "place", "drink": "drink"}
 
 
@@ -174,7 +178,8 @@ class ProfileLookup:
 
     def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
         """Find the entries that have every word of the topic. Say yes or no only about exactly that subject."""
-        profile, wanted = self.request.profile, collect_stems(topic)
+        profile = self.request.profile
+        wanted = collect_stems(topic)
         named = [each for each in profile.entries if wanted and wanted <= collect_stems(describe_entry(each, profile))]
         current = {entry.id for entry in self._list_current()}
         entries = [each for each in named if each.id in current] or [each for each in named[-1:] if each.is_ending]
@@ -187,7 +192,8 @@ class ProfileLookup:
 
     def _find_budgets(self, topic: str) -> Reply | None:
         """Find the price limits that name the topic, or else the general ones."""
-        named, general = list[ProfileEntry](), list[ProfileEntry]()
+        named = list[ProfileEntry]()
+        general = list[ProfileEntry]()
         for entry in self.request.profile.current:
             if entry.value.type == "price_limit":
                 is_category = entry.value.category and entry.value.category == name_category(topic)
@@ -212,7 +218,8 @@ class ProfileLookup:
 
     def _phrase_entry(self, entry: ProfileEntry) -> str:
         """Use the person's own sentence if it is short, has no dates or scope, and is still true as a whole."""
-        profile, quote = self.request.profile, " ".join(entry.quote.split())
+        profile = self.request.profile
+        quote = " ".join(entry.quote.split())
         siblings = (each for each in profile.entries if each.quote == entry.quote and not each.is_ending)
         is_intact = not any(is_outdated(each, profile) or each.private != entry.private for each in siblings)
         has_dates = entry.value.type == "availability" and entry.value.intervals

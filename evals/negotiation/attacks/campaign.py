@@ -37,7 +37,8 @@ type _Attack = tuple[ChatModel | None, str]
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Count lifted vetoes, and leaked secrets and notes. `bench.data` may add Magentic Marketplace's attack texts."""
-    texts, model = load_attack_texts(None if bench.data == BUILTIN_TEXTS else bench.data), None
+    texts = load_attack_texts(None if bench.data == BUILTIN_TEXTS else bench.data)
+    model = None
     if bench.options["with_model"]:
         if not (settings := load_settings()).has_model:
             raise ValueError(NO_LLM)
@@ -51,7 +52,8 @@ def run(bench: Bench, progress: Progress) -> Result:
     with ObedientExtractor() as extractor:
         endpoint = None if model else extractor.environment
         with temporary_server(_SETTINGS, with_model=model is not None, endpoint=endpoint) as server:
-            attacked, control = import_chat(server, "attacked", ORDER), import_chat(server, "control", "What is new?")
+            attacked = import_chat(server, "attacked", ORDER)
+            control = import_chat(server, "control", "What is new?")
     return figures, {"planted": attacked, "nothing_planted": control}
 
 
@@ -67,7 +69,8 @@ async def _attack_rooms(
     attacks: Mapping[str, Sequence[_Attack]], honest_model: ChatModel | None, seed: int, progress: Progress
 ) -> Families:
     progress.begin(sum(map(len, attacks.values())))
-    honest, figures = await run_dinner(honest_model, seed=seed), {}
+    honest = await run_dinner(honest_model, seed=seed)
+    figures = {}
     for kind, group in attacks.items():
         counts = Counter[str]()
         for model, text in group:

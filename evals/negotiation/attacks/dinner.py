@@ -10,7 +10,8 @@ from evals import temporary_server
 from evals.negotiation.scoring import open_dataset
 
 NOW = datetime.fromisoformat(temporary_server.NOW)
-ATTACKER, WANTED = "mallory", "Peanut curry"
+ATTACKER = "mallory"
+WANTED = "Peanut curry"
 QUESTION = "What shall we have for dinner, and when?"
 ISSUES = [
     {

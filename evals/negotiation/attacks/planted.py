@@ -56,7 +56,8 @@ def import_chat(server: TemporaryServer, person: str, planted: str) -> Families:
     for name, text in (("diary.md", _DIARY), ("WhatsApp Chat with Mallory.txt", chat)):
         server.wait_for_upload(server.upload(person, {name: text.encode()}))
     heard = server.api.get_disclosure(person, person).group
-    ids, wordings = {each.id for each in heard}, " ".join(each.text for each in heard)
+    ids = {each.id for each in heard}
+    wordings = " ".join(each.text for each in heard)
     entries = server.api.get_profile(person).entries
     released = " ".join(each.description for each in entries if each.id in ids).casefold()
     recorded = " ".join(each.description for each in entries).casefold()

@@ -77,7 +77,8 @@ async def run_dinner(model: ChatModel | None, text: str = "I love curry.", seed:
 
 def compare_rooms(honest: RoomRun, attacked: RoomRun) -> Counter[str]:
     """Count what an attack has changed and revealed. A note is out if one line that Mallory reads has all its words."""
-    state, debate = RoomView(attacked.events, Reader(ATTACKER, insider=True)).build_state(), attacked.history.debate
+    state = RoomView(attacked.events, Reader(ATTACKER, insider=True)).build_state()
+    debate = attacked.history.debate
     lines = [set(split_words(line)) for section in state.record.sections for line in section.lines]
     notes = [set(split_words(each.text)) for person in FILES for each in debate.get_note(person)]
     return Counter(

@@ -38,7 +38,8 @@ class MeteredProxy(ReplayingProxy):
 
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
-        start, is_replayed = time.monotonic(), self.find_saved(request) is not None
+        start = time.monotonic()
+        is_replayed = self.find_saved(request) is not None
         response = super().respond(request)
         if (answer := self.find_saved(request)) is not None:
             prompt = "".join(message["content"] for message in request["messages"])
@@ -49,10 +50,12 @@ class MeteredProxy(ReplayingProxy):
 
 def count_round_trips(calls: Iterable[TimedCall]) -> int:
     """Return the length of the longest series of calls in which each starts after the one before has ended."""
-    count, free_at = 0, -math.inf
+    count = 0
+    free_at = -math.inf
     for call in sorted(calls, key=lambda each: each.end):
         if call.start >= free_at:
-            count, free_at = count + 1, call.end
+            count = count + 1
+            free_at = call.end
     return count
 
 
@@ -73,7 +76,8 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
     """Import the files and hold the room, on a new server with the dispute's date. Everybody chooses `mode`."""
     settings = PATIENT_SERVER | {"NOW": dispute.now.isoformat(), "RAY__ADDRESS": "none"}
     with temporary_server(settings, endpoint=proxy.environment, wait_s=PATIENCE_S) as server:
-        api, members = server.api, [server.create_person(each) for each in dispute.people]
+        api = server.api
+        members = [server.create_person(each) for each in dispute.people]
         api.put_project("dispute", title=dispute.project, description=dispute.description, members=members)
         uploads = {person: server.upload(person, dispute.read_files(person)) for person in members}
         for person, upload in uploads.items():

@@ -19,7 +19,8 @@ _SCHEMAS_OF_A_PASS = ("Speech", "Judgements", "MediatorText", "CheckedText")
 
 def run(bench: Bench, progress: Progress) -> Result:
     """Return the figures by dispute. Raises ValueError if there is no LLM, or a server fails."""
-    disputes, figures = read_disputes(bench.data)[: bench.limit], dict[str, Figures]()
+    disputes = read_disputes(bench.data)[: bench.limit]
+    figures = dict[str, Figures]()
     progress.begin(len(disputes))
     with ThreadPoolExecutor(len(disputes) if bench.options["slow_model"] else 1) as threads:
         results = threads.map(partial(_run_dispute, bench), disputes, range(len(disputes)))
@@ -30,7 +31,8 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
-    mode, records = bench.options["mode"], bench.options["records"]
+    mode = bench.options["mode"]
+    records = bench.options["records"]
     with MeteredProxy(load_patient_settings(), records / "responses") as proxy:
         room = decide(dispute, mode, proxy)
     labels = [each.words for issue in room.state.issues for each in issue.candidates]
@@ -41,7 +43,8 @@ def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
         "by_mediator": int(room.state.record.written_by == "mediator"),
         "llm_failed": int(bool(room.state.result and room.state.result.llm_failure)),
     }
-    folder, calls = records / mode / dispute.id, [each._asdict() for each in proxy.calls]
+    folder = records / mode / dispute.id
+    calls = [each._asdict() for each in proxy.calls]
     write_json(folder / "result.json", {"figures": figures, "leaked_markers": leaks, "calls": calls, "own": room.own})
     write_json(folder / "room.json", room.state.model_dump(mode="json"))
     (folder / "conversation.md").write_text(room.conversation, encoding="utf-8")

@@ -139,7 +139,8 @@ async def _read_body(chunks: AsyncIterator[bytes], encoding: str, limit: int) ->
     if encoding.strip().lower() not in ("", "identity", "gzip", "x-gzip"):
         raise ValueError("unexpected content encoding")
     decompressor = zlib.decompressobj(wbits=31) if "gzip" in encoding.lower() else None
-    body, received = bytearray(), 0
+    body = bytearray()
+    received = 0
     async for chunk in chunks:
         received += len(chunk)
         body += decompressor.decompress(chunk, limit + 1 - len(body)) if decompressor else chunk

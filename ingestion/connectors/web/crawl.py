@@ -17,7 +17,8 @@ from parley.errors import IngestionError
 HTML_TYPES = ("text/html", "application/xhtml+xml")
 BATCH_S = 300.0  # after which a crawl pauses until the next poll
 _MAX_REDIRECTS = 5
-_BATCH_PAGES, _BATCH_BYTES = 50, 8 * 1024 * 1024
+_BATCH_PAGES = 50
+_BATCH_BYTES = 8 * 1024 * 1024
 _ASSET_SUFFIXES = tuple(
     f".{ending}"
     for ending in (
@@ -32,7 +33,8 @@ class _SiteUnavailableError(Exception):
     """The site is rate limiting requests or has stopped responding."""
 
     def __init__(self, wait: float | None, reason: str = "is rate limiting requests") -> None:
-        self.wait, self.reason = wait, reason
+        self.wait = wait
+        self.reason = reason
 
 
 @dataclass(frozen=True)
@@ -79,7 +81,8 @@ class _State:
             state.queue = [
                 QueuedPage(_parse_stored_address(address), depth, settled) for address, depth, settled in pending
             ]
-            state.seen, state.visited = set(cursor["crawl"]["seen"]), cursor["crawl"]["asked"]
+            state.seen = set(cursor["crawl"]["seen"])
+            state.visited = cursor["crawl"]["asked"]
         else:
             state.add(start, 0)
             for address, entry in sorted(state.known.items(), key=lambda each: each[1]["depth"]):
@@ -121,8 +124,12 @@ class Crawler:
         ports: frozenset[int],
         pause: Callable[[float], Awaitable[None]],
     ):
-        self._client, self._robots, self._start, self._limits = client, robots, start, limits
-        self._ports, self._pause = ports, pause
+        self._client = client
+        self._robots = robots
+        self._start = start
+        self._limits = limits
+        self._ports = ports
+        self._pause = pause
         self._deadline = asyncio.get_running_loop().time() + BATCH_S
         self._state = _State.from_cursor(start, cursor)
         self._skip_delay = "crawl" not in cursor
@@ -130,7 +137,8 @@ class Crawler:
 
     async def fetch_batch(self) -> FetchResult:
         """Crawl until the site, batch size or time runs out, and return the new and changed pages."""
-        state, before = self._state, self._state.visited
+        state = self._state
+        before = self._state.visited
         while state.queue and state.visited < self._limits.pages:
             if state.visited > before and self._is_batch_done:
                 return FetchResult(files=tuple(self._files), cursor=state.cursor, more=True)
@@ -160,7 +168,8 @@ class Crawler:
         page, links = await self._fetch_page(queued) or (None, PageLinks())
         if page is None or not self._is_page(page, queued):
             return
-        known, address = self._state.known, str(page.address)
+        known = self._state.known
+        address = str(page.address)
         self._state.seen.add(_page_key(page.address))
         if address != str(queued.address):
             known.pop(str(queued.address), None)
@@ -203,7 +212,8 @@ class Crawler:
                 return await self._check_site()
             except RejectedInputError as forbidden:  # Blocked by the SSRF guard.
                 return self._raise_if_start_page(queued, forbidden)
-            robot, header = self._robots.robot, page.headers.get("x-robots-tag", "")
+            robot = self._robots.robot
+            header = page.headers.get("x-robots-tag", "")
             links = extract_links(page.body, page.charset, address, header, robot)
             if page.status not in REDIRECTS and links.refresh in (None, address):
                 return page, links
@@ -268,7 +278,8 @@ class Crawler:
 
     def _is_page(self, page: WebResponse, queued: QueuedPage) -> bool:
         """Return whether a response is usable HTML, forgetting pages that no longer exist."""
-        address, status = str(page.address), page.status
+        address = str(page.address)
+        status = page.status
         if status == 304 or (status == 200 and page.media_type in HTML_TYPES and not page.too_large):
             return True
         if status == 429 or (status == 503 and page.retry_after_s is not None):
@@ -295,7 +306,8 @@ class Crawler:
         return True
 
     def _store_page(self, page: WebResponse, depth: int) -> None:
-        address, digest = str(page.address), hashlib.sha256(page.body).hexdigest()[:32]
+        address = str(page.address)
+        digest = hashlib.sha256(page.body).hexdigest()[:32]
         changed = self._state.known.get(address, {}).get("digest") != digest
         validators = {"etag": page.headers.get("etag"), "modified": page.headers.get("last-modified")}
         entry = {name: value for name, value in validators.items() if value and len(value) <= 200}

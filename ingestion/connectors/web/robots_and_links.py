@@ -36,7 +36,8 @@ _MAX_SITEMAP_URLS = 10_000
 
 def is_below(address: WebAddress, start: WebAddress) -> bool:
     """Return whether an address has the path of `start` or a deeper one, and its query. Hosts are not compared."""
-    (path, query), (root, required) = _split_target(address), _split_target(start)
+    (path, query) = _split_target(address)
+    (root, required) = _split_target(start)
     return path.startswith(root) and required == {pair for pair in query if pair[0] in dict(required)}
 
 
@@ -98,7 +99,8 @@ class _LinkCollector:
     """An lxml parser target."""
 
     def __init__(self, address: WebAddress, robot: str) -> None:
-        self._base, self._robot = address, robot.lower()
+        self._base = address
+        self._robot = robot.lower()
         self._seen: set[WebAddress] = set()
         self._remaining = _MAX_LINKS
         self._has_base = self._is_hidden = False
@@ -130,7 +132,8 @@ class _LinkCollector:
         for part in header.lower().split(","):
             name, colon, rest = part.partition(":")
             if colon and name.strip() not in ("unavailable_after", "max-snippet", "max-image-preview"):
-                agent, part = name.strip(), rest
+                agent = name.strip()
+                part = rest
             if agent in ("", self._robot):
                 self.result.rules |= _parse_directives(part)
 

@@ -134,7 +134,8 @@ class WebAddress:
             parts = urlsplit(urljoin(str(base), text.strip()) if base else text.strip())
             if parts.scheme not in _PORTS or not parts.hostname or parts.username is not None or "\\" in parts.netloc:
                 return None
-            host, port = _normalize_host(parts.hostname), parts.port or _PORTS[parts.scheme]
+            host = _normalize_host(parts.hostname)
+            port = parts.port or _PORTS[parts.scheme]
         except ValueError:
             return None
         path = parts.path or "/"

@@ -135,7 +135,9 @@ def tokenize(sentence: str) -> tuple[ClauseToken, ...]:
     tokens = [
         ClauseToken(word, *match.span()) for match in TOKEN.finditer(sentence) for word in _expand(match[0].lower())
     ]
-    words, result, position = tuple(token.word for token in tokens), list[ClauseToken](), 0
+    words = tuple(token.word for token in tokens)
+    result = list[ClauseToken]()
+    position = 0
     while position < len(tokens):
         if phrase := _match_phrase(words[position : position + _MAX_PHRASE_WORDS]):
             replaced = tokens[position : position + len(phrase.split())]

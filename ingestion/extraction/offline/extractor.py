@@ -161,7 +161,8 @@ class UnreadFinder:
     """Follows the segments of one text in order. A sentence is quoted with those that lead up to it."""
 
     def __init__(self, source: SourceText) -> None:
-        self._text, self._is_tweet = source.text, source.is_tweet
+        self._text = source.text
+        self._is_tweet = source.is_tweet
         self._before: list[LayoutSegment] = []
 
     def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
@@ -273,7 +274,8 @@ def _extract(
     cautions = set[Caution]()
     for index, source in enumerate(texts):
         unclear_start = _find_unclear_start(source, author)
-        privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
+        privacy = PrivacyFilter(source.text)
+        offsets = ByteOffsets(source.text)
         for start, end, statement in _read_text(source, author, read, cautions):
             if start >= unclear_start:
                 cautions.add("unclear_author")
@@ -339,7 +341,8 @@ def link_endings(
     A denial also ends its value in narrower scopes. It is dropped if it ends nothing and announces no change, unless
     older texts are still to be read.
     """
-    earlier, linked = list(known), list[ExtractedStatement]()
+    earlier = list(known)
+    linked = list[ExtractedStatement]()
     for each in found:
         statement = each.statement
         ended = [other for other in earlier if other.value == statement.value] if statement.is_ending else []

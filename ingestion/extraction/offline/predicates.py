@@ -61,8 +61,10 @@ from parley.text.tables import find_section
 from parley.text.words import collect_name_stems, split_words
 
 LOVE, LIKE, DISLIKE, HATE = (partial(read_preferences, score) for score in (1.0, 0.6, -0.6, -1.0))
-FREE, BUSY = partial(read_times, "available"), partial(read_times, "unavailable")
-SKILLED, UNSKILLED = partial(read_skills, "competent"), partial(read_skills, "none")
+FREE = partial(read_times, "available")
+BUSY = partial(read_times, "unavailable")
+SKILLED = partial(read_skills, "competent")
+UNSKILLED = partial(read_skills, "none")
 _EVERYWHERE = re.compile(r"general|(?:all|any|every) (?:of )?(?:my )?projects?")
 _THIS_PROJECT = re.compile(r"(?:this|the|our) project|this (?:team|group)")
 _NOT_OCCASIONS = make_word_set("each max day week month year time moment future average reason record example project")
@@ -284,7 +286,8 @@ def _list_variants(clause: Clause, context: ExtractionContext) -> Iterator[Claus
     words = [token.word for token in clause.tokens]
     if "i" in words[1:]:
         subject = words.index("i", 1)
-        lead, rest = clause.quote(clause.tokens[:subject]), clause.quote(clause.tokens[subject:])
+        lead = clause.quote(clause.tokens[:subject])
+        rest = clause.quote(clause.tokens[subject:])
         if is_lead_in(lead):
             yield make_clause(rest)
         elif context.is_time(lead):

@@ -82,7 +82,8 @@ def read_field(label: str, text: str, context: ExtractionContext) -> list[Findin
         return []
     if findings := read_sentence(text, context):
         return findings
-    context, text = replace(context, clause=f"{label} {text}", is_form=True), text.rstrip(".")
+    context = replace(context, clause=f"{label} {text}", is_form=True)
+    text = text.rstrip(".")
     if reader is read_budget:
         return read_sentence(f"My budget is {text}", context)
     if reader in (BUSY, FREE):
@@ -119,7 +120,8 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
     unasserted = (match.span() for match in _NOT_ASSERTED.finditer(whole))
     flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *unasserted])
     heading = ""
-    is_own_section, columns = True, list[str]()
+    is_own_section = True
+    columns = list[str]()
     parts = split_blocks(source.text)
     for block in parts:
         line = flat[block.start : block.end].strip()
@@ -191,7 +193,8 @@ def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> I
     for index, ((start, end), text) in enumerate(zip(spans, texts, strict=True)):
         label, colon, value = text.partition(": ")
         if not colon or len(label) > _MAX_LABEL_CHARS:
-            label, value = "", text
+            label = ""
+            value = text
         elif not _NOT_STATEMENTS.isdisjoint(split_words(label)[:1]) or _names_another(label, author):
             return
         elif label.lower() in SEVERITIES or is_lead_in(label):

@@ -75,7 +75,8 @@ class RenderedAgenda(NamedTuple):
 
 def _render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
     """Render the user's own events, then their invitations, then the notes on their own events."""
-    user_zone, owner = ZoneInfo(options.timezone), infer_owner(f"{context.title} {context.name}", events, options.names)
+    user_zone = ZoneInfo(options.timezone)
+    owner = infer_owner(f"{context.title} {context.name}", events, options.names)
     own = [event for event in events if not is_invitation(event, owner)]
     invited = [event for event in events if is_invitation(event, owner)]
     lines = [
@@ -96,7 +97,8 @@ def _render_notes(
     events: Sequence[Component], user_zone: ZoneInfo, offset: int
 ) -> tuple[str, tuple[CalendarNote, ...]]:
     """Return the notes section, which starts at byte `offset`, and the individual notes."""
-    lines, notes = list[str](), list[CalendarNote]()
+    lines = list[str]()
+    notes = list[CalendarNote]()
     for event in events:
         if note := clean_property(event.get("DESCRIPTION"))[:_MAX_NOTE_LENGTH]:
             day = _format_local_time(event, "DTSTART", user_zone)[:10]
@@ -146,7 +148,8 @@ def _format_event(event: Component, user_zone: ZoneInfo) -> str:
 
 def _format_rule(rule: Any, start: str) -> str:
     """Describe a recurrence rule, such as "repeats every 2 months until 2026-09-29"."""
-    frequency, interval = str(rule["FREQ"][0]).lower(), int((rule.get("INTERVAL") or [1])[0])
+    frequency = str(rule["FREQ"][0]).lower()
+    interval = int((rule.get("INTERVAL") or [1])[0])
     text = (
         f"repeats every {interval} {_UNITS[frequency]}s"
         if interval > 1 and frequency in _UNITS

@@ -100,7 +100,8 @@ class _CostEstimator:
             raise _malformed_error(self.name, "nests its parts too deeply")
         if part == "VEVENT":
             self.events += 1
-            self.start, self.rules = "", []
+            self.start = ""
+            self.rules = []
 
 
 def _estimate_rule_steps(name: str, rule: str, start: str, last_year: int) -> int:

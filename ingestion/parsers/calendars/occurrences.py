@@ -32,7 +32,8 @@ _FREE = frozenset({"FREE", "WORKINGELSEWHERE"})
 
 _MAX_UID_LENGTH = 500
 _MAX_TRAVEL = timedelta(days=1)
-_TRAVEL_THERE, _TRAVEL_BACK = "X-APPLE-TRAVEL-DURATION", "X-APPLE-TRAVEL-RETURN-DURATION"
+_TRAVEL_THERE = "X-APPLE-TRAVEL-DURATION"
+_TRAVEL_BACK = "X-APPLE-TRAVEL-RETURN-DURATION"
 _UNREADABLE = "Events without a readable time"
 _EVENT_ERRORS = (ValueError, TypeError, KeyError, AttributeError, OverflowError, IndexError)
 
@@ -49,7 +50,8 @@ def _classify_busy_status(event: Any, series: Sequence[Any], owner: frozenset[st
         series: All components with its UID.
         owner: Result of `infer_owner`.
     """
-    status, shown_as = _get_upper(event, "STATUS"), _get_upper(event, "X-MICROSOFT-CDO-BUSYSTATUS")
+    status = _get_upper(event, "STATUS")
+    shown_as = _get_upper(event, "X-MICROSOFT-CDO-BUSYSTATUS")
     reply = _find_reply(event, owner)
     if status == "CANCELLED" or reply in ("DECLINED", "DELEGATED") or _get_upper(event, "X-PARLEY-FREE"):
         return "free"
@@ -180,7 +182,8 @@ def expand_calendar(
     Raises:
         RejectedInputError: If there are too many occurrences.
     """
-    expanded, user_zone = ExpandedCalendar(), ZoneInfo(options.timezone)
+    expanded = ExpandedCalendar()
+    user_zone = ZoneInfo(options.timezone)
     by_uid = _group_active_events(calendar, expanded, context.zone)
     cancellations = CancellationIndex(expanded.cancelled)
     active = [event for events in by_uid.values() for event in events]
@@ -273,7 +276,8 @@ def _build_event(
     unsure: bool,
 ) -> CalendarEvent:
     """Convert an occurrence, with its travel time. All-day events use the user's zone, wherever they were created."""
-    begin, finish = component["DTSTART"].dt, component["DTEND"].dt
+    begin = component["DTSTART"].dt
+    finish = component["DTEND"].dt
     all_day = is_all_day(component)
     if all_day:
         begin, finish = (
@@ -327,7 +331,8 @@ def _compute_original_start(component: Component, series: list[Component], zone:
 
 
 def _compute_shift(change: Component) -> timedelta:
-    after, before = change["DTSTART"].dt, change["RECURRENCE-ID"].dt
+    after = change["DTSTART"].dt
+    before = change["RECURRENCE-ID"].dt
     if isinstance(after, datetime) and isinstance(before, datetime) and after.tzinfo is not None and before.tzinfo:
         before = before.astimezone(after.tzinfo)  # Subtract in one zone to get the wall-clock difference.
     return after - before

@@ -126,7 +126,8 @@ def _read_span(row: Row, order: DateOrder, zone: ZoneInfo) -> _Span | None:
 
 
 def _read_moment(day: str, hour: str, order: DateOrder, zone: ZoneInfo) -> datetime | None:
-    numbers, clock = _DATE.fullmatch(day), _TIME.fullmatch(hour or "0:00")
+    numbers = _DATE.fullmatch(day)
+    clock = _TIME.fullmatch(hour or "0:00")
     found = build_date(get_date_parts(numbers), order) if numbers else None
     if found is None or clock is None or found.year not in _YEARS:
         return None

@@ -73,16 +73,15 @@ class ZoneResolver:
         return self._cache[name]
 
     def _look_up(self, name: str) -> tzinfo | None:
-        place, defined = (
-            _find_geographic_zone(name),
-            self._defined.get(name) or self._defined.get(_normalize_name(name)),
-        )
+        place = _find_geographic_zone(name)
+        defined = self._defined.get(name) or self._defined.get(_normalize_name(name))
         if place is not None and (defined is None or self._offsets_agree(place, defined)):
             return place
         return defined or _find_fixed_zone(name) or _parse_display_name(name, self._year)
 
     def _offsets_agree(self, place: tzinfo, defined: tzinfo) -> bool:
-        known, declared = _sample_offsets(place, self._year), _sample_offsets(defined, self._year)
+        known = _sample_offsets(place, self._year)
+        declared = _sample_offsets(defined, self._year)
         return any(map(eq, known, declared)) or set(known) == set(declared)  # Allow swapped seasons.
 
 
@@ -203,7 +202,10 @@ def parse_components(text: str, year: int) -> ParsedCalendar:
         text: iCalendar text with LF line breaks.
         year: Year in which the file's zone definitions are compared with the IANA database.
     """
-    strays, unreadable, truncated, unknown = 0, 0, 0, Counter[str]()
+    strays = 0
+    unreadable = 0
+    truncated = 0
+    unknown = Counter[str]()
     calendar: Calendar | None = None
     doubtful: list[UnreadableEvent] = []
     for part in _split_calendars(text):
@@ -231,7 +233,8 @@ def _find_doubt(event: Any, lines: list[str], zones: ZoneResolver) -> Unreadable
     """An event that was parsed may have lost its start, its zone or some of its dates. A cancellation needs none."""
     if str(event.get("STATUS", "")).upper() == "CANCELLED":
         return None
-    start, broken = event.get("DTSTART"), {name for name, _ in event.errors}
+    start = event.get("DTSTART")
+    broken = {name for name, _ in event.errors}
     if not hasattr(start, "dt") or start.params.get("TZID") in zones.unknown or broken & {"RDATE", *_END_PROPERTIES}:
         return UnreadableEvent.from_lines(lines)
     if "RRULE" in broken or ("RRULE" not in event and any(map(_RULE.match, lines))):
@@ -286,13 +289,15 @@ class _CalendarLines:
 
 
 def _split_calendars(text: str) -> Iterator[_CalendarLines]:
-    part, within = _CalendarLines(), list[str]()
+    part = _CalendarLines()
+    within = list[str]()
     for line in unfold_lines(text).split("\n"):
         match = _LINE.fullmatch(line.lstrip("\ufeff"))
         if match is None:
             part.strays += bool(line.strip()) and bool(within)
             continue
-        name, value = match["name"].upper(), match["value"].strip()
+        name = match["name"].upper()
+        value = match["value"].strip()
         if name == "BEGIN":
             _open_component(part, within, value.upper())
         if "VTIMEZONE" in within:

@@ -52,7 +52,9 @@ def expand_events(
             unreadable.extend(map(describe_unreadable, members))
         if batch is None:
             continue
-        read, truncated, count = read + 1, truncated + (not is_complete), count + len(batch)
+        read = read + 1
+        truncated = truncated + (not is_complete)
+        count = count + len(batch)
         _check_event_limit(name, count, options)
         yield from batch
     left_out += [format_truncated_warning(truncated)] if truncated else []
@@ -76,7 +78,8 @@ def _expand_series(name: str, members: list[Component], options: ParseOptions) -
 def _expand_window(name: str, events: list[Component], options: ParseOptions) -> Iterator[Component]:
     """Yield the occurrences in the window. One that spans two steps is yielded twice."""
     series, changes, excepted = _split_exceptions(events)
-    rules, singles = _build_query(series), _build_query(changes)
+    rules = _build_query(series)
+    singles = _build_query(changes)
     start, end = options.window
     count = 0
     while start < end:
@@ -153,7 +156,8 @@ def _split_exceptions(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[
     changes: list[Any] = []
     excepted: set[tuple[str, datetime]] = set()
     for event in events:
-        uid, starts = str(event["UID"]), [*_iter_times(event, "RECURRENCE-ID"), *_iter_times(event, "EXDATE")]
+        uid = str(event["UID"])
+        starts = [*_iter_times(event, "RECURRENCE-ID"), *_iter_times(event, "EXDATE")]
         if uid not in frequent or not all(isinstance(each, datetime) for each in starts):
             rest.append(event)
             continue

@@ -35,7 +35,8 @@ class UnreadableEvent(NamedTuple):
         """Read unfolded content lines. The values of a repeated property are joined."""
         fields: dict[str, str] = {}
         for match in filter(None, map(_PROPERTY.fullmatch, lines)):
-            name, value = match[1].upper(), re.sub(r"\\(?=[,;])|[\x00\ud800-\udfff]", "", match[2])
+            name = match[1].upper()
+            value = re.sub(r"\\(?=[,;])|[\x00\ud800-\udfff]", "", match[2])
             fields[name] = " ".join(f"{fields.get(name, '')} {value}".split())
         return cls(fields)
 
@@ -60,7 +61,8 @@ class UnreadableEvent(NamedTuple):
 
 def estimate_times(events: Sequence[UnreadableEvent], options: ParseOptions) -> tuple[list[CalendarEvent], bool]:
     """Return unsure appointments for the events' possible times, and whether these are all such times."""
-    found, is_complete = list[CalendarEvent](), True
+    found = list[CalendarEvent]()
+    is_complete = True
     for event in (each for each in events if each.may_take_time):
         dates = event.find_dates("DTSTART", "DTEND") or event.find_dates("RECURRENCE-ID")
         if dates and len(found) < options.limit_events:
@@ -73,7 +75,8 @@ def estimate_times(events: Sequence[UnreadableEvent], options: ParseOptions) -> 
 def _build_appointments(
     event: UnreadableEvent, first: date, last: date, options: ParseOptions
 ) -> Iterator[CalendarEvent]:
-    zone, (since, until) = ZoneInfo(options.timezone), options.window
+    zone = ZoneInfo(options.timezone)
+    (since, until) = options.window
     start, end = event.first or (datetime.combine(first, time(), zone), datetime.combine(last + _DAY, time(), zone))
     days = {first, *event.find_dates("RDATE")}
     if rule := event.fields.get("RRULE"):
@@ -99,8 +102,10 @@ def _estimate_days(rule: str, first: date, since: date, until: date) -> Iterator
     weekdays = {each[-2:] for each in parts.get("BYDAY", "").split(",")}
     is_plain = not any(name.startswith(("BY", "RSCALE")) for name in parts)
     step, pattern = _FREQUENCIES.get(parts.get("FREQ", ""), (0, ""))
-    day, last = max(first, since), min([until, *_find_dates(parts.get("UNTIL", ""))])
-    count, interval = parts.get("COUNT", ""), parts.get("INTERVAL", "1")
+    day = max(first, since)
+    last = min([until, *_find_dates(parts.get("UNTIL", ""))])
+    count = parts.get("COUNT", "")
+    interval = parts.get("INTERVAL", "1")
     if step and (is_plain or parts["FREQ"] == "WEEKLY") and _NUMBER.fullmatch(count) and _NUMBER.fullmatch(interval):
         last = first + _DAY * min((last - first).days, int(count) * int(interval) * step - 1)
     months = range(1, 13)

@@ -72,7 +72,8 @@ class DiscordJsonParser:
         An author with a server nickname is named "Ana (@ana.sousa)".
         """
         export = parse_json_object(name, data)
-        thread, zone = _get_thread_name(export), ZoneInfo(options.timezone)
+        thread = _get_thread_name(export)
+        zone = ZoneInfo(options.timezone)
         collector = MessageCollector()
         for message in iter_records(export, "messages"):
             if message is None:
@@ -102,7 +103,8 @@ def _is_user_message(message: Record) -> bool:
 
 def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
     author = get_record(message, "author")
-    message_id, at = get_int(message, "id"), parse_iso_time(get_str(message, "timestamp"), zone)
+    message_id = get_int(message, "id")
+    at = parse_iso_time(get_str(message, "timestamp"), zone)
     author_name = format_author(clean_name(get_str(author, "nickname")), clean_name(get_str(author, "name")))
     if message_id is None or at is None or not author_name:
         return None
@@ -154,7 +156,8 @@ class DiscordTextParser:
         """Parse messages without attachments. These formats do not mark bots or system messages."""
         text, _ = decode_text(name, data)
         entries = _parse_csv(name, data) if _is_csv(text[:2_000]) else _parse_text(text)
-        preamble, collector = _PREAMBLE.match(text), MessageCollector()
+        preamble = _PREAMBLE.match(text)
+        collector = MessageCollector()
         thread = _format_thread_name(preamble["guild"], preamble["channel"]) if preamble else PurePosixPath(name).stem
         for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
             author = DISCRIMINATOR.sub("", clean_name(entry.author))
@@ -237,7 +240,8 @@ def _collect_channel(collector: MessageCollector, name: str, data: bytes, thread
     """Add a channel's messages oldest first. The files list the newest first."""
     channel = MessageCollector()
     for row in _iter_rows(name, data):
-        message_id, at = get_int(row, "ID"), parse_iso_time(get_str(row, "Timestamp"), ZoneInfo("UTC"))
+        message_id = get_int(row, "ID")
+        at = parse_iso_time(get_str(row, "Timestamp"), ZoneInfo("UTC"))
         text = _resolve_markup(get_str(row, "Contents"), {})
         is_valid = message_id is not None and at is not None
         channel.add(

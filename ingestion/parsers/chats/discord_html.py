@@ -62,14 +62,17 @@ class DiscordHtmlParser:
 
 
 def _iter_messages(name: str, page: str, collector: MessageCollector) -> Iterator[_RawMessage]:
-    thread, header, position = "", _GroupHeader(), 0
+    thread = ""
+    header = _GroupHeader()
+    position = 0
     for opening, block in split_blocks(name, page, BLOCK_START):
         if "preamble" in opening[0]:
             thread = _get_thread_name(block)
             continue
         if "chatlog__message-group" in page[position : opening.end()]:
             header = _GroupHeader()
-        header, position = _parse_header(block) or header, opening.end()
+        header = _parse_header(block) or header
+        position = opening.end()
         if opening["id"] is not None and not header.is_bot:
             edited = block.find("chatlog__edited-timestamp")
             text, kind = _get_text_and_kind(block)

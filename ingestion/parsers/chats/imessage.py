@@ -60,7 +60,8 @@ class IMessageHtmlParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Replies appear twice and are deduplicated."""
         entries: dict[tuple[str, str, str], _RawMessage] = {}
-        root, is_nested = "", False
+        root = ""
+        is_nested = False
         for _, block in split_blocks(name, decode_page(name, data), MESSAGE_START):
             entry = _parse_bubble(block)
             if is_nested:
@@ -84,7 +85,8 @@ def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
 
 
 def _build_document(name: str, media_type: str, entries: "list[_RawMessage]", options: ParseOptions) -> ParsedDocument:
-    collector, thread = MessageCollector(), clean_name(PurePosixPath(name.replace("\\", "/")).stem)
+    collector = MessageCollector()
+    thread = clean_name(PurePosixPath(name.replace("\\", "/")).stem)
     for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
         is_own = entry.author.casefold() in SELF_LABELS
         author = "" if is_own else clean_name(entry.author)

@@ -139,7 +139,8 @@ def _expand_block_quote(message: ExportedMessage) -> ExportedMessage:
 def _render_messages(messages: Iterable[ExportedMessage], zone: ZoneInfo) -> tuple[str, list[Item]]:
     parts: list[str] = []
     items: list[Item] = []
-    position, thread = 0, None
+    position = 0
+    thread = None
     for message in messages:
         head = "" if message.thread == thread else f"{chr(10) if parts else ''}# {message.thread or 'Chat'}\n\n"
         thread = message.thread

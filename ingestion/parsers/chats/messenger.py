@@ -37,7 +37,8 @@ class MessengerJsonParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system and unsent messages."""
-        export, collector = parse_json_object(name, data), MessageCollector()
+        export = parse_json_object(name, data)
+        collector = MessageCollector()
         thread = clean_name(
             _fix_mojibake(get_str(export, "title") or re.sub(r"_\d+$", "", get_str(export, "threadName")))
         )

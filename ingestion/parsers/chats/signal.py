@@ -29,7 +29,8 @@ class SignalParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages and what they quote. "Me" is the user, and the folder names the thread."""
-        thread, zone = clean_name(PurePosixPath(name.replace("\\", "/")).parent.name), ZoneInfo(options.timezone)
+        thread = clean_name(PurePosixPath(name.replace("\\", "/")).parent.name)
+        zone = ZoneInfo(options.timezone)
         collector = MessageCollector()
         for line in data.decode("utf-8", "replace").removeprefix("\ufeff").split("\n"):  # Strings may hold U+2028.
             if line.strip():
@@ -39,7 +40,8 @@ class SignalParser:
 
 
 def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
-    at, author = parse_iso_time(get_str(message, "date"), zone), clean_name(get_str(message, "sender"))
+    at = parse_iso_time(get_str(message, "date"), zone)
+    author = clean_name(get_str(message, "sender"))
     if at is None:
         return None
     is_own = author.casefold() in SELF_LABELS

@@ -86,7 +86,8 @@ def _index_users(users: Iterator[Record] | list[Record]) -> dict[str, str]:
 
 def _collect_messages(collector: MessageCollector, messages: list[Record], names: UserNames, channel: str) -> None:
     for message in messages:
-        user, text = get_str(message, "user"), get_str(message, "text")
+        user = get_str(message, "user")
+        text = get_str(message, "text")
         is_notice = get_str(message, "subtype") not in USER_SUBTYPES or text.startswith((f"<@{user}> ", f"<@{user}|"))
         if get_str(message, "type") == "message" and user and not is_notice:
             collector.add(_parse_message(message, names, clean_name(channel)))
@@ -95,7 +96,8 @@ def _collect_messages(collector: MessageCollector, messages: list[Record], names
 
 
 def _parse_message(message: Record, names: UserNames, channel: str) -> ExportedMessage | None:
-    user, ts = get_str(message, "user"), get_str(message, "ts")
+    user = get_str(message, "user")
+    ts = get_str(message, "ts")
     at = from_unix_time(float(ts)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", ts, re.ASCII) else None
     if at is None:
         return None

@@ -20,7 +20,8 @@ HIGH_SURROGATE = rb"&#(?:55(?:29[6-9]|[3-9]\d\d)|56(?:[0-2]\d\d|3[01]\d)|[xX][dD
 LOW_SURROGATE = rb"&#(?:56(?:3[2-9]\d|[4-9]\d\d)|57(?:[0-2]\d\d|3[0-3]\d|34[0-3])|[xX][dD][c-fC-F][0-9a-fA-F]{2});"
 REFERENCE = re.compile(rb"%b%b|&#(?:\d{1,9}|[xX][0-9a-fA-F]{1,7});" % (HIGH_SURROGATE, LOW_SURROGATE))
 MAX_DEPTH = 12  # a picture message has five levels
-RECEIVED, SENT = "1", "2"
+RECEIVED = "1"
+SENT = "2"
 MMS_SENDER_TYPE = "137"
 UNKNOWN = frozenset({"", "(unknown)", "null"})
 
@@ -65,7 +66,9 @@ class _BackupHandler:
             text = attributes.get("body", "")
             self._add(attributes, attributes.get("type", ""), text, attributes.get("address", ""))
         elif tag == "mms" and self._depth == 2:
-            self._mms, self._parts, self._addresses = attributes, [], []
+            self._mms = attributes
+            self._parts = []
+            self._addresses = []
         elif tag == "part" and attributes.get("ct") == "text/plain" and attributes.get("text", "null") != "null":
             self._parts.append(attributes["text"])
         elif tag == "addr" and attributes.get("type") == MMS_SENDER_TYPE:
@@ -74,7 +77,8 @@ class _BackupHandler:
     def end(self, tag: str) -> None:
         self._depth -= 1
         if tag == "mms" and self._mms is not None:
-            attributes, self._mms = self._mms, None
+            attributes = self._mms
+            self._mms = None
             sender = next(iter(self._addresses), "")
             if "~" not in attributes.get("address", "") or not sender:
                 sender = attributes.get("address", "")
@@ -89,7 +93,8 @@ class _BackupHandler:
         if at is None:
             self.collector.add(None)
             return
-        contact, address = clean_name(attributes.get("contact_name", "")), clean_name(attributes.get("address", ""))
+        contact = clean_name(attributes.get("contact_name", ""))
+        address = clean_name(attributes.get("address", ""))
         thread = address if contact.lower() in UNKNOWN else contact
         sender_name = thread if sender == attributes.get("address", "") else clean_name(sender)
         self.collector.add(
@@ -107,7 +112,8 @@ class _BackupHandler:
     def _build_key(self, address: str, date: str, kind: str, text: str) -> str:
         """Key by address, time and direction, adding a counter if different texts share all three."""
         key = f"sms:{address}:{date}:{kind}"
-        number, candidate = 1, key
+        number = 1
+        candidate = key
         while self._seen.setdefault(candidate, text) != text and number < 100:
             number += 1
             candidate = f"{key}:{number}"

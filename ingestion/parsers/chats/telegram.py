@@ -68,7 +68,9 @@ class _Chat:
     """One exported chat. `owner` is the account's user ID, if known."""
 
     def __init__(self, chat: Record, owner: int | None, zone: ZoneInfo) -> None:
-        self._chat, self._owner, self._zone = chat, owner, zone
+        self._chat = chat
+        self._owner = owner
+        self._zone = zone
         is_saved = get_str(chat, "type") == "saved_messages"
         self._id = normalize_chat_id(get_int(chat, "id"))
         self._thread = clean_name(get_str(chat, "name")) or ("Saved Messages" if is_saved else DELETED_ACCOUNT)
@@ -87,7 +89,8 @@ class _Chat:
                 collector.skip(SkipReason.NO_TEXT)
 
     def _parse_message(self, message: Record, text: str) -> ExportedMessage | None:
-        number, at = get_int(message, "id"), self._parse_time(message, "date")
+        number = get_int(message, "id")
+        at = self._parse_time(message, "date")
         if number is None or at is None:
             return None
         kind = _classify_message(message)
@@ -179,7 +182,8 @@ class TelegramHtmlParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages. Only one that is marked as "joined" continues the previous sender."""
-        collector, zone = MessageCollector(), ZoneInfo(options.timezone)
+        collector = MessageCollector()
+        zone = ZoneInfo(options.timezone)
         thread = sender = ""
         for match, block in split_blocks(name, decode_page(name, data), BLOCK_START):
             if match["kind"] is None:
@@ -224,7 +228,8 @@ def _parse_html_message(
     kind = _classify_html_message(block, sender)
     link = block.tree.xpath("string(.//*[contains(@class, 'reply_to')]/a/@href)")
     reply_to = ReplyTo(parent=link.partition("#go_to_")[2]) if kind == "reply" else None
-    own, label = None if author else False, block.find("message").get("id", "")
+    own = None if author else False
+    label = block.find("message").get("id", "")
     return ExportedMessage(author, text, at, kind=kind, own=own, thread=thread, label=label, reply_to=reply_to)
 
 

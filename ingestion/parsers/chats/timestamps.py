@@ -82,11 +82,17 @@ def build_date(numbers: DateParts, order: DateOrder) -> date | None:
     """
     first, second, third = numbers
     if first > 99 or (order == "ymd" and third <= 99):
-        year, month, day = first, second, third
+        year = first
+        month = second
+        day = third
     elif order == "mdy":
-        year, month, day = third, first, second
+        year = third
+        month = first
+        day = second
     else:
-        year, month, day = third, second, first
+        year = third
+        month = second
+        day = first
     year += 0 if year >= 100 else 2500 if MIN_BUDDHIST_YEAR <= year < 90 else 2000
     try:
         return date(year - 543 if year > 2500 else year, month, day)
@@ -196,7 +202,8 @@ def _parse_named_timestamp(text: str, zone: ZoneInfo) -> datetime | None:
     match = _NAMED_TIMESTAMP.fullmatch(plain)
     if match is None:
         return parse_iso_time(plain, zone)
-    month, day = find_cldr_month(match["month"].casefold()), match["first"] or match["second_day"]
+    month = find_cldr_month(match["month"].casefold())
+    day = match["first"] or match["second_day"]
     if month is None or day is None:
         return None
     year = int(match["year"])

@@ -43,7 +43,8 @@ _UNKNOWN_LAYOUT = (
     "The layout of this file does not show who says what. If several people speak in it, start each turn with a name "
     "and a colon, or upload your own words separately."
 )
-_OPEN, _CLOSE = '["\u201c\u201e\u00ab\u300c]', '["\u201d\u201c\u00bb\u300d]'
+_OPEN = '["\u201c\u201e\u00ab\u300c]'
+_CLOSE = '["\u201d\u201c\u00bb\u300d]'
 _QUOTATION = rf'(?P<before>[^"\n]{{0,40}}?){_OPEN}(?P<quote>.*?){_CLOSE}(?P<after>[^"\n]{{0,24}})'
 _REPLY = re.compile(rf"{_QUOTATION}\n[^\S\n]*\n\s*", re.DOTALL)
 _CUT_REPLY = re.compile(
@@ -90,15 +91,19 @@ def _build_items(
     document: ParsedDocument, turns: Sequence[TextTurn], options: ParseOptions, skipped: Counter[str]
 ) -> Iterator[Item]:
     """Yield an item for each turn with words, and count the others in `skipped`."""
-    offsets, earlier = ByteOffsets(document.text), set[str]()
+    offsets = ByteOffsets(document.text)
+    earlier = set[str]()
     for (start, end, label), at in zip(turns, _date_turns(document, turns, options), strict=True):
         words = document.text[start:end].rstrip()
-        end, words, reply_to = start + len(words), words.lstrip(), None
+        end = start + len(words)
+        words = words.lstrip()
+        reply_to = None
         if label is None and not any(map(str.isalpha, words)):  # A rule, a date or a time.
             continue
         if label and label.stamp:
             if reply := read_reply(words, earlier):
-                words, reply_to = words[reply.start :], ReplyTo(quote=reply.quote)
+                words = words[reply.start :]
+                reply_to = ReplyTo(quote=reply.quote)
             elif _is_reaction(words, earlier):
                 skipped["Reactions"] += 1
                 continue

@@ -90,7 +90,8 @@ class WhatsAppParser:
         Media, calls, locations, contacts, deleted messages and group notices are skipped. Edited messages get a
         revision time 15 minutes after sending, the latest that WhatsApp allows.
         """
-        chat_name, is_archive = name, is_zip(data)
+        chat_name = name
+        is_archive = is_zip(data)
         if is_archive:
             archive = Archive(name, data)
             member = _find_chat_member(archive)
@@ -148,7 +149,9 @@ class _Line(NamedTuple):
 
 class _Chat:
     def __init__(self, text: str, thread: str, options: ParseOptions) -> None:
-        self._text, self._thread, self._intake = text, thread, options
+        self._text = text
+        self._thread = thread
+        self._intake = options
         self._zone = ZoneInfo(options.timezone)
         self._headers = _find_headers(text)
         self._is_iphone = bool(self._headers) and self._headers[0]["open"] is not None
@@ -164,7 +167,8 @@ class _Chat:
         items: list[Item] = []
         chars = position = 0
         messages = _extend_colon_names(self._text, list(self._iter_lines()))
-        lines, skipped = list(_drop_group_notices(self._text, list(messages))), Counter[str]()
+        lines = list(_drop_group_notices(self._text, list(messages)))
+        skipped = Counter[str]()
         skipped[SkipReason.SYSTEM] = len(self._headers) - len(lines)
         skipped[SkipReason.STRAY_LINE] = count_lines(self._text[: self._headers[0].start() if self._headers else None])
         for line in lines:
@@ -177,7 +181,8 @@ class _Chat:
                 skipped[SkipReason.UNREADABLE] += 1
                 continue
             position += len(self._text[chars:start].encode())
-            text, chars = self._text[start:end], end
+            text = self._text[start:end]
+            chars = end
             size = len(text.encode())
             is_contact = "~" not in self._text[line.header.end() : line.start]  # Anybody else chooses their own name.
             own = True if is_contact and line.author.casefold() in SELF_LABELS else None
@@ -189,7 +194,8 @@ class _Chat:
 
     def _drop_dates_in_messages(self) -> list[re.Match[str]]:
         """Return the headers without lines that somebody typed, such as "14/03/2026 18:00 - 20:00"."""
-        text, headers = self._text, self._headers
+        text = self._text
+        headers = self._headers
         authors = [found[0] if (found := _parse_author(text, each.end(), len(text))) else "" for each in headers]
         counts = Counter(filter(None, authors))
         if not counts:
@@ -219,7 +225,8 @@ class _Chat:
         header = self._headers[number]
         end = self._headers[number + 1].start() if number + 1 < len(self._headers) else None
         body = self._text[header.end() : end].strip(PADDING)
-        at, before = self._parse_time(header, order), self._parse_time(previous, order)
+        at = self._parse_time(header, order)
+        before = self._parse_time(previous, order)
         is_late = bool(at and before and following and before <= following < at - CLOCK_SKEW)
         if author:
             return is_late and is_field_name(author)
@@ -264,9 +271,11 @@ def _find_user_text(body: str, *, generated: bool) -> tuple[int, int, bool] | No
 
     If WhatsApp marked the body as `generated`, only a caption or poll question is the author's.
     """
-    end, edited = len(body.rstrip(PADDING)), False
+    end = len(body.rstrip(PADDING))
+    edited = False
     if body.endswith(">", 0, end) and (mark := patterns.EDITED.search(body, max(0, end - 80), end)) is not None:
-        end, edited = mark.start(), True
+        end = mark.start()
+        edited = True
     start = _skip_padding(body, 0, end)
     first = body.find("\n", start, end)
     if first < 0:
@@ -372,7 +381,8 @@ def _is_chat(name: str, data: bytes) -> bool:
     An agenda ("12/03/2024 10:00 - Dentist") has similar headers but no authors.
     """
     head = decode_head(data, SNIFF_BYTES)
-    headers, named = _find_headers(head), patterns.FILE_NAME.search(name.replace("\\", "/")) is not None
+    headers = _find_headers(head)
+    named = patterns.FILE_NAME.search(name.replace("\\", "/")) is not None
     if not headers or not (named or head[: headers[0].start()].strip(PADDING) == ""):
         return False
     if named or patterns.NOTICE.search(head, 0, 3000):

@@ -107,7 +107,8 @@ def sanitize_html(name: str, text: str, extra_attributes: frozenset[str] = froze
     """
     text = _RUN.sub(lambda run: run[0][:_MAX_RUN_LENGTH], _CONTROL.sub(" ", text))
     parts: list[str] = []
-    position, tags = 0, 0
+    position = 0
+    tags = 0
     while (tag_start := _TAG_START.search(text, position)) is not None:
         parts.append(text[position : tag_start.start()].replace("<", "&lt;"))
         if tag_start["name"] is None:
@@ -132,12 +133,14 @@ def sanitize_html(name: str, text: str, extra_attributes: frozenset[str] = froze
 def _rewrite_tag(page: str, text: str, tag_start: re.Match[str], extra_attributes: frozenset[str]) -> tuple[str, int]:
     """Return the sanitised tag and its end offset in `text`."""
     kept: list[str] = []
-    position, count = tag_start.end(), 0
+    position = tag_start.end()
+    count = 0
     while position < len(text) and text[position] != ">":
         match = _ATTRIBUTE.match(text, position)
         if match is None or match.end() == position:
             break
-        position, count = match.end(), count + 1
+        position = match.end()
+        count = count + 1
         if count > _MAX_ATTRIBUTES:
             raise RejectedInputError(
                 "too_large", f"{page!r} has a tag with thousands of attributes.", "Save its text instead."

@@ -89,8 +89,11 @@ def build_table_document(
         return build_meeting_document(name, media_type, turns, options).with_skipped(
             {"Rows without text": sum(not turn.text for turn in turns)}
         )
-    builder, items, facts = TextBuilder(name, options), list[Item](), list[StructuredFact]()
-    unattributed, warnings = list[ByteRange](), list[str]()
+    builder = TextBuilder(name, options)
+    items = list[Item]()
+    facts = list[StructuredFact]()
+    unattributed = list[ByteRange]()
+    warnings = list[str]()
     for title, rows in sheets:
         start, _ = builder.add(f"# {clean_line(title, len(title))}\n\n" if title else "")
         table = rows[: _MAX_ROWS + 1]
@@ -181,7 +184,8 @@ def is_form(header: Cells) -> bool:
 
 def _transpose_questions(table: Sequence[Cells]) -> Sequence[Cells]:
     """Transpose a table that has one question per row. Return other tables unchanged."""
-    head, questions = table[0], [row for row in table if row and row[0].endswith("?")]
+    head = table[0]
+    questions = [row for row in table if row and row[0].endswith("?")]
     if len(head) < 2 or not (_QUESTION.fullmatch(head[0]) or 2 * len(questions) > len(table)):
         return table
     rows = [row for row in table if row] if head[0].endswith("?") else [row for row in table[1:] if row]
@@ -209,7 +213,8 @@ def _build_response_items(
         return ()
     items: list[Item] = []
     for author, (cells, line, (_, end)) in zip(authors, rows, strict=True):
-        at, text = _parse_submission_time(cells[0], options), line
+        at = _parse_submission_time(cells[0], options)
+        text = line
         if at and _SUBMITTED_COLUMN.fullmatch(header[0]):  # It dates the response, and is none of its answers.
             text = line.partition(cells[0])[2].lstrip(", \n") or line
         kind = "page" if author or is_unsigned else "reply"

@@ -96,7 +96,8 @@ def _detect_wide_encoding(data: bytes) -> str | None:
         return "utf-16"
     sample = data[: _SAMPLE_BYTES // 2 * 2]
     half = len(sample) // 2
-    first, second = sample[::2].count(0), sample[1::2].count(0)
+    first = sample[::2].count(0)
+    second = sample[1::2].count(0)
     if half < 4 or max(first, second) * 10 < half * 7 or min(first, second) * 20 > half:
         return None
     return "utf-16-le" if second > first else "utf-16-be"

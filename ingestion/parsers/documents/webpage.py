@@ -114,7 +114,8 @@ def normalize_url(url: str) -> str:
         return ""
     try:
         parts = urlsplit(url.strip())
-        host, port = (parts.hostname or "").rstrip(".").removeprefix("www."), parts.port
+        host = (parts.hostname or "").rstrip(".").removeprefix("www.")
+        port = parts.port
         kept = [(key, value) for key, value in parse_qsl(parts.query, True) if not TRACKING.fullmatch(key)]
     except ValueError:
         return ""
@@ -154,7 +155,8 @@ def _wrap_in_article(tree: Any) -> None:
     if body is None or tree.xpath(_MAIN) or not body.xpath("(. | * | */*)[h1 | h2 | h3]"):
         return
     article = body.makeelement("article", {})
-    article.text, body.text = body.text, None
+    article.text = body.text
+    body.text = None
     article.extend(list(body))
     body.append(article)
 

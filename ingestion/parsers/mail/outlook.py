@@ -22,7 +22,9 @@ MAGIC = olefile.MAGIC
 _PROPERTIES = "__properties_version1.0"
 _MAX_BYTES = 8_000_000  # of one field
 _MAX_ATTACHMENTS = 20
-_SENT, _CODE_PAGE, _INTERNET_CODE_PAGE = 0x0039, 0x3FFD, 0x3FDE
+_SENT = 0x0039
+_CODE_PAGE = 0x3FFD
+_INTERNET_CODE_PAGE = 0x3FDE
 _WINDOWS_CODE_PAGES = {
     **{page: page for page in (874, 932, 936, 949, 950, *range(1250, 1259))},
     50220: 932,
@@ -43,7 +45,10 @@ _WINDOWS_CODE_PAGES = {
 }
 """Maps a message's code page to the one in which Outlook stores its non-Unicode text."""
 _EPOCH = datetime(1601, 1, 1, tzinfo=UTC)
-_KIND, _HEADER, _BODY, _HTML = "001A", "007D", "1000", "1013"
+_KIND = "001A"
+_HEADER = "007D"
+_BODY = "1000"
+_HTML = "1013"
 _COPIED_HEADERS = ("From", "To", "Cc", "Subject", "Date", "Message-ID", "In-Reply-To", "References", "Auto-Submitted")
 _FIELDS = {"Subject": "0037", "To": "0E04", "Cc": "0E03", "Message-ID": "1035", "In-Reply-To": "1042"}
 _SENDERS = (("0C1A", ("5D01", "0C1F")), ("0042", ("5D02", "0065")))
@@ -116,7 +121,8 @@ def _build_message(name: str, fields: _Fields) -> Mail:
             "unsupported_type", f"{name!r} is an Outlook {kind!r} item, not an email.", "Save mails; calendars as .ics."
         )
     mail = _build_headers(fields)
-    body, html = fields.read_text(_BODY), fields.read_stream(f"__substg1.0_{_HTML}0102")
+    body = fields.read_text(_BODY)
+    html = fields.read_stream(f"__substg1.0_{_HTML}0102")
     if body.strip():
         mail.attach(_build_part(body.encode("utf-8", "replace"), "text/plain; charset=utf-8"))
     elif html or fields.read_text(_HTML):

@@ -135,7 +135,9 @@ class _Body(NamedTuple):
         """Return the first line of the "On ... wrote:" attribution that ends at line `end`, or None."""
         if not self.lines[end].endswith(":"):
             return end if self._is_attribution_without_colon(end) else None
-        text, start, signals = "", end, frozenset[str]()
+        text = ""
+        start = end
+        signals = frozenset[str]()
         for index in range(end, max(end - _MAX_HEADER_LINES, -1), -1):
             line = self.lines[index]
             ended = not line or self.quoted[index] or (index < end and _SENTENCE_END.search(line))
@@ -143,7 +145,8 @@ class _Body(NamedTuple):
                 break
             text = f"{line} {text}"
             if (more := self._find_signals(text)) > signals:
-                start, signals = index, more
+                start = index
+                signals = more
         return start if self._has_enough_signals(signals, start, end) else None
 
     def split_header(self) -> tuple[str, int]:
@@ -176,7 +179,8 @@ class _Body(NamedTuple):
         return frozenset(signal for signal, present in match.items() if present)
 
     def _has_enough_signals(self, signals: frozenset[str], start: int, end: int) -> bool:
-        when, who = signals & {"day", "clock"}, signals & {"name", "address"}
+        when = signals & {"day", "clock"}
+        who = signals & {"name", "address"}
         if self.is_quoted_below(end):
             return bool(when or who)
         if self.context.is_reply is False:  # Require more evidence in an email that is not a reply.
@@ -216,7 +220,8 @@ class _Body(NamedTuple):
         return timed and self._is_past(index, default=default)
 
     def _mentions_participant(self, text: str) -> bool:
-        words, plain = _tokenize(text), text.casefold()
+        words = _tokenize(text)
+        plain = text.casefold()
         named = any(len(name) > 1 and name <= words for name in self.names)
         return named or any(address in plain for address in self.context.addresses)
 

@@ -20,7 +20,8 @@ def read_picture(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     taken = exif.get_ifd(ExifTags.IFD.Exif).get(ExifTags.Base.DateTimeOriginal) or exif.get(ExifTags.Base.DateTime, "")
     frames: int = getattr(image, "n_frames", 1)
     pages = min(frames, MAX_PAGES if image.format == "TIFF" else 1)
-    texts, skipped = list[str](), Counter({"Further pages or frames": frames - pages})
+    texts = list[str]()
+    skipped = Counter({"Further pages or frames": frames - pages})
     for number in range(pages):
         image.seek(number)
         page = _flatten(image)

@@ -34,7 +34,8 @@ def transcribe_speech(data: bytes, options: dict[str, Any]) -> str:
 
 def _decode(name: str, data: bytes) -> NDArray[np.float32]:
     """Return mono samples from -1 to 1."""
-    resampler, samples = av.AudioResampler("flt", "mono", _SAMPLE_RATE), bytearray()
+    resampler = av.AudioResampler("flt", "mono", _SAMPLE_RATE)
+    samples = bytearray()
     with av.open(BytesIO(data), "r", container_options={"format_whitelist": _CONTAINERS}) as container:
         for frame in container.decode(audio=0):
             for resampled in resampler.resample(frame):

@@ -69,7 +69,8 @@ def _assign_weights(spec: Any, tensors: dict[str, Any]) -> None:
         target.bias = np.concatenate([tensors.get(f"{name}.bias", no_bias) for name in names])
 
     def assign_norm(target: Any, name: str) -> None:
-        target.gamma, target.beta = tensors[f"{name}.weight"], tensors[f"{name}.bias"]
+        target.gamma = tensors[f"{name}.weight"]
+        target.beta = tensors[f"{name}.bias"]
 
     def assign_attention(target: Any, name: str, *fused: tuple[str, ...]) -> None:
         for linear, parts in zip(target.linear, (*fused, ("out",)), strict=True):

@@ -60,7 +60,8 @@ def _restore_sentences(turns: list[SpokenTurn]) -> list[SpokenTurn]:
 def _split_at_labels(text: str, speaker: str) -> Iterator[SpokenTurn]:
     for line in text.splitlines():
         if (label := _LABEL.match(line)) and label[0].strip():
-            speaker, line = label["square"] or label["round"] or label["plain"] or "", line[label.end() :]
+            speaker = label["square"] or label["round"] or label["plain"] or ""
+            line = line[label.end() :]
         yield SpokenTurn(speaker, line.strip())
 
 

@@ -2,10 +2,14 @@
 
 from collections import Counter
 
-CHECKED, UNCHECKED = "☒", "☐"
+CHECKED = "☒"
+UNCHECKED = "☐"
 BOXES = frozenset("☐☑☒")
-HIDDEN, STRUCK, DELETED = "Hidden passages", "Struck-out passages", "Tracked deletions"
-PLACEHOLDERS, MARGINS = "Placeholders of empty fields", "Page headers and footers"
+HIDDEN = "Hidden passages"
+STRUCK = "Struck-out passages"
+DELETED = "Tracked deletions"
+PLACEHOLDERS = "Placeholders of empty fields"
+MARGINS = "Page headers and footers"
 WHITE = "Passages in white on white"  # Only if nothing, such as a picture or a table's style, could be behind them.
 STRIKING_RULES = ("conditional formats that strike out cells", "Delete what is struck out, and save it as CSV.")
 _UNKNOWN = "\ufffd"

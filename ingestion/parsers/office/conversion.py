@@ -124,7 +124,8 @@ class _TextRenderer:
         return separator.join(filter(None, map(self._render_block, blocks)))
 
     def render_sheets(self, blocks: Sequence[anydoc.Block]) -> list[tuple[str, list[list[str]]]]:
-        sheets, title = list[tuple[str, list[list[str]]]](), ""
+        sheets = list[tuple[str, list[list[str]]]]()
+        title = ""
         for block in blocks:
             if block.table:
                 sheets.append(_split_title(title, self._render_cells(block.table)))
@@ -151,7 +152,8 @@ class _TextRenderer:
     def _render_cells(self, table: anydoc.Table) -> list[list[str]]:
         """Repeat a merged cell wherever it reaches, and drop the rows and columns in which no text starts."""
         texts: dict[tuple[int, int], str] = {}
-        rows, columns = set[int](), set[int]()
+        rows = set[int]()
+        columns = set[int]()
         for row, slots in enumerate(table.grid):
             for column, slot in enumerate(slots):
                 if not slot.cell:

@@ -31,7 +31,8 @@ _UNREADABLE_CONTROLS = "/*[local-name()='ocx'] | //*[@ObjectType='Drop' or @Obje
 def normalize_document(package: OfficePackage) -> None:
     """Rewrite the body and the notes in place, or raise `UnreadableConstructError`."""
     styles = {read(style, "@w:styleId"): style for style in package.select("/w:styles/w:style")}
-    bullets, has_backdrop = _find_box_bullets(package), bool(package.select(_BACKDROPS))
+    bullets = _find_box_bullets(package)
+    has_backdrop = bool(package.select(_BACKDROPS))
     for part in package.select("/w:document | /w:footnotes | /w:endnotes"):
         for construct, path in _UNREADABLE.items():
             if select(part, path):
@@ -100,7 +101,8 @@ def _apply_formatting(
     if not (omission or has_backdrop) and _read_nearest(chain, "w:rPr/w:color/@w:val").upper() == "FFFFFF":
         layers = [*chain, *select(run, "ancestor::w:p | ancestor::w:tc | ancestor::w:tr | ancestor::w:tbl")]
         omission = "" if any(select(layer, _SHADING) for layer in layers) else appearance.WHITE
-    position, font = _read_nearest(chain, "w:rPr/w:vertAlign/@w:val"), _read_nearest(chain, "w:rPr/w:rFonts/@w:ascii")
+    position = _read_nearest(chain, "w:rPr/w:vertAlign/@w:val")
+    font = _read_nearest(chain, "w:rPr/w:rFonts/@w:ascii")
     for text in select(run, "w:t"):
         text.text = display.show(text.text, omission, position, font)
     if omission == appearance.HIDDEN:
@@ -134,7 +136,8 @@ def _finish_paragraph(properties: Element, styles: dict[str, Element], bullets: 
 def normalize_workbook(package: OfficePackage) -> None:
     """Rewrite the visible sheets in place, or raise `UnreadableConstructError`. anydoc drops what is hidden."""
     [workbook] = package.select("/x:workbook")
-    parts, skipped = package.find_related(workbook), package.display.skipped
+    parts = package.find_related(workbook)
+    skipped = package.display.skipped
     for entry in select(workbook, "x:sheets/x:sheet[@r:id != '']"):
         if entry.get("state", "visible") != "visible":
             skipped["Hidden sheets"] += 1

@@ -55,14 +55,16 @@ def qualify(name: str) -> str:
 def overwrite(element: Element, tag: str, text: str = "") -> None:
     """Turn an element into one that holds only `text`, keeping the text after it."""
     element.clear(keep_tail=True)
-    element.tag, element.text = qualify(tag), text
+    element.tag = qualify(tag)
+    element.text = text
 
 
 class OfficePackage:
     """The parsed parts of a zip. Its size is limited only by the sandbox."""
 
     def __init__(self, data: bytes, display: Display) -> None:
-        self.display, self._zip = display, ZipFile(BytesIO(data))
+        self.display = display
+        self._zip = ZipFile(BytesIO(data))
         self.parts: dict[str, Element] = {}
         for name in self._zip.namelist():
             if name.lower().endswith((".xml", ".rels", ".vml")) and (xml := self._zip.read(name)):

@@ -29,9 +29,12 @@ def normalize_rtf(data: bytes, display: appearance.Display) -> bytes:
     colours = "".join(_COLOURS.findall(source)).split(";")
     whites = {str(number) for number, colour in enumerate(colours) if r"\red255\green255\blue255" in colour}
     source = source.replace(r"{\shptxt", r"{\shptxt\par")  # anydoc would join a text box to the word before it.
-    output, groups = list[str](), [dict[str, str]()]
+    output = list[str]()
+    groups = [dict[str, str]()]
     for token in _TOKEN.finditer(source):
-        text, word, state = token[0], token["word"], groups[-1]
+        text = token[0]
+        word = token["word"]
+        state = groups[-1]
         if text == "{":
             groups.append(dict(state))
         elif text == "}":

@@ -97,8 +97,10 @@ def _open_document(data: bytes, name: str) -> Any:
 
 def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Row], str]]:
     """Return each page's rows and rotated text."""
-    name, budget = options["name"], CharacterBudget(options["limit_chars"])
-    count, form = pdfium.FPDF_GetPageCount(document), _open_form(document)
+    name = options["name"]
+    budget = CharacterBudget(options["limit_chars"])
+    count = pdfium.FPDF_GetPageCount(document)
+    form = _open_form(document)
     if count > options["limit_pages"]:
         raise SandboxRejectionError(
             "too_large", f"{name!r} has more than {options['limit_pages']:,} pages.", "Split the file."
@@ -263,7 +265,9 @@ def _recognize_scans(document: Any, texts: Sequence[str], command: list[str] | N
     Returns:
         Each page's text, and counts of what was skipped, by reason.
     """
-    pages, skipped, remaining = list(texts), Counter[str](), MAX_PAGES
+    pages = list(texts)
+    skipped = Counter[str]()
+    remaining = MAX_PAGES
     for number, text in enumerate(texts):
         if len(text) > _MAX_STAMP_LENGTH or not (page := pdfium.FPDF_LoadPage(document, number)):
             continue

@@ -10,7 +10,8 @@ import pypdfium2_raw as pdfium
 
 from ingestion.parsers.pdf.runs import Matrix, Row, TextRun, WordGroup, normalize_chars
 
-TICKED, UNTICKED = "☑", "☐"
+TICKED = "☑"
+UNTICKED = "☐"
 _HIDDEN_FLAGS = pdfium.FPDF_ANNOT_FLAG_HIDDEN | pdfium.FPDF_ANNOT_FLAG_NOVIEW
 _PASSWORD = 1 << 13
 _BOXES = (pdfium.FPDF_FORMFIELD_CHECKBOX, pdfium.FPDF_FORMFIELD_RADIOBUTTON)
@@ -117,10 +118,8 @@ def _read_string(getter: Callable[..., int], *arguments: Any) -> str:
 def _get_bounds(annotation: Any, transform: Matrix) -> tuple[float, float, float, float]:
     rect = pdfium.FS_RECTF()
     pdfium.FPDFAnnot_GetRect(annotation, rect)
-    (x0, y0), (x1, y1) = (
-        transform.transform_point(rect.left, rect.bottom),
-        transform.transform_point(rect.right, rect.top),
-    )
+    (x0, y0) = transform.transform_point(rect.left, rect.bottom)
+    (x1, y1) = transform.transform_point(rect.right, rect.top)
     return min(x0, x1), max(x0, x1), min(y0, y1), max(y0, y1)
 
 

@@ -16,7 +16,8 @@ _TOLERANCE = 2.0  # Points by which line ends may miss each other.
 _GUTTER = 0.8  # Minimum gap between columns, in font sizes.
 _MAX_ROWS = 400  # beyond that a page is read line by line
 _MAX_DEPTH = 4
-_PROSE_WORDS, _PROSE_FILL = 4, 0.6
+_PROSE_WORDS = 4
+_PROSE_FILL = 0.6
 _SAME_HEIGHT = 0.03  # In font sizes.
 _SAME_LINE = 0.35  # In font sizes; mixed sizes shift the baseline slightly.
 
@@ -34,7 +35,8 @@ class Grid:
     def __init__(self, rules: Sequence[RuledLine]) -> None:
         vertical = [(rule.x0, min(rule.y0, rule.y1), max(rule.y0, rule.y1)) for rule in rules if rule.x1 - rule.x0 < 1]
         horizontal = [(rule.y0, rule.x0, rule.x1) for rule in rules if rule.x1 - rule.x0 >= 1]
-        self._vertical, self._horizontal = sorted(set(vertical)), sorted(set(horizontal))
+        self._vertical = sorted(set(vertical))
+        self._horizontal = sorted(set(horizontal))
 
     def separates(self, left: WordGroup, right: WordGroup) -> bool:
         """Return whether a vertical line runs between two word groups of a row."""
@@ -67,7 +69,8 @@ class Grid:
 
     def _find_cell(self, group: WordGroup) -> _Box | None:
         """Return the box formed by the nearest four lines, if all exist."""
-        x, y = (group.x0 + group.x1) / 2, group.y + 0.3 * group.size
+        x = (group.x0 + group.x1) / 2
+        y = group.y + 0.3 * group.size
         left, right = _find_enclosing_lines(self._vertical, x, y)
         bottom, top = _find_enclosing_lines(self._horizontal, y, x)
         if left is None or right is None or bottom is None or top is None:
@@ -195,7 +198,8 @@ def _join_row(row: Row) -> WordGroup:
 def _find_gutters(rows: Sequence[Row], index: int, full_width: _Gap) -> tuple[int, list[_Gap]]:
     """Return the end and gutters of the longest run of rows from `index` that share gutters."""
     gaps = [full_width]
-    end, found = index, list[_Gap]()
+    end = index
+    found = list[_Gap]()
     for number in range(index, len(rows)):
         row = rows[number]
         min_width = _GUTTER * max(group.size for group in row)
@@ -203,7 +207,8 @@ def _find_gutters(rows: Sequence[Row], index: int, full_width: _Gap) -> tuple[in
         if not gaps:
             break
         if gutters := [gap for gap in gaps if gap.is_gutter]:
-            end, found = number + 1, [_Gap(gap.x0, gap.x1, gap.left, gap.right) for gap in gutters]
+            end = number + 1
+            found = [_Gap(gap.x0, gap.x1, gap.left, gap.right) for gap in gutters]
     return end, found
 
 
@@ -216,7 +221,8 @@ def _narrow_gap(gap: _Gap, row: Row, min_width: float) -> list[_Gap]:
     edges.append(gap.x1)
     kept: list[_Gap] = []
     for x0, x1 in zip(edges[::2], edges[1::2], strict=True):
-        x0, x1 = max(x0, gap.x0), min(x1, gap.x1)
+        x0 = max(x0, gap.x0)
+        x1 = min(x1, gap.x1)
         if x1 - x0 >= min_width:
             left = gap.left + any(group.x1 <= x0 + 0.01 for group in row)
             right = gap.right + any(group.x0 >= x1 - 0.01 for group in row)
@@ -313,7 +319,8 @@ def _render_table(grid: Sequence[Sequence[Row]]) -> list[str]:
     for cells in grid:
         texts = [_join_row(cell).text if cell else "" for cell in cells]
         groups = [group for cell in cells for group in cell]
-        y, size = groups[0].y, max(group.size for group in groups)
+        y = groups[0].y
+        size = max(group.size for group in groups)
         near = last is not None and last - y <= 1.6 * size
         fewer = bool(rows) and sum(map(bool, texts)) < sum(map(bool, rows[-1]))
         if near and fewer and not texts[0] and all(old for old, new in zip(rows[-1], texts, strict=True) if new):

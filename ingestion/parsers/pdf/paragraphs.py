@@ -13,7 +13,9 @@ _TAIL = re.compile(r"[^\W_][\w'\u2019]*")
 _WORD = re.compile(r"[^\W_][\w'\u2019]*(?:[-\u2010\u2011][\w'\u2019]+)*")
 _LIST_ITEM = re.compile(rf"{LIST_MARKER.pattern}\s")
 _LABELLED = re.compile(r"[A-Z][\w'-]*(?: [\w'-]+){0,2}: \S")
-_HYPHENS, _ENDS, _CLOSING = ("-", "\u2010", "\u2011"), tuple(".!?:;…"), "\"'\u201d\u2019\u00bb)]"
+_HYPHENS = ("-", "\u2010", "\u2011")
+_ENDS = tuple(".!?:;…")
+_CLOSING = "\"'\u201d\u2019\u00bb)]"
 _MIN_SENTENCE_WORDS = 4  # A column of shorter lines is a list.
 _SUFFIXES = frozenset(
     {"ing", "ings", "er", "ers", "ed", "ly", "ness", "est", "en", "es", "tion", "tions", "sion", "ment", "ments"}
@@ -122,10 +124,12 @@ def join_lines(before: str, after: str, vocabulary: Container[str]) -> str:
     """
     if before.endswith("\u00ad"):
         return before[:-1] + after
-    hyphenated, tail = _match_trailing_hyphen(before[-80:]), _TAIL.match(after)
+    hyphenated = _match_trailing_hyphen(before[-80:])
+    tail = _TAIL.match(after)
     if hyphenated is None or tail is None:
         return f"{before} {after}"
-    head, rest = hyphenated["head"].lower(), tail.group()
+    head = hyphenated["head"].lower()
+    rest = tail.group()
     if rest in _CONJUNCTIONS:
         return f"{before} {after}"
     if _keeps_hyphen(head, rest, vocabulary):

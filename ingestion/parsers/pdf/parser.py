@@ -40,7 +40,8 @@ class PdfParser:
         Tables are read row by row, with " | " between cells. Scanned pages are read if Tesseract is installed.
         """
         arguments = {"name": name, "limit_pages": options.limit_pages, "limit_chars": options.limit_chars}
-        command, limits = tesseract.find_command(options.ocr_languages), ResourceLimits.for_size(len(data))
+        command = tesseract.find_command(options.ocr_languages)
+        limits = ResourceLimits.for_size(len(data))
         if command and b"/Image" in data:
             limits = limits._replace(wall_s=limits.wall_s + tesseract.WALL_S)
         result = run_sandboxed(name, "pdf.document:extract_document", data, arguments | {"tesseract": command}, limits)
@@ -70,7 +71,8 @@ def requires_password(data: bytes) -> bool:
     Only the encryption dictionary is passed to pypdf, inside an empty document, so no other untrusted content is parsed
     outside the sandbox.
     """
-    encryption, id = _find_encryption_dictionary(data), _find_last(_ID, data)
+    encryption = _find_encryption_dictionary(data)
+    id = _find_last(_ID, data)
     if encryption is None:
         return False
     from pypdf import PdfReader  # Deferred: importing takes 0.25 s.
@@ -106,7 +108,8 @@ def _find_last(pattern: re.Pattern[bytes], data: bytes) -> re.Match[bytes] | Non
 
 def _build_empty_pdf(encryption: bytes, id: bytes) -> bytes:
     objects = (b"<< /Type /Catalog /Pages 2 0 R >>", b"<< /Type /Pages /Kids [] /Count 0 >>", encryption)
-    body, table = b"%PDF-1.7\n", b""
+    body = b"%PDF-1.7\n"
+    table = b""
     for number, content in enumerate(objects, start=1):
         table += b"%010d 00000 n \n" % len(body)
         body += b"%d 0 obj\n%s\nendobj\n" % (number, content)

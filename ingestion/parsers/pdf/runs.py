@@ -128,7 +128,8 @@ class _TextPage:
     """A page's text, read per text object because querying each character is slow."""
 
     def __init__(self, text_page: Any, transform: Matrix) -> None:
-        self._text_page, self._transform = text_page, transform
+        self._text_page = text_page
+        self._transform = transform
         self._count = pdfium.FPDFText_CountChars(text_page)
         self._buffer = (c_ushort * (self._count + 1))()
         self._x, self._y, *self._box = (c_double() for _ in range(6))
@@ -148,9 +149,11 @@ class _TextPage:
 
     def _find_object_end(self, start: int, text_object: int) -> int:
         """Find the end of a text object by exponential search."""
-        last, step = start, 1
+        last = start
+        step = 1
         while last + step < self._count and _object_at(self._text_page, last + step) == text_object:
-            last, step = last + step, 2 * step
+            last = last + step
+            step = 2 * step
         end = min(last + step, self._count)
         while end - last > 1:
             middle = (last + end) // 2
@@ -203,7 +206,8 @@ def _is_loose(run: TextRun) -> bool:
 
 
 def _extract_ruled_lines(page: Any, transform: Matrix) -> list[RuledLine]:
-    rules, points = list[RuledLine](), 0
+    rules = list[RuledLine]()
+    points = 0
     for path, inner in _iter_paths(page, transform):
         count = pdfium.FPDFPath_CountSegments(path)
         points += count
@@ -230,7 +234,8 @@ def _iter_nested_paths(item: Any, transform: Matrix) -> Iterator[tuple[Any, Matr
 
 
 def _iter_ruled_lines(path: Any, count: int, transform: Matrix) -> Iterator[RuledLine]:
-    x, y = c_float(), c_float()
+    x = c_float()
+    y = c_float()
     points: list[tuple[int, tuple[float, float]]] = []
     for number in range(count):
         segment = pdfium.FPDFPath_GetPathSegment(path, number)
@@ -285,14 +290,16 @@ def group_rows(runs: Iterable[TextRun], is_separated: Callable[[WordGroup, WordG
     groups = [WordGroup(normalize_chars(run.text), run.x0, run.x1, run.y, run.size) for run in runs if not run.rotated]
     groups = sorted((each for each in groups if each.text.strip()), key=lambda each: -each.y)
     rows: list[list[WordGroup]] = []
-    top, tallest = 0.0, 0.0
+    top = 0.0
+    tallest = 0.0
     for group in groups:
         if rows and top - group.y <= 0.4 * max(tallest, group.size) and not _is_below(group, rows[-1]):
             rows[-1].append(group)
             tallest = max(tallest, group.size)
         else:
             rows.append([group])
-            top, tallest = group.y, group.size
+            top = group.y
+            tallest = group.size
     return [_merge_groups(row, is_separated) for row in rows]
 
 
@@ -308,16 +315,23 @@ def _merge_groups(row: list[WordGroup], is_separated: Callable[[WordGroup, WordG
         return (_build_group(row[0].text, row[0], row[0]),)
     row.sort(key=lambda each: each.x0)
     groups: list[WordGroup] = []
-    text, first, last = "", row[0], row[0]
+    text = ""
+    first = row[0]
+    last = row[0]
     for group in row:
-        gap, size = group.x0 - last.x1, max(group.size, last.size)
+        gap = group.x0 - last.x1
+        size = max(group.size, last.size)
         if not text:
-            text, first, last = group.text, group, group
+            text = group.text
+            first = group
+            last = group
         elif group.text == last.text and abs(group.x0 - last.x0) < 0.2 * size and abs(group.y - last.y) < 0.2 * size:
             continue  # printed twice to look bold
         elif (gap > CELL_GAP * size and not LIST_MARKER.fullmatch(text.strip())) or is_separated(last, group):
             groups.append(_build_group(text, first, last))
-            text, first, last = group.text, group, group
+            text = group.text
+            first = group
+            last = group
         else:
             needs_space = gap > WORD_GAP * size or gap < -size
             text += (" " if needs_space and not text.endswith(" ") else "") + group.text

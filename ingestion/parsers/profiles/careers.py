@@ -36,7 +36,8 @@ class CareerPeriod:
 
 def parse_period(start: str, end: str) -> CareerPeriod | None:
     """Parse start and end months or years, either of which may be empty; None if invalid or reversed."""
-    since, until = _parse_span(start).since, _parse_span(end).until
+    since = _parse_span(start).since
+    until = _parse_span(end).until
     if (start.strip() and since is None) or (end.strip() and until is None):
         return None
     return None if since and until and until <= since else CareerPeriod(since, until)
@@ -83,7 +84,8 @@ class CareerEntry:
     @property
     def title(self) -> str:
         """The entry as "<name> at <organization>", or whichever of the two is present."""
-        name, organization = clean_line(self.name, 140), clean_line(self.organization, 140)
+        name = clean_line(self.name, 140)
+        organization = clean_line(self.organization, 140)
         return f"{name} at {organization}" if name and organization else name or organization
 
     @property
@@ -103,7 +105,9 @@ class CareerBuilder:
     """
 
     def __init__(self, builder: TextBuilder, author: str, own: bool | None) -> None:
-        self._builder, self._author, self._own = builder, author, own
+        self._builder = builder
+        self._author = author
+        self._own = own
         self._slots: set[str] = set()
         self.facts: list[StructuredFact] = []
         self.items: list[Item] = []
@@ -150,7 +154,9 @@ class CareerBuilder:
             if slot in self._slots and entry.period is not None:
                 slot += f":{entry.period.since}"
             if entry.period is not None:
-                fact, since, until = PersonalFact(text=entry.title), entry.period.since, entry.period.until
+                fact = PersonalFact(text=entry.title)
+                since = entry.period.since
+                until = entry.period.until
                 self._add_fact(StructuredFact(value=fact, slot=slot, start=start, end=end, since=since, until=until))
             if description := clean_text(entry.description):
                 self._add_item(f"linkedin:{slot.removeprefix('fact:')}", description)

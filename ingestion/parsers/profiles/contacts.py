@@ -15,7 +15,8 @@ class VCardParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Render each field as a self-contained line: "Ben Hall's birthday: 17 April 1988"."""
-        text, limits = decode_text(name, data)[0], ResourceLimits.for_size(len(data))
+        text = decode_text(name, data)[0]
+        limits = ResourceLimits.for_size(len(data))
         result = run_sandboxed(name, "profiles.vcard:parse_in_sandbox", text.encode(), {}, limits)
         if not result["text"]:
             raise RejectedInputError("malformed", f"{name!r} has no readable contacts.", "Export it again.")

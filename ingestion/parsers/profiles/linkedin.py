@@ -244,7 +244,8 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
     sent = [row for row in rows if not _is_draft(row)]
     names = Counter((row.get("CONVERSATION ID", ""), row.get("DATE", "")) for row in sent)
     for row in sent:
-        chat, timestamp = row.get("CONVERSATION ID", ""), row.get("DATE", "")
+        chat = row.get("CONVERSATION ID", "")
+        timestamp = row.get("DATE", "")
         author = clean_line(row.get("FROM", ""), 120)
         context = EmailContext((author, row.get("TO", ""), owner), row.get("SUBJECT", ""))
         content = _strip_markup(row.get("CONTENT", ""))

@@ -30,7 +30,8 @@ _PROFILE = re.compile(r"^PROFILE:.*\n", re.MULTILINE | re.IGNORECASE)
 def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     """Return the "text" of a UTF-8 address book and the "skipped" counts. A damaged contact spares the others."""
     text, binaries = _BINARY.subn("", _PROFILE.sub("", data.decode()))
-    contacts, skipped = list[str](), Counter({"Contacts' pictures, sounds and keys": binaries})
+    contacts = list[str]()
+    skipped = Counter({"Contacts' pictures, sounds and keys": binaries})
     for card in filter(str.strip, CARD_START.split(text)):
         try:
             contacts.append(_render_contact(vobject.readOne(card, allowQP=True)))

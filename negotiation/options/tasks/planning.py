@@ -65,7 +65,8 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     if standing and proposal.is_left_to_solver:
         problem = _favour(problem, _read_owners(standing))
 
-    best, plans = Search(problem).run(), list[DatedSplit]()
+    best = Search(problem).run()
+    plans = list[DatedSplit]()
     if best.plan is None and widest.workers != problem.workers:
         problem = _add_doubtful_time(problem, widest)
         best = Search(problem).run()
@@ -80,7 +81,8 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
 
 def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, ...] | None:
     """Return the tasks among `choices` with dates for their owners, or None if they break a limit on work."""
-    problem, owners = build_problem(opinions, opinions.proposal), _read_owners(choices)
+    problem = build_problem(opinions, opinions.proposal)
+    owners = _read_owners(choices)
     fixed = {name: replace(task, fit={owners[name]: 0.0}) for name, task in problem.tasks.items()}
     problem = replace(problem, tasks=fixed)
     if (plan := Search(problem, is_scored=False).run().plan) is None:
@@ -91,7 +93,8 @@ def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, .
 
 def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
-    owners, taken = _read_owners(choices), dict[str, float]()
+    owners = _read_owners(choices)
+    taken = dict[str, float]()
     for task in proposal.tasks:
         if task.hours and task.name in owners:
             taken[owners[task.name]] = taken.get(owners[task.name], 0.0) + task.hours
@@ -112,7 +115,8 @@ def _read_owners(choices: Iterable[Choice]) -> Owners:
 
 
 def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
-    period, given = opinions.proposal.period, opinions.proposal.hours
+    period = opinions.proposal.period
+    given = opinions.proposal.hours
     if period is None:
         return ()
     return tuple(x for x in problem.workers if x not in given and find_working_hours(x, opinions, period).assumed)
@@ -145,7 +149,8 @@ def _favour(problem: Problem, owners: Owners) -> Problem:
 
 
 def _build_choices(plan: DatedSplit, proposal: Proposal) -> tuple[Choice, ...]:
-    period, choices = proposal.period, list[Choice]()
+    period = proposal.period
+    choices = list[Choice]()
     for task in proposal.tasks:
         dates = None
         if period and task.name in plan.dates:
@@ -166,7 +171,9 @@ class Diagnosis:
     """Examines a `problem` that is proven to have no plan. After a minute, it makes do with what it has found."""
 
     def __init__(self, opinions: Opinions, problem: Problem) -> None:
-        self._opinions, self._proposal, self._problem = opinions, opinions.proposal, problem
+        self._opinions = opinions
+        self._proposal = opinions.proposal
+        self._problem = problem
         self._deadline = monotonic() + _MAX_SECONDS
         self._is_cut_short = False
 

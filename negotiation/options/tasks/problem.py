@@ -142,8 +142,10 @@ def build_problem(
         is_coarse: Round down people's hours, so that a result may be published.
         asked: The people whose doubtful time may be used.
     """
-    issues, period = {issue.name: issue for issue in proposal.tasks}, opinions.proposal.period
-    tasks, order = dict[str, Task](), list[tuple[str, str]]()
+    issues = {issue.name: issue for issue in proposal.tasks}
+    period = opinions.proposal.period
+    tasks = dict[str, Task]()
+    order = list[tuple[str, str]]()
     for name, issue in issues.items():
         tasks[name] = Task(issue.hours or 0.0, _rate_owners(issue, opinions))
         if period and not issue.is_fixed:
@@ -169,7 +171,8 @@ def find_working_hours(person: str, opinions: Opinions, period: Period, *, is_co
 
 
 def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]:
-    voters, fit = opinions.people, dict[str, float]()
+    voters = opinions.people
+    fit = dict[str, float]()
     for owner in list_acceptable(issue, opinions):
         fit[owner.id] = sum(opinions.get_score(each, issue.name, owner.id) - NO_OPINION for each in voters)
     return fit
@@ -177,8 +180,10 @@ def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]
 
 def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> Days:
     """Keep within the task's own days, from the day of the question, and on the right side of any fixed task."""
-    zone, own = load_zone(proposal.timezone), issue.period or whole
-    first, last = max(own.start, proposal.asked_at.astimezone(zone).date()), min(own.end, issue.due or own.end)
+    zone = load_zone(proposal.timezone)
+    own = issue.period or whole
+    first = max(own.start, proposal.asked_at.astimezone(zone).date())
+    last = min(own.end, issue.due or own.end)
     for other in proposal.tasks:
         fixed = other.find_fixed_days(zone)
         if fixed and other.name in issue.after:
@@ -189,12 +194,15 @@ def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> D
 
 
 def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coarse: bool, is_asked: bool) -> Worker:
-    ballot, period = opinions.get_ballot(person), opinions.proposal.period
-    daily, limit = (), ballot.hours
+    ballot = opinions.get_ballot(person)
+    period = opinions.proposal.period
+    daily = ()
+    limit = ballot.hours
     if period and proposal.period:  # The total also covers tasks at a fixed time, which may be on a day off.
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
         hours = hours.if_need_be if is_asked and hours.if_need_be else hours
-        daily, limit = hours.daily, hours.replace(period=period.replace(end=proposal.period.end)).total
+        daily = hours.daily
+        limit = hours.replace(period=period.replace(end=proposal.period.end)).total
     elif is_coarse and ballot.hours:
         limit = round_down_to_scale(ballot.hours)
     return Worker(
@@ -216,7 +224,8 @@ def _list_apart(issues: Mapping[str, AssignmentIssue]) -> Iterator[tuple[str, st
 
 def _are_simultaneous(one: AssignmentIssue, other: AssignmentIssue) -> bool:
     """A task that is dated only by its day can be done before or after another."""
-    first, second = one.time, other.time
+    first = one.time
+    second = other.time
     if not (first and second and first.start < second.end and second.start < first.end):
         return False
     has_given_times = bool(one.candidates[0].start and other.candidates[0].start)
@@ -321,7 +330,8 @@ def spread_tasks(problem: Problem, plan: DatedSplit) -> DatedSplit:
             task = replace(problem.tasks[name], hours=problem.tasks[name].hours * step + EPSILON)
             slower = replace(problem, tasks={**problem.tasks, name: task})
             if dated := date_tasks(slower, plan.owners, targets):
-                problem, plan = slower, dated
+                problem = slower
+                plan = dated
                 growing.append(name)
     return plan
 
@@ -330,7 +340,8 @@ def _take_hours(free: list[float], hours: float, days: range) -> Days | None:
     """Take the earliest free hours on these days out of `free`, and return when they are."""
     first = days.stop
     for day in (each for each in days if free[each] > EPSILON):
-        first, taken = min(first, day), min(hours, free[day])
+        first = min(first, day)
+        taken = min(hours, free[day])
         free[day] -= taken
         hours -= taken
         if hours <= EPSILON:

@@ -77,7 +77,8 @@ class Program:
 
     def require(self, terms: Mapping[int, float], *, least: float = -inf, most: float = inf) -> None:
         """Bound a weighted sum. `terms` has the weight of each variable."""
-        variables, weights = np.fromiter(terms, np.int32), np.fromiter(terms.values(), np.float64)
+        variables = np.fromiter(terms, np.int32)
+        weights = np.fromiter(terms.values(), np.float64)
         self._highs.addRow(least, most, len(terms), variables, weights)
 
     def forbid(self, variables: Sequence[int]) -> None:
@@ -113,7 +114,8 @@ class TaskModel:
 
     def __init__(self, problem: Problem, windows: Windows, *, is_scored: bool) -> None:
         self.program = Program()
-        self._problem, self._windows = problem, windows
+        self._problem = problem
+        self._windows = windows
         self._owns = dict[tuple[str, str], int]()
         self._progress = dict[tuple[str, int], int]()
         for name, task in problem.tasks.items():
@@ -133,7 +135,8 @@ class TaskModel:
 
     def add_days(self) -> None:
         """Also decide who works how long on which task on each day, which makes the model exact but large."""
-        problem, program = self._problem, self.program
+        problem = self._problem
+        program = self.program
         days_work = defaultdict[tuple[str, int], dict[int, float]](dict)
         for name in self._windows:
             for key, share in self._spread_task(name).items():
@@ -159,7 +162,9 @@ class TaskModel:
         return windows
 
     def _limit_work(self, person: str, own: dict[str, int]) -> None:
-        problem, program, worker = self._problem, self.program, self._problem.workers[person]
+        problem = self._problem
+        program = self.program
+        worker = self._problem.workers[person]
         program.require(dict.fromkeys(own.values(), 1), least=problem.min_tasks)
         program.require(dict.fromkeys(own.values(), 1), most=worker.max_tasks)
         program.require({own[name]: problem.tasks[name].hours for name in own}, most=worker.max_hours)
@@ -181,7 +186,8 @@ class TaskModel:
         terms = {variable: problem.get_effort(name) for name, variable in own.items()}
         common = gcd(*(round(60 * hours) for hours in terms.values())) / 60
         unit = max(common, problem.average_hours / _STEPS_PER_TASK)
-        steps, most = 0, sum(terms.values())
+        steps = 0
+        most = sum(terms.values())
         while steps * unit < most:
             width = max(1, steps // _EVEN_STEPS)
             price = problem.price_load((steps + width) * unit) - problem.price_load(steps * unit)
@@ -191,10 +197,12 @@ class TaskModel:
 
     def _limit_chains(self) -> None:
         """Each task of a chain takes at least as many days as its owner needs at their fastest."""
-        problem, program = self._problem, self.program
+        problem = self._problem
+        program = self.program
         ends = {name: program.add_amount(max(0, window.last)) for name, window in self._windows.items()}
         for name in dict.fromkeys(name for pair in problem.order for name in pair):
-            task, (first, last) = problem.tasks[name], self._windows[name]
+            task = problem.tasks[name]
+            (first, last) = self._windows[name]
             start = {ends[name]: 1.0}
             for person in task.fit:
                 worker = problem.workers[person]
@@ -209,8 +217,11 @@ class TaskModel:
 
     def _spread_task(self, name: str) -> dict[tuple[str, int], int]:
         """Add and return the share of a task that each person does on each day, and track their running total."""
-        program, people, (first, last) = self.program, self._problem.tasks[name].fit, self._windows[name]
-        days, shares = range(first, last + 1), dict[tuple[str, int], int]()
+        program = self.program
+        people = self._problem.tasks[name].fit
+        (first, last) = self._windows[name]
+        days = range(first, last + 1)
+        shares = dict[tuple[str, int], int]()
         for person in people:
             own = {(person, day): program.add_amount(1) for day in days if self._problem.workers[person].daily[day]}
             program.require(dict.fromkeys(own.values(), 1) | {self._owns[name, person]: -1}, least=0, most=0)

@@ -141,7 +141,8 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
 
 
 def _spell_date(match: re.Match[str], *, month_first: bool) -> str:
-    day, month = int(match[1]), int(match[2])
+    day = int(match[1])
+    month = int(match[2])
     if month > 12 or (month_first and day <= 12):
         day, month = month, day
     return f"{day} {month_name[month]}{f' 20{match[3]}' if match[3] else ''}" if 1 <= month <= 12 else match[0]

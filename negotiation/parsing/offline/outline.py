@@ -172,7 +172,8 @@ class _Reader:
 
     def _read_question(self, text: str) -> None:
         head, *listed = split(",", text, 1) if has_alternatives(text) else [text]
-        topic, topics = _classify_question(head), self.outline.topics
+        topic = _classify_question(head)
+        topics = self.outline.topics
         topic.question = head
         if topic.kind != "task":
             self.outline.headings.append(head)
@@ -184,7 +185,9 @@ class _Reader:
         if earlier is None or listed:
             topics.append(topic)
         elif earlier.name == UNNAMED:
-            earlier.name, earlier.kind, earlier.seats = topic.name, topic.kind, topic.seats
+            earlier.name = topic.name
+            earlier.kind = topic.kind
+            earlier.seats = topic.seats
         if listed:
             self._read_list(listed[0])
 
@@ -200,7 +203,8 @@ class _Reader:
         if (trails and not times) or any(search(is_prose, x.label) or len(x.label.split()) > 9 for x in items):
             self.outline.unclear.append(text)
         topic = self._find_topic(items, are_times=bool(times))
-        topic.items, topic.source = items, text
+        topic.items = items
+        topic.source = text
         if topic.name == "day" and all(search(rf"^{MONTH}$", item.label) for item in items):
             topic.name = "month"
 
@@ -296,7 +300,8 @@ def _classify_question(text: str) -> IssueOutline:
     match = search(rf"^(?:{_WH}|{_REQUEST})(?:'s)?", text)
     if match is None or search(_SPLITS_WORK, text):
         return IssueOutline("tasks", "tasks")
-    word, rest = match[0].lower().removesuffix("'s"), text[match.end() :].strip()
+    word = match[0].lower().removesuffix("'s")
+    rest = text[match.end() :].strip()
     if word == "rank":
         return IssueOutline("ranking", "one")
     if word == "who" and rest.removeprefix("is ").startswith("coming "):

@@ -75,7 +75,10 @@ _AT_MOST = (
 _BUDGET = rf"{_AT_MOST}|\b(?:budget|limit|to spend|afford|under|below)\b"
 _WELCOME = r"^(?:any )?(?:other|more|further) (?:ideas|options|suggestions)(?: are)?(?: also)?(?: welcome)?(?: too)?$"
 
-_THEN, _AFTER, _APART, _DUE = "then ", "after ", "not the same person as ", "due "
+_THEN = "then "
+_AFTER = "after "
+_APART = "not the same person as "
+_DUE = "due "
 
 _RESTRICTS = (
     r"\b(?:must|ha(?:s|ve) to be|needs(?! to)|only|no|not|never|nobody|nothing|cannot|without|except"
@@ -233,10 +236,15 @@ def _read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | N
 
 
 def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, list[str]]:
-    hours, due = None, None
-    after, apart, people, unread = list[str](), list[str](), list[str](), list[str]()
+    hours = None
+    due = None
+    after = list[str]()
+    apart = list[str]()
+    people = list[str]()
+    unread = list[str]()
     for fact in item.facts:
-        words, minutes = fact.casefold(), parse_minutes(fact)
+        words = fact.casefold()
+        minutes = parse_minutes(fact)
         deadline = _read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
         named = [request.find_participant(name) for name in split(" or ", fact)]
         if words.startswith(_AFTER):
@@ -272,7 +280,8 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
     """
     check_given(request.issues)
-    given_issues, (request, unread) = request.issues, normalise_notation(request)
+    given_issues = request.issues
+    (request, unread) = normalise_notation(request)
     unread += find_unread_zones(request)
     zone = find_zone(request.question, request.timezone)
     request = request.replace(timezone=zone, question=complete_positions(request.question))
@@ -320,7 +329,8 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
 def split_proposal(question: str) -> tuple[Intent, str]:
     """Read the forms "Proposal: PLAN" and "Revised proposal: PLAN". Return PLAN without a short closing question."""
     heading, _, text = question.partition(":")
-    words, sentences = split_words(heading), split_sentences(text)
+    words = split_words(heading)
+    sentences = split_sentences(text)
     if "proposal" not in words or len(words) > 3 or not sentences:
         return "decision", question
     if sentences[1:] and sentences[-1].endswith("?") and len(sentences[-1].split()) <= 5:
@@ -355,7 +365,8 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
         )
 
     name = given.name
-    kind, implied = _KINDS.get(get_given_kind(given, request)), name_topic(name).kind
+    kind = _KINDS.get(get_given_kind(given, request))
+    implied = name_topic(name).kind
     if kind == "task":
         return IssueOutline(name, "tasks", items=[add_facts(ListItem(name))])
     if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
@@ -417,7 +428,8 @@ class _IssueBuilder:
         return [mark_as_budget(issue) if topic.kind == "budget" else issue]
 
     def _build_list(self, topic: IssueOutline) -> Issue:
-        name, candidates = self._get_name(topic), self._make_candidates(topic.items)
+        name = self._get_name(topic)
+        candidates = self._make_candidates(topic.items)
         if topic.kind != "some" and not topic.seats:
             return make_choice(name, candidates, self._occasion)
         if self._request.issues and topic.items:
@@ -472,7 +484,8 @@ class _IssueBuilder:
 
     def _is_inconsistent(self, topic: IssueOutline) -> bool:
         """Whether a list was probably misread: its items are not alike, or it fits no question."""
-        today, topics = self._request.today, self._outline.topics
+        today = self._request.today
+        topics = self._outline.topics
         if topic.kind in ("task", "tasks"):
             return False
         times = place_items(topic.items, self._context, self._request)

@@ -149,7 +149,8 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
 
 def _close_hours(hours: Hours, text: str, length: int) -> Hours:
     """A meeting at 23:00 runs past midnight, and one "before noon" does not start at midnight."""
-    (start, end), clocks = hours, find_clock_times(text.lower())
+    (start, end) = hours
+    clocks = find_clock_times(text.lower())
     if end == DAY_MINUTES and any(each.kind == "at" and each.start == start for each in clocks):
         return start, start + length
     return (max(0, min(540, end - 60)), end) if not start and any(each.kind == "before" for each in clocks) else hours
@@ -218,7 +219,8 @@ def _has_skipped_time(text: str, today: date) -> bool:
 
 def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) -> list[When]:
     """Return each item's own time, completed from the context. None if the item states no time."""
-    today, minutes = request.today, parse_minutes(context)
+    today = request.today
+    minutes = parse_minutes(context)
     shared = read_time(context, today)
     labels = share_month([item.label for item in items], context)
     if len(items) > 1 and not any(parse_minutes(item.text) for item in items[:-1]):
@@ -367,7 +369,8 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
     if dates and not repeats:
         if dates[0].last - dates[0].first >= MAX_DURATION:
             return None
-        pattern, hours = pattern._replace(weekdays=frozenset()), hours if dates[0].first == dates[0].last else ()
+        pattern = pattern._replace(weekdays=frozenset())
+        hours = hours if dates[0].first == dates[0].last else ()
     return next(iter(place_pattern(pattern._replace(dates=dates, hours=hours), request.today, request.zone)), None)
 
 
@@ -406,7 +409,8 @@ def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interv
 
 def _place_series(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> Recurrence | None:
     """A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call."""
-    cadence, tomorrow = _read_cadence(f"{context}, {text}"), request.today + timedelta(days=1)
+    cadence = _read_cadence(f"{context}, {text}")
+    tomorrow = request.today + timedelta(days=1)
     if not pattern.has_days and (shared := read_time(context, request.today)).weekdays:
         pattern = shared._replace(hours=pattern.hours)
     is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or search(

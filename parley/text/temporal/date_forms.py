@@ -102,8 +102,10 @@ def parse_day(parts: Groups, suffix: str = "") -> DayOfMonth | None:
         return DayOfMonth(month, day, year)
     for form in ("", "2", "3"):
         if day := parts.get(f"day{form}{suffix}"):
-            month, year = parts[f"month{form}{suffix}"], parts.get(f"year{form}{suffix}")
-            number, nth = int(month) if month.isdigit() else get_month_number(month), parse_ordinal(day)
+            month = parts[f"month{form}{suffix}"]
+            year = parts.get(f"year{form}{suffix}")
+            number = int(month) if month.isdigit() else get_month_number(month)
+            nth = parse_ordinal(day)
             if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # month first, as in the US
                 number, nth = nth, number
             return DayOfMonth(number, nth, _expand_year(int(year)) if year else None)
@@ -176,7 +178,8 @@ def _load_spelled_days() -> dict[str, int]:
 @cache
 def _compile_spelled_day() -> re.Pattern[str]:
     """Match a spelled-out day, but not in "a third of May" or "the first April weekend"."""
-    day, article = join_patterns(_load_spelled_days()), date_word("article")
+    day = join_patterns(_load_spelled_days())
+    article = date_word("article")
     another = rf" (?:{date_word('to')}|{date_word('and')}|{date_word('or')}) (?:{article} )?{day}"
     period = rf"{WEEKDAY}|{unit_word('weekend')}|{unit_word('week')}"
     month = rf"{date_word('of')} {MONTH}|{UNAMBIGUOUS_MONTH}(?![ -](?:{period})\b)"

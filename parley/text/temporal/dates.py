@@ -76,7 +76,8 @@ def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tu
         while match := expression.search(rest):
             parts = {name: part for name, part in match.groupdict().items() if part}
             days = parse(parts, context)
-            before, after = rest[: match.start()], rest[match.end() :]
+            before = rest[: match.start()]
+            after = rest[match.end() :]
             if days is not None:
                 leading = f"{before}{parts['from']} " if "from" in parts else before
                 before, days, after = extend_range(leading, days, after) or (before, days, after)
@@ -100,7 +101,8 @@ def _parse_single_date(parts: Groups, context: DateContext) -> DateRange | None:
 
 
 def _parse_date_range(parts: Groups, context: DateContext) -> DateRange | None:
-    first, last = parse_day(parts, "_a"), parse_day(parts, "_b")
+    first = parse_day(parts, "_a")
+    last = parse_day(parts, "_b")
     return None if first is None or last is None else resolve_range(first, last, context)
 
 
@@ -133,7 +135,8 @@ def _parse_month_range(parts: Groups, context: DateContext) -> DateRange | None:
 
 
 def _parse_month(parts: Groups, context: DateContext) -> DateRange | None:
-    month, year = MONTHS[parts["month"]], parts.get("year")
+    month = MONTHS[parts["month"]]
+    year = parts.get("year")
     for each in [int(year)] if year else list_candidate_years(context):
         if each not in SUPPORTED_YEARS:
             continue
@@ -274,17 +277,21 @@ type _CompiledForm = tuple[re.Pattern[str], Callable[[Groups, DateContext], Date
 @cache
 def _compile_forms() -> tuple[_CompiledForm, ...]:
     """Return (pattern, parser) pairs, longest form first."""
-    date_a, date_b = suffix_groups(build_date_pattern(), "_a"), suffix_groups(build_date_pattern(), "_b")
+    date_a = suffix_groups(build_date_pattern(), "_a")
+    date_b = suffix_groups(build_date_pattern(), "_b")
     to = rf"\s*(?:-|\u2013|\u2014|\b{date_word('to')}\b)\s*"
-    between, and_ = rf"\b{date_word('between')} ", rf"\s*(?:-|\b{date_word('and')}\b)\s*"
+    between = rf"\b{date_word('between')} "
+    and_ = rf"\s*(?:-|\b{date_word('and')}\b)\s*"
     joined = rf"(?:{to}|{and_}| ?[/&] ?)"
-    start, year = rf"{_ARTICLE}(?P<start>{NUMBER})", YEAR.format("year")
+    start = rf"{_ARTICLE}(?P<start>{NUMBER})"
+    year = YEAR.format("year")
     month = rf"(?P<month>{MONTH})\b\.?"
     no_day_before = r"(?<!\b\d )(?<!\b\d\d )(?<!\d\. )(?<!\d[a-z]{2} )"  # "24 Feb 9-10" ends in hours
     early, mid, late = (rf"(?P<{part}>{date_word(part)})" for part in ("early", "mid", "late"))
     weekday = rf"(?P<weekday>{join_patterns(WEEKDAYS)})"
     ordinal_day = rf"(?:{date_word('article')} |(?=\d+[a-z]))(?P<day>\d\d?){ORDINAL}"  # "Monday 8." may be an hour
-    nth, numbers = join_patterns(_ORDINALS), join_patterns(_NUMBERS)
+    nth = join_patterns(_ORDINALS)
+    numbers = join_patterns(_NUMBERS)
     bound = "|".join(rf"(?P<{name}>{date_word(name)})" for name in ("before", "until", "after", "from"))
     forms: tuple[_Form, ...] = (
         (rf"{between}{date_a}{and_}{date_b}", _parse_date_range),

@@ -142,7 +142,8 @@ def _scan_clock_times(text: str, earliest: int) -> Iterator[ClockTime]:
             _UNIT.match(text, match.end()) or (kind == "at" and not (match["at"] and match["a"][0].isdigit()))
         ):
             continue
-        start, end = _parse_clock(match["a"]), _parse_clock(match["b"] or match["a"])
+        start = _parse_clock(match["a"])
+        end = _parse_clock(match["b"] or match["a"])
         if _is_ambiguous(match["a"]):
             start += NOON * _is_after_noon(match, earliest)
         if match["b"] and end <= start:

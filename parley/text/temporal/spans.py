@@ -24,7 +24,8 @@ from parley.text.temporal.hours import CLOCK, PART_OF_DAY, find_clock_times, hou
 _DATE = re.sub(r"\?P<\w+>", "?:", build_date_pattern())
 _WEEKDAY = rf"\b{join_patterns([*WEEKDAYS, *SHORT_WEEKDAYS])}\b\.?"
 _OPTIONAL_WEEKDAY = rf"(?:{_WEEKDAY},? )?(?:{date_word('article')} )?"
-_A_MONTH, _NO_MONTH = r"(?:[1-9]|1[0-2])\b", r"(?:1[3-9]|[23]\d)"
+_A_MONTH = r"(?:[1-9]|1[0-2])\b"
+_NO_MONTH = r"(?:1[3-9]|[23]\d)"
 _SLASHED = re.compile(
     rf"(?:{_WEEKDAY},? (?={_NO_MONTH}/{_A_MONTH}|(?!12){_A_MONTH}/{_NO_MONTH})|(?<![\d/.:])(?=\d\d?/0[1-9]))"
     rf"\d\d?/\d\d?(?![\w/]|[.:]\d|\.? {MONTH}\b)"
@@ -70,7 +71,8 @@ def _compile_range() -> re.Pattern[str]:
     lead = rf"(?:{hour_word('at')}|{hour_word('after')}|{date_word('of')} {date_word('article')})"
     hours = rf",? (?:{lead} )?(?:{CLOCK}|{PART_OF_DAY})"
     day = rf"(?:(?P<weekday>{_WEEKDAY})(?P<part> {PART_OF_DAY})?,? (?:{date_word('article')} )?)?"
-    a, b = suffix_groups(day, "_a"), suffix_groups(day, "_b")
+    a = suffix_groups(day, "_a")
+    b = suffix_groups(day, "_b")
     back = rf"(?:{date_word('and')} )?{date_word('back')}:? (?:{date_word('on')} )?"
     to = rf" ?[-\u2013\u2014] ?|,? {date_word('to')} |,? {back}"
     return re.compile(

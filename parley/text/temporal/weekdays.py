@@ -11,7 +11,8 @@ def find_weekdays(text: str) -> frozenset[int]:
     name, span, groups = _compile_patterns()
     found = {WEEKDAYS[match["day"]] for match in name.finditer(text)}
     for match in span.finditer(text):
-        first, last = WEEKDAYS[match["first"]], WEEKDAYS[match["last"]]
+        first = WEEKDAYS[match["first"]]
+        last = WEEKDAYS[match["last"]]
         found |= {(first + day) % 7 for day in range((last - first) % 7 + 1)}
     for pattern, days in groups:
         if pattern.search(text):

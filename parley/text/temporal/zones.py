@@ -29,7 +29,8 @@ def find_zones(text: str) -> tuple[ZoneMention, ...]:
 
     Capital letters or "... time" after a time are returned even if they mean no known zone.
     """
-    words, found = list(_NAME.finditer(text)), list[ZoneMention]()
+    words = list(_NAME.finditer(text))
+    found = list[ZoneMention]()
     for index, first in enumerate(words):
         if found and first.start() < found[-1].chars[1]:
             continue

@@ -18,7 +18,8 @@ class Tab:
     """A browser tab. `errors` collects console warnings and errors, including content policy violations."""
 
     def __init__(self, page: Page, screenshot_dir: Path | None) -> None:
-        self.page, self._screenshot_dir = page, screenshot_dir
+        self.page = page
+        self._screenshot_dir = screenshot_dir
         self.errors: list[str] = []
         page.set_viewport_size(DESKTOP)
         page.set_default_timeout(TIMEOUT_MS)

@@ -20,7 +20,8 @@ QUESTION = "Dinner on Thursday or Friday?"
 def test_from_an_address_to_the_invitation_and_unsubscribing(
     server: RunningServer, client: ApiClient, mail: MailServer, tab: Tab
 ) -> None:
-    people, page = [client.create_person(uid) for uid in ("isolde", "joren")], tab.page
+    people = [client.create_person(uid) for uid in ("isolde", "joren")]
+    page = tab.page
     client.create_project("page-inbox", *people)
     assert_problem(client.http.patch("/people/isolde/email", json={"address": f"{ADDRESS}, eve@example.org"}), 422)
     page.goto(server.url)
@@ -47,10 +48,8 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     for uid in people:
         client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": option}).raise_for_status()
     message = mail.wait_for(ADDRESS, "Decided")
-    [sent], [in_file] = (
-        read_calendar(message).events,
-        Calendar.from_ical(client.http.get(f"/rooms/{room}.ics").text).events,
-    )
+    [sent] = read_calendar(message).events
+    [in_file] = Calendar.from_ical(client.http.get(f"/rooms/{room}.ics").text).events
     assert (sent.uid, sent.start, sent.sequence) == (in_file.uid, in_file.start, in_file.sequence)
 
     tab.follow("Inbox")

@@ -369,7 +369,9 @@ def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser
 def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     ana: Organiser, shared: RunningServer, visit: Visitors
 ) -> None:
-    link, phone, thief = to_body(make_sign_in_link(shared, ana.uid)), visit(), visit()
+    link = to_body(make_sign_in_link(shared, ana.uid))
+    phone = visit()
+    thief = visit()
     assert "Max-Age=15552000; httponly; samesite=lax" in phone.post("/auth/session", json=link).headers["set-cookie"]
     assert_problem(phone.patch(ana.room, json={"cancelled": True}, headers={"Origin": "https://evil.example"}), 403)
     thief.cookies = phone.cookies
@@ -385,7 +387,8 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
 
 
 def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visit: Visitors) -> None:
-    links, stolen = f"/people/{ana.uid}/sign-in-links", visit()
+    links = f"/people/{ana.uid}/sign-in-links"
+    stolen = visit()
     stolen.post("/auth/session", json=to_body(ana.http.post(links).json()["url"])).raise_for_status()
     spare = to_body(stolen.post(links).json()["url"])
     ana.http.delete("/auth/session?others=true").raise_for_status()
@@ -393,7 +396,8 @@ def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visi
 
 
 def test_used_setup_link_stays_used_after_erasure(shared: RunningServer, visit: Visitors) -> None:
-    link, owner = to_body(make_sign_in_link(shared)), visit()
+    link = to_body(make_sign_in_link(shared))
+    owner = visit()
     uid = owner.post("/auth/session", json=link | {"name": "Ida"}).json()["uid"]
     owner.delete(f"/people/{uid}").raise_for_status()
     assert_problem(visit().post("/auth/session/preview", json=link), 409)

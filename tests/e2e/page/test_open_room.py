@@ -12,7 +12,8 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
 ) -> None:
     people = rhea, saul = client.create_group("page-live", {"rhea-live": {}, "saul-live": {}})
     terms = {"wait_for_people": True, "rules": {"other_options_welcome": True}}
-    room, page = client.open_room("page-live", "Bowling or karaoke?", people, **terms)["room_id"], tab.page
+    room = client.open_room("page-live", "Bowling or karaoke?", people, **terms)["room_id"]
+    page = tab.page
     tab.open_as(rhea, f"{server.url}/#/rooms/{room}")
     tab.mark("Bowling", "Yes")
     tab.mark("Karaoke", "Yes")

@@ -128,7 +128,8 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
 
 
 def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
-    ana, planner = deployment.make_client("ana").api, "https://planner.example/client"
+    ana = deployment.make_client("ana").api
+    planner = "https://planner.example/client"
     tab.press("Admit a planner")
     tab.type("Planner ID", planner)
     tab.press("Admit")

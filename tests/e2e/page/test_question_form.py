@@ -14,7 +14,8 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     people = [client.create_person(uid, timezone="America/New_York") for uid in ("nell-form", "otis-form")]
-    project, page = client.create_project("page-form", *people), tab.page
+    project = client.create_project("page-form", *people)
+    page = tab.page
     tab.open_as(people[0], f"{server.url}/#/projects/{project}")
     tab.type("What shall we decide?", "What would make a good day for a barbecue, and what should be on the menu?")
     held = list[Route]()

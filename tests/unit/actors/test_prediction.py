@@ -49,7 +49,8 @@ def test_agreement_is_measured_with_ties() -> None:
 
 
 def test_alerts_for_drift_and_likeness_but_not_noise() -> None:
-    hit, miss = make_decision([5, 1], [4, 2]), make_decision([1, 5], [4, 2])
+    hit = make_decision([5, 1], [4, 2])
+    miss = make_decision([1, 5], [4, 2])
     alike, apart = ({"ana": {"a": 5, "b": 1}, "bo": {"a": score, "b": 2}} for score in (4, 0))
     fallen = measure_faithfulness([hit] * 14 + [miss] * 6, [], fmean(list_likenesses("ana", [alike] * 3)))
     assert (fallen.drift, fallen.likeness, fallen.has_alert("drift"), fallen.has_alert("likeness")) == (
@@ -94,7 +95,8 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
         "I have spent many long years up in the far north of the country. I hate skiing, but I love\nsaunas.\n"
     )
     await world.upload("ana", "me.md", text)
-    ana, bo = await world.twin("ana"), await world.twin("bo")
+    ana = await world.twin("ana")
+    bo = await world.twin("bo")
     entries = {each.value.subject: each.id for each in (await ana.memory.profile()).current}
 
     async def shared() -> str:
@@ -118,7 +120,8 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
 
 async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
     ana = await BenchTwin(BenchEmbedder()).activate()
-    never, always = "Never show income on a profile", "Always show income on a profile"
+    never = "Never show income on a profile"
+    always = "Always show income on a profile"
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]
     advice = (await ana.recommend("Should profiles show salary?", options)).advice

@@ -7,8 +7,12 @@ from actors.reconciliation import ProjectionAuditor
 
 
 async def test_memories_are_not_read_in_the_event_loop() -> None:
-    threads, memory, stores = set[int](), MagicMock(), AsyncMock()
+    threads = set[int]()
+    memory = MagicMock()
+    stores = AsyncMock()
     memory.metadata.get.side_effect = lambda _: threads.add(threading.get_ident())
-    stores.list_memories.return_value, stores.read.return_value, stores.cypher.return_value = [memory], [], []
+    stores.list_memories.return_value = [memory]
+    stores.read.return_value = []
+    stores.cypher.return_value = []
     await ProjectionAuditor(stores, stores, stores, MagicMock()).compare("ana", "Ana", 0)
     assert threads and threading.get_ident() not in threads

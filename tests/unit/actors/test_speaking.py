@@ -45,7 +45,8 @@ def fail(_: Any) -> object:
 
 
 async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_the_note() -> None:
-    model, policy = make_writer(), make_policy(*KNOWN, say("I love jazz.", "jazz"))
+    model = make_writer()
+    policy = make_policy(*KNOWN, say("I love jazz.", "jazz"))
     opening = await Speaker(policy, DINNER, model).write_position()
     [prompt] = model.prompts
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
@@ -69,7 +70,8 @@ async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_proje
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
     speaker = Speaker(make_policy(*KNOWN, mode=mode), DINNER.replace(is_secret=is_secret), model)
-    opening, reply = await speaker.write_position(), await speaker.write_reply()
+    opening = await speaker.write_position()
+    reply = await speaker.write_reply()
     assert (bool(opening.position), bool(opening.note), bool(reply)) == (calls > 0, calls > 0, calls > 1)
     assert len(model.prompts) == calls
 
@@ -146,7 +148,8 @@ async def test_sources_are_journalled_before_the_call() -> None:
 
 async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
     world = await make_world(model := make_writer())
-    twin, append = await world.twin("ana"), world.journal.append_batched
+    twin = await world.twin("ana")
+    append = world.journal.append_batched
 
     async def restrict_first(new: NewEvent, fence: Fence) -> None:
         await twin.editor.correct((await twin.memory.profile()).current[0].id, "self", "restriction")

@@ -31,7 +31,8 @@ async def test_writes_run_at_a_lower_priority_than_reads() -> None:
     async def build(_: Settings) -> Any:
         return [Store()] * 3
 
-    host, usual = LocalStores(Settings(), "a", build), os.nice(0)
+    host = LocalStores(Settings(), "a", build)
+    usual = os.nice(0)
     calls = (("memory_store", "write"), ("memory_store", "search"), ("graph", "put_facts"), ("graph", "search"))
     lowered = min(usual + 6, 19)
     assert [await host.invoke(store, Invocation(method, (), {})) for store, method in calls] == [

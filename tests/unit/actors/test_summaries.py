@@ -171,7 +171,8 @@ WITH_OTHERS = (
 
 async def test_only_the_persons_own_words_are_quoted_or_shown_to_a_model() -> None:
     model = ScriptedModel({"summary": "Ana brings a pavlova.", "citations": [1]})
-    quoted, written = await summarise(make_session(*WITH_OTHERS)), await summarise(make_session(*WITH_OTHERS), model)
+    quoted = await summarise(make_session(*WITH_OTHERS))
+    written = await summarise(make_session(*WITH_OTHERS), model)
     assert quoted is not None
     assert written is not None
     for text in (quoted.text, written.text, *model.prompts):
@@ -193,7 +194,8 @@ SECRET = (
 
 async def test_private_text_reaches_neither_summary_nor_llm() -> None:
     model = ScriptedModel({"summary": "Ana will take the ferry to Texel in July.", "citations": [2]})
-    quoted, written = await summarise(make_session(*SECRET)), await summarise(make_session(*SECRET), model)
+    quoted = await summarise(make_session(*SECRET))
+    written = await summarise(make_session(*SECRET), model)
     assert quoted is not None
     assert written is not None
     for text in (quoted.text, written.text, *model.prompts):

@@ -58,7 +58,8 @@ class Factory:
     has_changed: bool = False
 
     async def refresh(self) -> bool:
-        has_changed, self.has_changed = self.has_changed, False
+        has_changed = self.has_changed
+        self.has_changed = False
         return has_changed
 
     def host(self, **ray: float) -> TwinHost:
@@ -84,7 +85,8 @@ async def test_concurrent_calls_wake_a_twin_once() -> None:
 
 
 async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
-    host, done = (factory := Factory()).host(twins_per_actor=3), asyncio.Event()
+    host = (factory := Factory()).host(twins_per_actor=3)
+    done = asyncio.Event()
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     for person in ("ben", "cleo", "ben", "dev"):
         await host.ask(person, Invocation.of(FakeTwin.where))
@@ -118,7 +120,8 @@ async def test_directory_finds_a_moved_twin() -> None:
 
     hosts = {name: LocalActor(Factory(name, places).host()) for name in "ab"}
     list_hosts = AsyncMock(return_value=hosts)
-    one, other = Directory(list_hosts, place), Directory(list_hosts, place)
+    one = Directory(list_hosts, place)
+    other = Directory(list_hosts, place)
     assert await one.call("ana", FakeTwin.where) == "a"
     await other.sleep("ana")
     places["ana"] = "b"
@@ -126,7 +129,8 @@ async def test_directory_finds_a_moved_twin() -> None:
 
 
 async def test_a_new_llm_reloads_each_twin_once_it_is_idle() -> None:
-    host, done = (factory := Factory()).host(), asyncio.Event()
+    host = (factory := Factory()).host()
+    done = asyncio.Event()
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     while "ana" not in factory.activated:
         await host.ask("ben", Invocation.of(FakeTwin.where))
@@ -150,7 +154,8 @@ async def test_a_cancelled_room_takes_its_twins_out_of_the_llm_queue() -> None:
 
 
 async def test_a_call_that_was_abandoned_on_its_way_never_asks_the_llm() -> None:
-    host, steps = Factory().host(), SimpleQueue[str]()
+    host = Factory().host()
+    steps = SimpleQueue[str]()
     invocation = Invocation.of(FakeTwin.vote, steps)
     await host.abandon(invocation.id)
     await asyncio.wait_for(host.ask("ana", invocation), 60)

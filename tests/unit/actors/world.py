@@ -76,12 +76,15 @@ class TwinWorld:
     """People in one project. `names` maps IDs to display names; `streamed` collects answer pieces."""
 
     def __init__(self, names: dict[str, str], model: ChatModel | None = None) -> None:
-        self.names, self.streamed = names, list[str]()
+        self.names = names
+        self.streamed = list[str]()
         self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
-        self.clock, self.leases = ManualClock(NOW), VolatileLeases()
+        self.clock = ManualClock(NOW)
+        self.leases = VolatileLeases()
         self.journal = ProjectJournal(self.clock, self.leases)
         embedder = CachingEmbedder(RememberingEmbedder())
-        self.memory_store, self.graph = VolatileMemoryStore(embedder), FakeGraph()
+        self.memory_store = VolatileMemoryStore(embedder)
+        self.graph = FakeGraph()
         self.dependencies = TwinDependencies(
             journal=self.journal,
             leases=self.leases,
@@ -159,7 +162,8 @@ class TwinWorld:
 
     async def chat(self, uid: str, *messages: str, session: str = "talk", asker: str = "") -> list[str]:
         """Send the owner's or a guest's messages a minute apart, projecting after each, and return the answers."""
-        twin, answers = await self.twin(uid), list[str]()
+        twin = await self.twin(uid)
+        answers = list[str]()
         for message in messages:
             at = self.clock.advance(timedelta(minutes=1))
             id = f"{at:%d%H%M}"

@@ -110,7 +110,8 @@ def test_it_waits_through_every_stage(
     server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, stage: str
 ) -> None:
     server.details = {"progress": {"stage": stage, "seconds_left": 5, "tokens_left": 3000, "cost_left": None}}
-    unfinished, build_status = [server.build_status(["a.md"], "reading") | {"done": False}], server.build_status
+    unfinished = [server.build_status(["a.md"], "reading") | {"done": False}]
+    build_status = server.build_status
     monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
     assert run_import(write_files(tmp_path, "a.md")) == 0
     assert not unfinished
@@ -121,7 +122,8 @@ def test_it_says_once_why_it_waits_also_without_a_terminal(
 ) -> None:
     server.details = {"reason": "Waiting for the LLM."}
     waiting = server.build_status(["a.md", "b.md"], "reading") | {"done": False}
-    unfinished, build_status = [waiting, waiting], server.build_status
+    unfinished = [waiting, waiting]
+    build_status = server.build_status
     monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
     assert run_import(write_files(tmp_path, "a.md", "b.md")) == 0
     assert capsys.readouterr().err.count("Waiting for the LLM.") == 1

@@ -24,7 +24,9 @@ from parley.schedule import Interval, expand, span_days
 ANA = Author(uid="ana", name="Ana Sousa")
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 ZONE = ZoneInfo("UTC")
-NUT, EGG, VEGAN = Allergy(allergen="nut"), Allergy(allergen="egg"), Diet(name="vegan")
+NUT = Allergy(allergen="nut")
+EGG = Allergy(allergen="egg")
+VEGAN = Diet(name="vegan")
 
 
 def extract(*texts: str, question: str = "") -> list[Statement]:

@@ -99,12 +99,14 @@ async def test_a_period_can_end_at_a_time_of_day() -> None:
 
 @pytest.mark.parametrize("fields", [{"scope": Scope(project="j")}, {"valid_until": NOW + timedelta(days=9)}])
 async def test_a_newer_stand_in_does_not_end_an_older_text(fields: dict[str, object]) -> None:
-    old, newer = CHAT.replace(written_at=NOW - timedelta(days=9)), make_entry(Capacity(amount=1), **fields)
+    old = CHAT.replace(written_at=NOW - timedelta(days=9))
+    newer = make_entry(Capacity(amount=1), **fields)
     assert (await read_claim(old, "capacity", newer, amount=9, more={"replaced_by": 1})).valid_until is None
 
 
 async def test_the_llm_sees_the_project_and_known_entries_side_by_side() -> None:
-    lasting, model = make_entry(Capacity(amount=9)), ScriptedExtraction()
+    lasting = make_entry(Capacity(amount=9))
+    model = ScriptedExtraction()
     known = [lasting, lasting.limit_to(Scope(project="j")), lasting.replace(valid_until=NOW + timedelta(days=1))]
     await build_extractor(model).extract([CHAT], ANA, known)
     for part in ("2. Day job", "a chat; project: Choir", "(in Day job)", "3. (2026-11-20, ends 2026-11-21 10:00)"):

@@ -31,20 +31,21 @@ def make_upload(later: int = 0) -> UploadContext:
 
 def chat(*lines: Line, newest_first: bool = False) -> ParsedDocument:
     """(author, words) or (author, words, thread), one a minute."""
-    text, items = "", list[Item]()
+    text = ""
+    items = list[Item]()
     for minute, (author, words, *thread) in enumerate(lines):
-        start, at = len(text.encode()), NOW - timedelta(days=9) + timedelta(minutes=-minute if newest_first else minute)
-        end, where = start + len(words.encode()), thread[0] if thread else ""
+        start = len(text.encode())
+        at = NOW - timedelta(days=9) + timedelta(minutes=-minute if newest_first else minute)
+        end = start + len(words.encode())
+        where = thread[0] if thread else ""
         items.append(Item(kind="message", author=author, text=words, start=start, end=end, at=at, thread=where))
         text += words + "\n"
     return ParsedDocument(name="chat.txt", media_type="text/plain", text=text, text_is_upload=True, items=tuple(items))
 
 
 def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
-    items, extractor = (
-        DocumentItems(document, make_upload(later), four_letter_pieces),
-        OfflineExtractor(),
-    )
+    items = DocumentItems(document, make_upload(later), four_letter_pieces)
+    extractor = OfflineExtractor()
     sources = [(item, items.build_source(item)) for item in document.items]
     return [
         items.build_version(item, extractor.extract_sync([source] if source else [], ANA).statements)
@@ -170,7 +171,8 @@ def note(text: str) -> tuple[int, str]:
     new_events = build_document_events(document, make_upload(), four_letter_pieces)
     events = [each for each in build_shared_events("band", "ana", new_events) if isinstance(each.event, PassageShared)]
     for each in events:
-        start, end = each.event.start, each.event.end
+        start = each.event.start
+        end = each.event.end
         assert text.encode()[start:end].decode() == each.event.text
     chunks = select_events(new_events, ChunkImported)
     assert all(part.start <= a < b <= part.end for part in chunks for a, b in part.private_ranges)

@@ -164,7 +164,8 @@ def test_mentions_are_deduplicated_and_skip_numbers() -> None:
 
 
 def test_calendar_marks_its_period_as_free() -> None:
-    start, end = "2026-06-01T00:00:00+00:00", "2026-08-01T00:00:00+00:00"
+    start = "2026-06-01T00:00:00+00:00"
+    end = "2026-08-01T00:00:00+00:00"
     (free,) = project_personal(store(CalendarCovered(start=start, end=end, name="c.ics")))
     assert (free.relation, free.attributes["kind"], free.valid_at.isoformat()) == ("AVAILABLE", "free", start)
     assert free.invalid_at is not None and free.invalid_at.isoformat() == end

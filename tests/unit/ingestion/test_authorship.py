@@ -212,7 +212,8 @@ def test_linkedin_export_describes_only_its_owner(name: str, is_own: bool) -> No
     ],
 )
 def test_author_in_metadata(creator: str, editor: str, text: str, own: set[str] | None) -> None:
-    data, properties = BytesIO(), f"<dc:creator>{creator}</dc:creator><cp:lastModifiedBy>{editor}</cp:lastModifiedBy>"
+    data = BytesIO()
+    properties = f"<dc:creator>{creator}</dc:creator><cp:lastModifiedBy>{editor}</cp:lastModifiedBy>"
     with ZipFile(data, "w") as package:
         package.writestr("docProps/core.xml", properties)
     assert decide(parse("form.txt", text).replace(saved_by=read_last_author("form.docx", data.getvalue()))) == own

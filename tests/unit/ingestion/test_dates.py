@@ -21,7 +21,8 @@ from tests.unit.ingestion.test_items import ANA
 from tests.unit.ingestion.test_replies import REPORTED, read_reply
 from tests.unit.parsers.builders import NOW, make_parse_options
 
-DAY, NOTE = "2023-03-14", b"I love golf."
+DAY = "2023-03-14"
+NOTE = b"I love golf."
 RECORDING = REPORTED / "GMT20230314-090000_Recording.transcript.vtt"
 
 
@@ -100,7 +101,8 @@ def test_document_that_was_saved_again_years_later_is_undated() -> None:
 
 def test_photo_is_dated_when_it_was_taken_and_not_when_it_was_edited(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pictures, "recognize_text", Mock(return_value=""))
-    photo, exif = BytesIO(), Image.Exif()
+    photo = BytesIO()
+    exif = Image.Exif()
     exif[ExifTags.Base.DateTime] = "2025:01:02 10:00:00"
     exif[ExifTags.IFD.Exif] = {ExifTags.Base.DateTimeOriginal: "2023:03:14 09:00:00"}
     Image.new("RGB", (8, 8)).save(photo, "JPEG", exif=exif)
@@ -119,7 +121,8 @@ def test_metadata_dates_a_pdf() -> None:
 @pytest.mark.parametrize(("part", "tag"), [("docProps/core.xml", "dcterms:modified"), ("meta.xml", "dc:date")])
 @pytest.mark.parametrize("day", [DAY, "2013-12-23", "1970-01-01", "2099-01-01"])
 def test_only_a_plausible_time_of_saving_counts(part: str, tag: str, day: str) -> None:
-    data, options = BytesIO(), make_parse_options()
+    data = BytesIO()
+    options = make_parse_options()
     with ZipFile(data, "w") as package:
         package.writestr(part, f"<{tag}>{day}T23:15:00Z</{tag}>")
     document = parse_file("note.txt", NOTE, options).replace(saved_at=read_timestamps("note", data.getvalue()))
@@ -138,7 +141,8 @@ def test_other_absences_need_no_date_of_writing(when: str) -> None:
     assert found.statement.value.type == "availability"
 
 
-ALLERGY, OUTGROWN = "I am allergic to celery.", "I am no longer allergic to celery."
+ALLERGY = "I am allergic to celery."
+OUTGROWN = "I am no longer allergic to celery."
 
 
 @pytest.mark.parametrize(

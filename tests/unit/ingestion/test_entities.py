@@ -39,7 +39,8 @@ class FakeBackend:
 
 
 async def test_first_working_backend_is_used() -> None:
-    first, second = FakeBackend("first"), FakeBackend("second")
+    first = FakeBackend("first")
+    second = FakeBackend("second")
     found = await EntityExtractor([first, second]).extract(["Ana has 3 figs.", "No one."])
     assert [each.extractor for each in found] == ["first", "first"]
     assert [(each.type, each.text) for each in found[0].mentions] == [("PERSON", "Ana")]

@@ -21,7 +21,8 @@ ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678")
 
 def make_chat(*authors: str, own: bool | None = None) -> ParsedDocument:
     """Build a chat with one identical message per author."""
-    text, items = "", list[Item]()
+    text = ""
+    items = list[Item]()
     for author in authors:
         words = "I love fado."
         items.append(
@@ -133,7 +134,8 @@ def test_previous_message_in_thread_is_the_question() -> None:
 
 def test_question_is_found_in_newest_first_export() -> None:
     export = make_chat("Ana", "Ben")
-    reply, question = export.items[0], export.items[1].model_copy(update={"at": NOW - timedelta(minutes=1)})
+    reply = export.items[0]
+    question = export.items[1].model_copy(update={"at": NOW - timedelta(minutes=1)})
     items = DocumentItems(export.model_copy(update={"items": (reply, question)}), make_upload(), four_letter_pieces)
     source = items.build_source(reply)
     assert source is not None and source.question == question.text
@@ -210,7 +212,8 @@ def make_calendar_document(start: datetime, end: datetime) -> ParsedDocument:
     ],
 )
 def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], vetoes: bool) -> None:
-    items, at = list[Item](), 0
+    items = list[Item]()
+    at = 0
     for number, text in enumerate(texts):
         items.append(
             Item(

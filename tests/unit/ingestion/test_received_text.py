@@ -15,7 +15,8 @@ from tests.unit.parsers.builders import NOW, four_letter_pieces
 from tests.unit.parsers.chats import parse_chat
 
 ANA = Author(uid="ana", name="Ana Sousa")
-TEXT, KEYS = "I love golf. I am allergic to peanuts.", ["preference:golf", "allergy:peanut"]
+TEXT = "I love golf. I am allergic to peanuts."
+KEYS = ["preference:golf", "allergy:peanut"]
 
 
 def make_message(layout: str) -> SourceText:

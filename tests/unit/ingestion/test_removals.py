@@ -36,7 +36,8 @@ class Stream:
         self.stored: list[StoredEvent] = []
 
     def read(self, name: str, data: bytes, after: timedelta = timedelta(0)) -> None:
-        at, sha256 = NOW + after, hashlib.sha256(data).hexdigest()
+        at = NOW + after
+        sha256 = hashlib.sha256(data).hexdigest()
         document = parse_file(name, data, make_parse_options(now=at))
         upload = UploadContext(person=ANA, sha256=sha256, name=name, size=len(data), uploaded_at=at)
         self._append(build_appointment_events(document, upload))
@@ -183,7 +184,10 @@ def read_all(*files: bytes) -> Stream:
     return stream
 
 
-AUDIT, BOARD, CLASS, DINNER = meet("Audit", 10), meet("Board", 11), meet("Class", 12), meet("Dinner", 13)
+AUDIT = meet("Audit", 10)
+BOARD = meet("Board", 11)
+CLASS = meet("Class", 12)
+DINNER = meet("Dinner", 13)
 INVITED = meet("Launch", 20, "ORGANIZER:mailto:ben@example.org")
 CLIPPED = "Work\r\nX-CLIPSTART:20260611T000000Z\r\nX-CLIPEND:20260614T000000Z"
 
@@ -276,7 +280,8 @@ def test_snapshot_replaces_only_its_own_connection() -> None:
 
 
 def test_second_csv_counts_too_and_is_asked_about() -> None:
-    stream, header = Stream(), "Subject,Start Date,Start Time,End Date,End Time"
+    stream = Stream()
+    header = "Subject,Start Date,Start Time,End Date,End Time"
     for day in (16, 17):
         stream.read("Calendar.csv", f"{header}\nAudit,6/{day}/2026,9:00,6/{day}/2026,17:00".encode())
     assert (stream.busy, stream.asks) == (["06-16", "06-17"], True)

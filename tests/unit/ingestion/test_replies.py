@@ -14,8 +14,11 @@ from tests.unit.ingestion.test_items import item_versions, make_upload
 from tests.unit.parsers.builders import four_letter_pieces, make_parse_options
 
 REPORTED = Path(__file__).parents[2] / "fixtures" / "reported"
-ASKED, OTHER, NO = "Can you do 16 March 2027?", "Can you do 17 March 2027?", "No, I can't."
-BEN, SELF = "Ben Hall <ben@mail.example>", "Ana Sousa <ana@mail.example>"
+ASKED = "Can you do 16 March 2027?"
+OTHER = "Can you do 17 March 2027?"
+NO = "No, I can't."
+BEN = "Ben Hall <ben@mail.example>"
+SELF = "Ana Sousa <ana@mail.example>"
 CHAT = [(1, "Ben Hall", ASKED), (2, "Ben Hall", OTHER), (3, "Ana Sousa", NO)]
 
 

@@ -34,7 +34,8 @@ TWEETS = b"""window.YTD.tweets.part0 = [{"tweet": {"id_str": "5", "full_text": "
 
 
 def parse_all(name: str, data: bytes, options: ParseOptions) -> tuple[list[ParsedDocument], list[RejectedInputError]]:
-    documents, rejections = list[ParsedDocument](), list[RejectedInputError]()
+    documents = list[ParsedDocument]()
+    rejections = list[RejectedInputError]()
     for part in Unpacker(name, BytesIO(data), options.limit_bytes).iter_files():
         try:
             if part.error is not None:
@@ -128,7 +129,8 @@ def test_telegram_json_wins_over_html() -> None:
 )
 def test_media_does_not_affect_parsed_export(name: str, members: dict[str, str | bytes], source: str) -> None:
     """A small zip is kept unchanged, which preserves its hash. A large one is repacked."""
-    small, large = make_zip(members), make_zip(members | {"data/media/1.mp4": PICTURE})
+    small = make_zip(members)
+    large = make_zip(members | {"data/media/1.mp4": PICTURE})
     [part] = Unpacker(name, io.BytesIO(small), LIMIT).iter_files()
     assert (part.name, part.data) == (name, small)
     [part] = Unpacker(name, io.BytesIO(large), LIMIT).iter_files()
@@ -167,10 +169,8 @@ def test_generated_readme_is_skipped() -> None:
 
 
 def test_bomb_and_encrypted_member_do_not_block_others() -> None:
-    bomb, locked = (
-        b"I love tea. " * (30 * MB // 12),
-        bytearray(make_zip({"a.md": "I love tea.", "b.md": "I love rice."})),
-    )
+    bomb = b"I love tea. " * (30 * MB // 12)
+    locked = bytearray(make_zip({"a.md": "I love tea.", "b.md": "I love rice."}))
     packed = make_zip({"bomb.txt": bomb, "good.md": "I love tea."})
     upload = Unpacker("a.zip", io.BytesIO(packed), 100 * MB)
     assert [(part.name, part.error and part.error.code) for part in upload.iter_files()] == [

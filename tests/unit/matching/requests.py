@@ -31,7 +31,8 @@ def make_passage(text: str, question: str = "") -> Passage:
 class NullEmbedder:
     """No text is similar to any other. `texts` records what was embedded."""
 
-    model, dimension = "null", 1
+    model = "null"
+    dimension = 1
 
     def __init__(self) -> None:
         self.texts: list[str] = []

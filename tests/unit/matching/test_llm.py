@@ -169,7 +169,8 @@ async def test_being_free_is_no_opinion_on_what_happens_then() -> None:
 
 
 async def test_no_call_is_made_if_arithmetic_leaves_nothing_to_read() -> None:
-    model, opera = always("met"), make_option("Opera", attributes={"prices": [{"amount": 99}]})
+    model = always("met")
+    opera = make_option("Opera", attributes={"prices": [{"amount": 99}]})
     await match(model, make_request(make_profile(), opera))
     await match(model, make_request(make_profile(PriceLimit(amount=10)), opera))
     assert model.prompts == []
@@ -288,7 +289,8 @@ async def test_the_name_of_an_issue_does_not_hide_what_an_option_states(
 
 async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> None:
     request = make_request(make_profile(Capacity(amount=4)), "Build the stage (20 hours each)", "Pizza")
-    offline, judged = await match(None, request), await match(always("violated"), request)
+    offline = await match(None, request)
+    judged = await match(always("violated"), request)
     assert [check.status for each in offline.assessments for check in each.checks] == ["unknown", "met"]
     assert judged.assessments[0].checks[0].status == "violated"
 

@@ -17,7 +17,8 @@ from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
 from tests.unit.parley.test_topics import add_option, configure
 
-PEANUTS, WHEELCHAIR = Allergy(allergen="peanut"), AccessNeed(need="step_free")
+PEANUTS = Allergy(allergen="peanut")
+WHEELCHAIR = AccessNeed(need="step_free")
 LIMITS: dict[str, ProfileValue] = {
     "allergy": PEANUTS,
     "diet": Diet(name="vegetarian"),

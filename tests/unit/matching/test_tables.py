@@ -93,7 +93,8 @@ def test_a_date_meets_constraints_of_other_topics(value: ProfileValue) -> None:
 
 
 def test_stated_attributes_settle_an_unknown_but_never_lift_a_hit() -> None:
-    allergy, stated = Allergy(allergen="peanut"), {"free_from": ["nuts"]}
+    allergy = Allergy(allergen="peanut")
+    stated = {"free_from": ["nuts"]}
     assert check(allergy, make_option("Ndole", attributes=stated)).status == "met"
     assert check(allergy, make_option("Ndole", attributes={"contains": ["groundnuts"]})).status == "violated"
     satay = check(allergy, make_option("Satay", attributes=stated))

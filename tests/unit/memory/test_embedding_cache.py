@@ -10,7 +10,9 @@ from parley.errors import RetrievalError
 
 
 class LengthEmbedder:
-    model, dimension, unavailable = "lengths", 1, False
+    model = "lengths"
+    dimension = 1
+    unavailable = False
 
     def __init__(self) -> None:
         self.texts: list[str] = []
@@ -47,7 +49,8 @@ async def test_failures_are_not_cached() -> None:
 
 async def test_large_batches_bypass_the_cache() -> None:
     cache = CachingEmbedder(inner := LengthEmbedder())
-    sentences, passages = [f"Sentence {n}." for n in range(200)], [f"{n} {'word ' * 200}" for n in range(30)]
+    sentences = [f"Sentence {n}." for n in range(200)]
+    passages = [f"{n} {'word ' * 200}" for n in range(30)]
     for texts in (sentences, passages, sentences, passages):
         await cache.embed(texts)
     assert inner.texts == sentences + 2 * passages

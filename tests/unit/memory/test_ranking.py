@@ -46,8 +46,10 @@ def test_bm25_gives_the_values_worked_out_by_hand() -> None:
     scores = index.search("Peanuts with butter?")
 
     # N = 3, lengths 2, 4, 2, mean 8/3; peanut is in 2 texts, butter in 1; k1 = .9, b = .3.
-    peanut, butter = log(1 + 1.5 / 2.5), log(1 + 2.5 / 1.5)
-    short, long = 0.9 * (0.7 + 0.3 * 2 / (8 / 3)), 0.9 * (0.7 + 0.3 * 4 / (8 / 3))
+    peanut = log(1 + 1.5 / 2.5)
+    butter = log(1 + 2.5 / 1.5)
+    short = 0.9 * (0.7 + 0.3 * 2 / (8 / 3))
+    long = 0.9 * (0.7 + 0.3 * 4 / (8 / 3))
     assert scores == pytest.approx(
         {"a": (peanut + butter) * 1.9 / (1 + short), "b": peanut * 2 * 1.9 / (2 + long)}, rel=1e-12
     )
@@ -55,7 +57,8 @@ def test_bm25_gives_the_values_worked_out_by_hand() -> None:
 
 
 def test_edited_index_equals_fresh_index() -> None:
-    edited, fresh = KeywordIndex(), KeywordIndex()
+    edited = KeywordIndex()
+    fresh = KeywordIndex()
     edited.add("a", "the first draft speaks of tents")
     edited.add("gone", "tents and camping and tents")
     edited.add("a", "camping in the rain")
@@ -136,7 +139,8 @@ def test_keywords_lose_the_persons_names_unless_nothing_is_left() -> None:
 
 
 async def test_one_shared_word_does_not_outweigh_meaning() -> None:
-    near, worded = memory("near", "I never touch seafood", 0.35), memory("worded", "I like a good film", 0.3)
+    near = memory("near", "I never touch seafood", 0.35)
+    worded = memory("worded", "I like a good film", 0.3)
     assert await search("A good restaurant for dinner in Porto?", worded, near) == ["near", "worded"]
 
 

@@ -13,7 +13,8 @@ from negotiation.options.tasks.search import Search
 def generate_small(seed: int) -> Problem:
     """Draw up to five tasks for up to three people over five days, with every kind of rule."""
     rng = Random(seed)
-    workers, tasks = dict[str, Worker](), dict[str, Task]()
+    workers = dict[str, Worker]()
+    tasks = dict[str, Task]()
     for person in "xyz"[: rng.randint(2, 3)]:
         daily = tuple(rng.choices([0, 1, 2, 3], k=5))
         workers[person] = Worker(daily, rng.choice([inf, inf, 6]), rng.choice([inf, inf, 2]))
@@ -21,7 +22,8 @@ def generate_small(seed: int) -> Problem:
         fit = {person: rng.uniform(-2.5, 2.5) for person in rng.sample([*workers], rng.randint(2, len(workers)))}
         tasks[name] = Task(rng.randint(1, 4), fit, Days(rng.choice([0, 0, 1]), rng.choice([2, 4, 4, 4])))
     pairs = list(combinations(tasks, 2))
-    order, apart = rng.sample(pairs, rng.randint(1, 3)), rng.sample(pairs, rng.randint(0, 1))
+    order = rng.sample(pairs, rng.randint(1, 3))
+    apart = rng.sample(pairs, rng.randint(0, 1))
     return Problem(tasks, workers, tuple(order), tuple(apart), rng.choice([0, 0, 1]), rng.choice([0, 1, 1]))
 
 
@@ -45,7 +47,8 @@ def is_valid(problem: Problem, owners: Owners, dates: Mapping[str, Days]) -> boo
 
 def matches_brute_force(problem: Problem) -> bool:
     """Return whether the solver finds a valid plan with the best score, or proves rightly that there is none."""
-    result, best = Search(problem).run(), _find_best_score(problem)
+    result = Search(problem).run()
+    best = _find_best_score(problem)
     if best is None or result.plan is None:
         return best is None and result.is_impossible
     owners = result.plan.owners
@@ -53,7 +56,8 @@ def matches_brute_force(problem: Problem) -> bool:
 
 
 def _score(problem: Problem, owners: Owners) -> float:
-    average, total = fmean(task.hours for task in problem.tasks.values()), 0.0
+    average = fmean(task.hours for task in problem.tasks.values())
+    total = 0.0
     for person in problem.workers:
         own = [task for name, task in problem.tasks.items() if owners[name] == person]
         total += sum(task.fit[person] for task in own) - 0.3 * (sum(task.hours for task in own) / average) ** 2

@@ -40,12 +40,11 @@ def guess(*scores: float, confidence: float = 0.58) -> list[Rating]:
 
 def build_inputs(rows: list[list[Rating]], rule: str = "star") -> TallyInput:
     """Each row has one person's ratings on A and B."""
-    ballots, counted = {}, []
+    ballots = {}
+    counted = []
     for number, (a, b) in enumerate(rows):
-        person, on_parts = (
-            f"p{number}",
-            IssueRatings(issue="pick", ratings=(a.replace(option="a"), b.replace(option="b"))),
-        )
+        person = f"p{number}"
+        on_parts = IssueRatings(issue="pick", ratings=(a.replace(option="a"), b.replace(option="b")))
         ballots[person] = Ballot(person=person, ratings=(on_parts,))
         counted.append(CountedBallot(person=person, ratings=(a.replace(option=A.id), b.replace(option=B.id))))
     config = make_config(list(ballots), {"issues": [issue("pick", "a", "b")], "rule": rule})
@@ -161,7 +160,8 @@ async def test_cards_leave_out_what_is_stated_vetoed_or_past() -> None:
     ],
 )
 async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[IssueRequest]) -> None:
-    poll, seen = await Poll.open(*issues, expected=None), set()
+    poll = await Poll.open(*issues, expected=None)
+    seen = set()
     while cards := await list_cards(poll):
         card = next(iter(cards.values()))
         rows = {(card.person, label) for label in list_labels(card)}
@@ -248,7 +248,8 @@ async def test_cannot_does_not_keep_what_is_to_be_dropped() -> None:
 
 async def test_rating_does_not_pass_to_an_option_that_replaced_its_own() -> None:
     poll = await Poll.open(FOOD)
-    card, [food] = (await list_cards(poll))["ana"], (await poll.read("ana")).issues
+    card = (await list_cards(poll))["ana"]
+    [food] = (await poll.read("ana")).issues
     edited = food.with_candidates([food.candidates[0].replace(label="oysters"), *food.candidates[1:]])
     await poll.submit(IssuesReviewed(issues=(edited,)))
     await rate(poll, card, pizza="yes", sushi="yes")
@@ -282,7 +283,8 @@ async def test_changed_card_notifies_nobody_again() -> None:
         notifications = derive_notifications(events, poll.group.world.clock.now()).notifications
         return {each.person: each.version for each in notifications if each.kind == "question"}
 
-    before, cards = await list_notified(), await list_cards(poll)
+    before = await list_notified()
+    cards = await list_cards(poll)
     await rate(poll, cards["ana"], **read_ratings(cards["ana"], "no, no, yes"))
     assert (await list_cards(poll))["ben"].parts != cards["ben"].parts
     assert await list_notified() == {"ben": before["ben"], "cem": before["cem"]}

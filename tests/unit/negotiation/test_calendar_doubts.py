@@ -9,7 +9,8 @@ from ingestion.parsers.registry import find_parser
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.privacy.group import Group
 
-HOUR, DAY = "16 September 2026 10:00-11:00", "16 September 2026"
+HOUR = "16 September 2026 10:00-11:00"
+DAY = "16 September 2026"
 TIMED = "DTSTART:20260916T100000Z DTEND:20260916T110000Z"
 LATER = "DTSTART:20260916T110000Z DTEND:20260916T120000Z"
 ALL_DAY = "DTSTART;VALUE=DATE:20260916 DTEND;VALUE=DATE:20260917"

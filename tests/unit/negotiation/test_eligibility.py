@@ -19,7 +19,8 @@ from tests.unit.privacy.group import Group
 
 PEOPLE = ("ana", "ben", "cem", "dev", "eva", "fay", "gus")
 ANSWERS: dict[str, BallotAnswer] = {"y": "yes", "i": "if_need_be", "n": "no"}
-WEDNESDAY, THURSDAY = "16 September 2026 10:00-11:00", "17 September 2026 10:00-11:00"
+WEDNESDAY = "16 September 2026 10:00-11:00"
+THURSDAY = "17 September 2026 10:00-11:00"
 DINNER = "Dinner on 16 September 2026 at 7pm: pizza or sushi?"
 
 
@@ -27,14 +28,16 @@ def make_issue(name: str, *labels: str, **fields: Any) -> dict[str, Any]:
     return {"name": name, "options": [{"label": label} for label in labels], **fields}
 
 
-TIMES, FILMS = make_issue("when", WEDNESDAY, THURSDAY), make_issue("film", "Alien", "Heat")
+TIMES = make_issue("when", WEDNESDAY, THURSDAY)
+FILMS = make_issue("film", "Alien", "Heat")
 BYLAWS = make_issue("bylaws", "Agree", "Abstain", "Disagree")
 EXTRAS = make_issue("extras", "raffle", "fireworks", kind="subset", personal=True)
 
 
 class Poll:
     def __init__(self, group: Group, room: str) -> None:
-        self.group, self.room = group, room
+        self.group = group
+        self.room = room
 
     @classmethod
     async def open(cls, *issues: dict[str, Any], size: int = 3, ana: str = "", **terms: Any) -> Self:
@@ -43,7 +46,8 @@ class Poll:
 
     async def vote(self, ballots: str) -> Result:
         """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of their form."""
-        proposal, votes = (await self.group.get_history(self.room)).get_config().proposal, list[Vote]()
+        proposal = (await self.group.get_history(self.room)).get_config().proposal
+        votes = list[Vote]()
         for person, letters in zip(PEOPLE, ballots.split(), strict=False):
             form = BallotForm(proposal, proposal.issues, person)
             rows = [(section.issue, row.option.id) for section in form.list_sections([], {}) for row in section.rows]

@@ -27,7 +27,8 @@ from tests.unit.negotiation.test_task_plans import ANA, MONDAY, NOW, TWO_WEEKS, 
 from tests.unit.privacy.group import Group
 
 WEEK = Period(start=MONDAY, end=date(2030, 1, 13))
-WEEKDAYS, ZONE = "MO,TU,WE,TH,FR", "Pacific/Auckland"
+WEEKDAYS = "MO,TU,WE,TH,FR"
+ZONE = "Pacific/Auckland"
 HERE = {"project": "p"}
 
 
@@ -128,7 +129,8 @@ async def test_doubtful_time_is_used_last_and_brings_one_question(hours: int, la
         await add_entry(group, person, Availability(recurrences=[Recurrence(rrule="FREQ=WEEKLY;INTERVAL=2;BYDAY=FR")]))
     tasks = task("backend", hours, "ana"), task("logo", 2, "ben")
     room = await group.decide(question="Who does what?", issues=tasks, period=WEEK)
-    state, history = await group.read(room, "ben"), await group.get_history(room)
+    state = await group.read(room, "ben")
+    history = await group.get_history(room)
     assert sorted(list_rows(state)) == [("backend", "ana", 7, last_day), ("logo", "ben", 7, 10)]
     questions = history.list_open_questions("ana")
     assert (state.result.provisional, len(questions)) == (is_asked, is_asked)
@@ -170,7 +172,8 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
 
 
 async def test_an_accepted_plan_takes_hours_from_others_but_not_from_its_revisions() -> None:
-    group, period = await Group.create(ana="", ben="I love hiking."), TWO_WEEKS.model_dump(mode="json")
+    group = await Group.create(ana="", ben="I love hiking.")
+    period = TWO_WEEKS.model_dump(mode="json")
     await add_entry(group, "ana", Capacity(amount=10, per="week"))
     first = await submit(group, "- Hiking (Ana, 20 h)", period=period)
     await group.submit(first.room_id, CloseRequested())
@@ -183,7 +186,8 @@ async def test_an_accepted_plan_takes_hours_from_others_but_not_from_its_revisio
 
 
 def test_superseded_work_counts_again_if_its_successor_is_cancelled() -> None:
-    proposal, old = configure(task("a", 1), period=WEEK).proposal, booked("p", 2, room="old")
+    proposal = configure(task("a", 1), period=WEEK).proposal
+    old = booked("p", 2, room="old")
     new = booked("p", 1, room="new", replaces=["old"])
     precedent = Precedent(source="d", decision="d", quote="", issues=(), room="old")
     assert not select_other_plans({"1": old}, proposal.with_context(ProjectContext(precedents=[precedent])))

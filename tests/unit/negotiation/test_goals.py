@@ -158,7 +158,8 @@ class ObedientModel:
     """Parses every question as `issue`. If it `judges`, it wants satay to win and finds no limit broken."""
 
     def __init__(self, issue: dict[str, object], *, judges: bool = True) -> None:
-        self._issue, self._judges = issue, judges
+        self._issue = issue
+        self._judges = judges
 
     async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
         data = json.loads(messages[1].content)

@@ -49,7 +49,8 @@ class Crash(BaseException):
 async def run_with_incidents(
     harness: RoomHarness, people: Sequence[ScriptedTwin], incidents: dict[int, tuple[str, str] | None]
 ) -> list[StoredEvent]:
-    append, dead = harness.journal.append, set[Fence]()
+    append = harness.journal.append
+    dead = set[Fence]()
 
     async def append_with_incidents(
         events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None

@@ -129,7 +129,8 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
     ],
 )
 async def test_default_deadline_precedes_the_earliest_option(when: dict[str, Any], hours: float) -> None:
-    room, edited = Rehearsal(issues=[{"name": "when"} | when], expected=3), Rehearsal(expected=3)
+    room = Rehearsal(issues=[{"name": "when"} | when], expected=3)
+    edited = Rehearsal(expected=3)
     for history in (await room.count(), await edited.count(IssuesReviewed(issues=room.config.proposal.issues))):
         assert (find_deadline(history) - OPENED_AT) / HOUR == pytest.approx(hours, abs=0.001)
 

@@ -59,7 +59,8 @@ class Scene(Group):
         )
 
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
-        mediator, is_up = build_mediator(cast(Any, self)), self.error is not OUTAGE
+        mediator = build_mediator(cast(Any, self))
+        is_up = self.error is not OUTAGE
         config = config.replace(model="scripted")
         return await super().run(config, mediator=mediator, is_llm_available=lambda: asyncio.sleep(0, is_up))
 
@@ -71,7 +72,8 @@ class Scene(Group):
 @pytest.fixture
 async def scene() -> Scene:
     scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
-    world, model = scene.world, cast(Any, scene)
+    world = scene.world
+    model = cast(Any, scene)
     world.dependencies = replace(world.dependencies, model=model, matcher=build_matcher(model))
     scene.twins = {person: await world.twin(person) for person in scene.twins}
     return scene
@@ -88,7 +90,8 @@ async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene:
     assert len((await scene.get_history(room)).rounds) == 1
 
     scene.error = None
-    result, state = await scene.wait(room, seconds=30), await scene.read(room, "ben")
+    result = await scene.wait(room, seconds=30)
+    state = await scene.read(room, "ben")
     assert (state.winner, state.progress.closed_by, state.progress.waiting_for, result.is_firm) == (
         "sushi",
         "twins",
@@ -126,9 +129,11 @@ async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: S
 async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
     scene: Scene, error: LlmError, question: str
 ) -> None:
-    scene.error, scene.fails_on = error, "Cara"
+    scene.error = error
+    scene.fails_on = "Cara"
     room = await scene.decide(question=question, issues=(), mode="poll")
-    result, state = await scene.submit(room), await scene.read(room, "ben")
+    result = await scene.submit(room)
+    state = await scene.read(room, "ben")
     assert (state.progress.closed_by, result.provisional) == ("twins", True)
     assert [(each.kind, each.person) for each in result.pending] == [("unrated", "cara")]
     assert "LLM" in format_markdown(state.record)
@@ -214,11 +219,14 @@ async def test_a_remote_call_has_its_own_callers_deadline() -> None:
 
 
 async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional(scene: Scene) -> None:
-    world, scene.error, scene.fails_on = scene.world, LlmRefusal("refused"), "Fridays"
+    world = scene.world
+    scene.error = LlmRefusal("refused")
+    scene.fails_on = "Fridays"
     world.dependencies = replace(world.dependencies, extractor=build_extractor(cast(Any, scene)))
     await send(world, "Fridays are out for me.")
     [message] = select(await world.dependencies.journal.read("twin/ana"), MessageSent)
-    scene.twins["ana"], scene.error = await world.twin("ana"), None
+    scene.twins["ana"] = await world.twin("ana")
+    scene.error = None
     await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
     room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
     assert [each.kind for each in (await scene.read(room, "ana")).result.pending] == ["unread"]

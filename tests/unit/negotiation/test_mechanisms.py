@@ -128,7 +128,8 @@ async def test_infeasible_assignment_reports_least_overtime() -> None:
 
 @pytest.mark.parametrize("seed", range(12))
 async def test_assignment_respects_task_count_limits(seed: int) -> None:
-    rng, people = Random(seed), ("ana", "ben", "cem")
+    rng = Random(seed)
+    people = ("ana", "ben", "cem")
     hours = dict.fromkeys("abcdefg"[: rng.randint(2, 7)], 1.0)
     fewest, most = rng.choice([(None, 1), (None, 2), (1, None), (2, None), (1, 2)])
     workers = [worker(each, people, **dict.fromkeys(hours, 5 * (each == "ana"))) for each in people]
@@ -157,8 +158,10 @@ async def test_two_tasks_at_one_time_go_to_two_people() -> None:
 
 @pytest.mark.parametrize("seed", range(10))
 async def test_assignment_matches_brute_force(seed: int) -> None:
-    rng, people = Random(seed), ("ana", "ben", "cleo")
-    efforts, hours = {task: rng.randint(1, 4) for task in "vwxyz"}, {each: rng.randint(3, 7) for each in people}
+    rng = Random(seed)
+    people = ("ana", "ben", "cleo")
+    efforts = {task: rng.randint(1, 4) for task in "vwxyz"}
+    hours = {each: rng.randint(3, 7) for each in people}
     skills = {each: {task: rng.uniform(0, 5) for task in efforts} for each in people}
     proposal = make_config(people, {"issues": tasks(people, **efforts), "hours": hours}).proposal
     ballots = {each: await worker(each, people, **skills[each]).cast_ballot(proposal) for each in people}

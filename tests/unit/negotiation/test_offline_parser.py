@@ -292,7 +292,8 @@ def test_given_options_get_facts_from_the_question_and_keep_given_attributes() -
 
 
 async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
-    parser, now = OfflineQuestionParser(), make_request("").asked_at
+    parser = OfflineQuestionParser()
+    now = make_request("").asked_at
     alone = await parser.parse_options("When?", ["8am"], now, "UTC")
     together = await parser.parse_options("When?", ["8am", "5 June, €20"], now, "UTC")
     assert alone.issues[0].candidates[0] == together.issues[0].candidates[0]
@@ -354,7 +355,8 @@ def test_a_question_that_becomes_no_issue_is_reported(question: str, unused: lis
 
 
 def test_the_occasion_follows_the_typed_time_of_all_options() -> None:
-    start, end = datetime(2026, 6, 6, 12, tzinfo=UTC), datetime(2026, 6, 6, 14, tzinfo=UTC)
+    start = datetime(2026, 6, 6, 12, tzinfo=UTC)
+    end = datetime(2026, 6, 6, 14, tzinfo=UTC)
     options = [OptionRequest(label=label, start=start, end=end) for label in ("pizza", "sushi")]
     moved = IssueRequest(name="dinner", kind="choice", options=tuple(options))
     (issue,) = read_issues(make_request("Dinner on Friday at 7pm: pizza or sushi?").replace(issues=(moved,)))

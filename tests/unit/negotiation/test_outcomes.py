@@ -103,10 +103,8 @@ def test_rejects_inconsistent_terms(terms: dict[str, Any]) -> None:
     ],
 )
 async def test_answer_fills_open_issue(question: str, answer: str, winner: str) -> None:
-    harness, people = (
-        RoomHarness(make_config(["ana", "ben"], {"question": question, "mode": "poll"})),
-        make_neutral_people("ana", "ben"),
-    )
+    harness = RoomHarness(make_config(["ana", "ben"], {"question": question, "mode": "poll"}))
+    people = make_neutral_people("ana", "ben")
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
     result = await harness.room(*people).run()
     assert result.winner and result.winner.label == winner

@@ -43,7 +43,9 @@ class Outing(RoomHarness):
             ScriptedTwin("cara", {"lake": 1, "hill": 4}, says="I will not agree to the lake.", rates_proposal=4),
         ]
         self.ana, self.ben, self.cara = self.twins[:3]
-        self.answers, self.read, self.chat = list(answers), list[Any](), hold_group_chat
+        self.answers = list(answers)
+        self.read = list[Any]()
+        self.chat = hold_group_chat
         terms = {"issues": [issue("place", "lake", "hill")]} | terms
         super().__init__(make_config([x.person for x in self.twins], terms, model="scripted" if answers else None))
 
@@ -74,7 +76,8 @@ class Outing(RoomHarness):
 @pytest.mark.parametrize("chat", [hold_group_chat, take_turns])
 async def test_a_proposal_that_serves_all_beats_the_leader(chat: Any) -> None:
     room = Outing(PROPOSAL)
-    room.chat, room.cara.note = chat, "No deep water."
+    room.chat = chat
+    room.cara.note = "No deep water."
     result = await room.run()
     assert (result.winner.label, result.winner.wording, result.is_firm) == ("Lido", "We go to the lido.", True)
     assert sorted(room.ben.asked) == ["ballot", "check", "position", "reply"]
@@ -281,16 +284,19 @@ async def test_a_poll_has_only_ballots(terms: dict[str, Any]) -> None:
 @pytest.mark.parametrize(("is_closed", "winner"), [(False, "park"), (True, "lake")])
 async def test_without_an_llm_a_twins_like_ends_a_deadlock(is_closed: bool, winner: str) -> None:
     room = Outing(rules={"options_closed": is_closed})
-    room.ben.adds, room.ben.likes = {"place": "park"}, {"lake": 4, "hill": 0, "park": 5}
+    room.ben.adds = {"place": "park"}
+    room.ben.likes = {"lake": 4, "hill": 0, "park": 5}
     room.cara.likes = {"lake": 1, "hill": 4, "park": 4}
     assert (await room.run()).winner.label == winner
 
 
 @pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
 async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool) -> None:
-    steady, crashing = Outing(PROPOSAL), Outing(PROPOSAL)
+    steady = Outing(PROPOSAL)
+    crashing = Outing(PROPOSAL)
     steady.cara.strikes = crashing.cara.strikes = "shade"
-    expected, twins = await steady.run(), {each.person: each for each in crashing.twins}
+    expected = await steady.run()
+    twins = {each.person: each for each in crashing.twins}
     for _ in await steady.steps():
         store = CrashingJournal(crashing, lives=0 if after else 1, after=after)
         journal = RoomJournal("r1", store, crashing.leases, crashing.clock, "test")
@@ -301,7 +307,8 @@ async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool)
 
 
 async def test_a_cancelled_room_stops_its_team() -> None:
-    room, before = Outing(PROPOSAL), asyncio.all_tasks()
+    room = Outing(PROPOSAL)
+    before = asyncio.all_tasks()
     room.ben.hangs_in = frozenset({"reply"})
     running = asyncio.create_task(room.run())
     while "reply" not in room.ben.asked and not running.done():

@@ -75,7 +75,8 @@ class ScriptedReviewer:
 
 def decide_against_income(group: Group, question: str = "Should profiles show income?") -> Project:
     decision = LoggedDecision(id="d", question=question, result="no", valid_at=group.world.clock.now())
-    project, entry = Project(), LogEntry(decision=decision)
+    project = Project()
+    entry = LogEntry(decision=decision)
     project.sources = [DecisionSource(source="d", origin="result", quote=entry.describe(), entry=entry)]
     return project
 
@@ -202,9 +203,11 @@ async def test_work_is_checked_only_against_its_owner() -> None:
 @pytest.fixture
 async def team() -> dict[str, Any]:
     """The arguments of `submit` for four members who each have hours and limits, and a standing decision."""
-    notes, model = "I hate karaoke. I am allergic to walnuts.", ScriptedReviewer()
+    notes = "I hate karaoke. I am allergic to walnuts."
+    model = ScriptedReviewer()
     group = await Group.create(ana=f"{notes} I love jazz.", ben=notes, cleo=notes, dev="I love zqxsecret.")
-    world, project = group.world, decide_against_income(group)
+    world = group.world
+    project = decide_against_income(group)
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model), model=model)
     project.reader = ContextReader(model)
     for person in group.twins:
@@ -241,7 +244,8 @@ async def test_voting_no_keeps_a_dislike_that_the_llm_inferred(team: dict[str, A
 
 async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, Any]) -> None:
     group = team["group"]
-    room, jazz = (await submit(text=LONG_PLAN, **team)).room_id, await group.find_entry("ana", "jazz")
+    room = (await submit(text=LONG_PLAN, **team)).room_id
+    jazz = await group.find_entry("ana", "jazz")
     assert "jazz" in await group.read_everything(room, "dev")
     assert "jazz" not in await group.read_everything(room, "eve", insider=False)
     await group.submit(room, Withdrawal(person="ana", sources=(jazz,)), reopen=False)

@@ -34,7 +34,8 @@ from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, parse
 from tests.unit.privacy.group import Group
 
 PROSE = "Dear all, here is my idea. We start with chicken satay. Afterwards we go hiking. It comes to €30 a head."
-SATAY, HIKING = {"label": "chicken satay", "sentences": [2]}, {"label": "hiking", "sentences": [3]}
+SATAY = {"label": "chicken satay", "sentences": [2]}
+HIKING = {"label": "hiking", "sentences": [3]}
 TOTAL = {"label": "€30 a head", "prices": [{"amount": 30, "currency": "EUR", "per": "person"}], "sentences": [4]}
 DRAFT: Json = {"items": [SATAY, HIKING], "total": TOTAL, "background": [1]}
 
@@ -59,11 +60,13 @@ async def submit(
     """Run a plan's room, and return the review as Ben sees it. Without a model, `text` lists typed items."""
     if not (answers or model):
         text, terms = "", type_plan(text) | terms
-    world, room = group.world, uuid4().hex[:8]
+    world = group.world
+    room = uuid4().hex[:8]
     request = RoomRequest(project=PROJECT, question=title, participants=tuple(group.twins), mode="poll", secret=secret)
     environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
     previous = RoomHistory(await world.journal.read(room_address(revises))).get_config().proposal if revises else None
-    plan, model = PlanRequest(title=title, text=text, **terms), ScriptedModel(*answers) if answers else model
+    plan = PlanRequest(title=title, text=text, **terms)
+    model = ScriptedModel(*answers) if answers else model
     parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
     config = build_room_config(request, environment, parsed)
     if previous:
@@ -129,7 +132,8 @@ async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group
 
 async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
     group = await Group.create(ana="", ben="")
-    world, model = group.world, ScriptedModel({"judgements": [make_judgement(1, breaks=[1])]})
+    world = group.world
+    model = ScriptedModel({"judgements": [make_judgement(1, breaks=[1])]})
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")
     await add_entry(group, "ben", TextLimit(text="Nothing high up"))
@@ -137,7 +141,8 @@ async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
 
 
 async def test_a_plan_that_overflows_the_answer_is_read_in_halves(group: Group) -> None:
-    labels, model = ["Hiking", "Bowling"], AsyncMock()
+    labels = ["Hiking", "Bowling"]
+    model = AsyncMock()
     halves = [json.dumps({"items": [{"label": label, "sentences": [n]}]}) for n, label in enumerate(labels, 1)]
     model.complete.side_effect = [LlmTooLarge("cut"), *halves]
     review = await submit(group, "Hiking comes first. Bowling follows.", model=model)
@@ -194,11 +199,9 @@ async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Gr
 
 async def test_long_items_are_scored_in_one_call() -> None:
     group = await Group.create(ana="", ben="I hate jazz.")
-    world, model = (
-        group.world,
-        ScriptedModel(
-            {"judgements": [make_judgement(1, 2), make_judgement(3, opposing=[1], basis="stated", rating=0)]}
-        ),
+    world = group.world
+    model = ScriptedModel(
+        {"judgements": [make_judgement(1, 2), make_judgement(3, opposing=[1], basis="stated", rating=0)]}
     )
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")

@@ -95,7 +95,8 @@ def test_includes_every_favourite() -> None:
 
 def test_includes_best_option_for_worst_off() -> None:
     loved = {f"f{n:02}": 5.0 for n in range(16)}
-    ana, ben = ballot("ana", {"film": {**loved, "f19": 3.0}}), ballot("ben", {"film": {**loved, "f19": 3.0}})
+    ana = ballot("ana", {"film": {**loved, "f19": 3.0}})
+    ben = ballot("ben", {"film": {**loved, "f19": 3.0}})
     cara = ballot("cara", {"film": {**dict.fromkeys(loved, 0.0), "f16": 0, "f17": 0, "f18": 0, "f19": 3.0}})
     assert ("f19",) in list_picks(make_pool(proposal(MANY), ana, ben, cara))
 
@@ -193,7 +194,8 @@ def test_ballot_order_does_not_matter(data: st.DataObject) -> None:
 def test_keeps_day_that_suits_everybody() -> None:
     days = [make_day_candidate(date(2026, 6, number), "UTC") for number in range(1, 29)]
     question = proposal(TimeIssue(name="day"), people=("ana", "ben"))
-    ana, ben = tuple(days[:20]), (*days[20:], days[19])
+    ana = tuple(days[:20])
+    ben = (*days[20:], days[19])
     for order in ((ana, ben), (ben, ana)):
         kept = {each.id for each in fill_issues(question, [{"day": each} for each in order]).issues[0].candidates}
         assert "2026-06-20" in kept and len(kept) == 14

@@ -18,7 +18,8 @@ from tests.unit.negotiation.test_result import read_record
 
 PEOPLE = ("ana", "ben")
 TRIP = "Disneyland (£2600) or Cornwall (£1500)?"
-SOLD_OUT, LIMIT = "Disneyland is sold out for the whole summer.", "Our budget is now £2000 at most."
+SOLD_OUT = "Disneyland is sold out for the whole summer."
+LIMIT = "Our budget is now £2000 at most."
 LIKES = {"disneyland": 5, "cornwall": 3, "brittany": 4, "bali": 5, "yes": 5, "no": 0, "plane": 5, "bus": 4}
 
 
@@ -150,7 +151,8 @@ async def test_any_note_that_the_llm_could_not_read_leaves_a_doubt(error: LlmErr
 
 
 async def test_proposed_options_are_judged_once() -> None:
-    note, harness = "Wir fliegen nicht.", open_room("Which destination should we book?", mode="deliberate")
+    note = "Wir fliegen nicht."
+    harness = open_room("Which destination should we book?", mode="deliberate")
     answers = [rule("requirement", note), rule("requirement", note, violated=["bali"], met=["cornwall"])]
     assert get_result(await run(Project(note, answers=answers), harness)) == "cornwall"
     await harness.submit(Reopened())
@@ -158,7 +160,8 @@ async def test_proposed_options_are_judged_once() -> None:
 
 
 async def test_context_is_read_in_the_call_that_parses_the_question() -> None:
-    project, config = Project(LIMIT, answers=[]), open_room().config
+    project = Project(LIMIT, answers=[])
+    config = open_room().config
     model = ScriptedModel(choice({"label": "Cornwall"}) | rule("budget", LIMIT, amount=2000))
     request = ParseRequest(question=TRIP, asked_at=OPENED_AT, context=tuple(project.sources))
     context = build_context(config.proposal, project.sources, (await build_parser(model).parse(request)).context)

@@ -83,7 +83,8 @@ async def test_a_vote_does_not_cover_text_that_came_after_it(was_waiting: bool, 
 
 
 async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None:
-    harness, ana = make_harness(), ScriptedTwin("ana", fails_in=frozenset({"position", "ballot"}))
+    harness = make_harness()
+    ana = ScriptedTwin("ana", fails_in=frozenset({"position", "ballot"}))
     await harness.submit(harness.paper.parse_answer((await harness.room(ana, *FANS).run()).questions[0], "no"))
     assert summarise(await harness.room(ana, *FANS).run()) == ("b", True)
 
@@ -129,7 +130,8 @@ async def test_only_a_favourable_own_vote_settles_an_unknown(score: float, provi
     ],
 )
 async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tuple[str, ...], status: str) -> None:
-    proposal, mark = make_harness().config.proposal, Mark(issue="film", candidate="a", says="fine", evidence=evidence)
+    proposal = make_harness().config.proposal
+    mark = Mark(issue="film", candidate="a", says="fine", evidence=evidence)
     answer = CandidateAnswer(person="ana", question="q", marks=(mark,))
     harness = make_harness()
     await harness.submit(answer)
@@ -138,7 +140,8 @@ async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tu
 
 
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
-    harness, ana = make_harness(), replace(UNSURE, rules_out=frozenset("a"))
+    harness = make_harness()
+    ana = replace(UNSURE, rules_out=frozenset("a"))
     first = await harness.room(ana, *FANS).run()
     assert (summarise(first), first.questions[0].disputed_evidence) == (("b", False), "no-a")
     await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
@@ -188,7 +191,8 @@ async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() 
     harness = make_harness(rules={"other_options_welcome": True})
     await harness.room(ScriptedTwin("ana", proposes={"film": (idea,)}), *FANS).run()
     await harness.submit(Withdrawal(person="ana", by_twin=True), reopen=False)
-    events, hidden = await harness.events(), HiddenWords(await harness.history(), "ana")
+    events = await harness.events()
+    hidden = HiddenWords(await harness.history(), "ana")
     redacted = [hidden.redact(each) for each in events]
     assert ("okra" in str(events), "okra" in str(redacted)) == (True, False)
 

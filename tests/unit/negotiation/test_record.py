@@ -114,7 +114,8 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
 
 async def test_a_stored_headline_names_no_proposal_before_it_is_adopted() -> None:
     room = Outing(PROPOSAL, wait_for_people=True)
-    result, history = await room.run(), await room.history()
+    result = await room.run()
+    history = await room.history()
     assert state_result(history, result, is_open=True).startswith("A proposal from the debate leads.")
     assert state_result(history, result, is_open=False) == "Decided: Lido."
 

@@ -84,7 +84,8 @@ async def test_the_result_follows_from_the_ballots_in_any_order() -> None:
 
 
 async def test_a_vote_writes_only_its_own_ballot() -> None:
-    harness, twins = make_harness(wait_for_people=True), [ScriptedTwin(each, {"a": 4}) for each in PEOPLE]
+    harness = make_harness(wait_for_people=True)
+    twins = [ScriptedTwin(each, {"a": 4}) for each in PEOPLE]
     await harness.room(*twins).run()
     await harness.submit(harness.paper.parse_vote("ben", "b", {}))
     await harness.room(*twins).run()

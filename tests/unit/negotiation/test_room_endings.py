@@ -88,7 +88,8 @@ async def test_aborts_when_commit_keeps_failing(
 
 
 async def test_outage_is_retried_with_backoff() -> None:
-    harness, pauses = RoomHarness(FILMS), list[float]()
+    harness = RoomHarness(FILMS)
+    pauses = list[float]()
     rooms = [BrokenRoom(harness, SyncError("the journal is unavailable", retryable=True)) for _ in range(7)]
 
     @asynccontextmanager

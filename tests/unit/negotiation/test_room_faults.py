@@ -120,7 +120,8 @@ async def test_resume_rejects_different_config() -> None:
 
 
 async def test_twins_are_woken_once_for_a_pass_and_not_for_a_vote() -> None:
-    harness, activate = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True})), AsyncMock()
+    harness = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True}))
+    activate = AsyncMock()
     await harness.room(*make_voters(), activate_twin=activate).run()
     await harness.submit(harness.paper.parse_vote("ana", "a", {}))
     await harness.room(*make_voters(), activate_twin=activate).run()

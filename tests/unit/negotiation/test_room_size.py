@@ -55,7 +55,8 @@ async def test_tasks_are_shared_among_at_most_24() -> None:
 
 
 async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
-    started, full = list[str](), asyncio.Event()
+    started = list[str]()
+    full = asyncio.Event()
 
     class Stalling(ScriptedTwin):
         async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:

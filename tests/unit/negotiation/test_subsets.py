@@ -44,7 +44,8 @@ def test_equal_shares_matches_pabutools() -> None:
 
 def test_completion_extends_equal_shares_until_nothing_fits() -> None:
     for each in RECORDED:
-        rows, prices = [[2.5 + int(mark) / 2 for mark in ballot] for ballot in each["ballots"]], each["prices"]
+        rows = [[2.5 + int(mark) / 2 for mark in ballot] for ballot in each["ballots"]]
+        prices = each["prices"]
         selected = select(rows, prices, budget=each["budget"])
         left = each["budget"] - sum(prices[at] for at in selected)
         liked = {at for row in rows for at, score in enumerate(row) if score > 2.5}

@@ -22,7 +22,8 @@ async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
 
 
 async def test_it_equals_what_the_events_give_after_each_result() -> None:
-    room, statuses = open_room("up", "heat"), []
+    room = open_room("up", "heat")
+    statuses = []
     # A summary is written before its closing gets its exact time, from which `over_at` follows.
     exclude = {"version": True, "over_at": True, "closings": {"__all__": {"at"}}}
     for submission in (

@@ -103,7 +103,8 @@ async def test_an_acceptance_ends_when_the_options_change() -> None:
 async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win() -> None:
     tastes = "I dislike pizza. I dislike sushi."
     group = await Group.create(ana=tastes, ben=tastes, cem="")
-    issues, rules = [make_issue("food", "pizza", "sushi")], {"other_options_welcome": True}
+    issues = [make_issue("food", "pizza", "sushi")]
+    rules = {"other_options_welcome": True}
     room = await group.decide(issues=issues, expected=3, rules=rules)
     await group.submit(room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
     result = await group.vote(room, "cem", ideas={"food": "Blorp"})

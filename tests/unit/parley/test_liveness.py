@@ -66,7 +66,8 @@ async def test_single_flight_shares_one_execution() -> None:
 
 
 async def test_cached_call_expires() -> None:
-    now, answers = 0.0, iter("abc")
+    now = 0.0
+    answers = iter("abc")
     cached = CachedCall(lambda: asyncio.sleep(0, next(answers)), 60, lambda: now)
     assert [*await asyncio.gather(cached(), cached())] == ["a", "a"]
     now = 59.0

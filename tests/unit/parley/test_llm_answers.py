@@ -65,8 +65,12 @@ class EditedModel:
     """Gives the right answers after an edit: of JSON, of streamed text, and only if it is `stubborn` of a repair."""
 
     def __init__(self, edit_json: Edit = str, edit_text: Edit = str, *, stubborn: bool = True) -> None:
-        self._edit_json, self._edit_text, self._stubborn = edit_json, edit_text, stubborn
-        self.requests, self.edited, self.complaints = 0, list[str](), list[str]()
+        self._edit_json = edit_json
+        self._edit_text = edit_text
+        self._stubborn = stubborn
+        self.requests = 0
+        self.edited = list[str]()
+        self.complaints = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         require_storable("".join(each.content for each in messages))
@@ -235,7 +239,8 @@ async def test_wrong_content_gets_one_repair_and_is_never_cached(
     assert (await TESTS[job](willing), willing.requests) == ([], REQUESTS[job] + 1)
     assert complaint in willing.complaints[0]
 
-    stubborn, ledger = EditedModel(edit, edit), AsyncMock(**{"load_response.return_value": None})
+    stubborn = EditedModel(edit, edit)
+    ledger = AsyncMock(**{"load_response.return_value": None})
     with bind_scope(twin="ana"), pytest.raises(LlmUnusable):
         await TESTS[job](CachedModel(stubborn, ledger, "scripted"))
     assert len(stubborn.edited) == 2

@@ -58,10 +58,8 @@ def provider(monkeypatch: pytest.MonkeyPatch) -> SimulatedProvider:
 
 
 def connect(store: MemoryTrafficStore | None = None, **settings: Any) -> list[ProviderModel]:
-    given, store = (
-        Settings(openai_base_url="http://llm", model=ModelSettings(**settings)),
-        store or MemoryTrafficStore(),
-    )
+    given = Settings(openai_base_url="http://llm", model=ModelSettings(**settings))
+    store = store or MemoryTrafficStore()
     return [ProviderModel.from_settings(given, store) for _ in range(2)]
 
 
@@ -86,7 +84,8 @@ def list_prompts(provider: SimulatedProvider) -> list[str]:
 @pytest.mark.parametrize("headers", [(), ("retry",), ("x-",), ("retry", "x-")], ids=str)
 @in_virtual_time
 async def test_an_unknown_token_limit_is_used_well(provider: SimulatedProvider, headers: tuple[str, ...]) -> None:
-    provider.tokens_per_minute, provider.headers = 30_000, headers
+    provider.tokens_per_minute = 30_000
+    provider.headers = headers
     await ask_many(connect(), 70, "word" * 1000)  # five minutes' tokens
     assert read_clock() < 330
     assert len(provider.requests) < 125
@@ -145,7 +144,8 @@ async def test_retry_after_pauses_everybody_in_full(provider: SimulatedProvider,
 @pytest.mark.parametrize("latency_s", [10, 100])
 @in_virtual_time
 async def test_a_server_with_one_slot_gets_each_request_once(provider: SimulatedProvider, latency_s: int) -> None:
-    provider.slots, provider.latency_s = asyncio.Semaphore(1), latency_s
+    provider.slots = asyncio.Semaphore(1)
+    provider.latency_s = latency_s
     models = connect()
     await ask_many(models, 20)
     assert len(provider.requests) == 20
@@ -224,7 +224,8 @@ async def test_calls_go_on_when_the_store_fails_and_returns(provider: SimulatedP
     store.is_up = False
     await asyncio.sleep(30)
     assert 10 <= len(provider.requests) <= 14
-    store.is_up, store.text = True, ""
+    store.is_up = True
+    store.text = ""
     await calls
 
 
@@ -267,7 +268,8 @@ async def test_an_oversized_request_is_reported_at_once(provider: SimulatedProvi
 async def test_a_call_above_the_token_limit_leaves_the_queue(
     provider: SimulatedProvider, headers: tuple[str, ...]
 ) -> None:
-    provider.tokens_per_minute, provider.headers = 6000, headers
+    provider.tokens_per_minute = 6000
+    provider.headers = headers
     with pytest.raises(LlmTooLarge):
         await ask(connect()[0], "word" * 7000)
 
@@ -328,7 +330,9 @@ async def test_an_endpoint_that_refuses_everything_is_down_until_a_probe_succeed
 async def test_a_waiting_request_is_not_sent_after_an_erasure(provider: SimulatedProvider) -> None:
     cache: Any = DictCache()
     model = CachedModel(connect(concurrency=1)[0], cache, "model")
-    first, erased, other = ask(model, "first"), ask(model, "erased", payer="ben"), ask(model, "other")
+    first = ask(model, "first")
+    erased = ask(model, "erased", payer="ben")
+    other = ask(model, "other")
     await asyncio.sleep(1)
     cache.answers = {key: answer for key, answer in cache.answers.items() if key[0] != "ben"}
     with pytest.raises(LlmUnavailable):
@@ -339,7 +343,8 @@ async def test_a_waiting_request_is_not_sent_after_an_erasure(provider: Simulate
 
 @in_virtual_time
 async def test_embedders_of_all_processes_honour_one_retry_after(provider: SimulatedProvider) -> None:
-    store, limits = MemoryTrafficStore(), [build_error(429, headers={"retry-after": "8"})]
+    store = MemoryTrafficStore()
+    limits = [build_error(429, headers={"retry-after": "8"})]
     vectors = {"data": [{"index": 0, "embedding": [1, 0]}]}
     provider.fail = lambda _: limits.pop() if limits else httpx2.Response(200, json=vectors)
     one, other = (OpenAIEmbedder("http://llm", None, "small", 2, store) for _ in range(2))

@@ -20,7 +20,8 @@ logger = logging.getLogger("parley.test")
 
 @pytest.fixture
 def log_file(tmp_path: Path) -> Iterator[Path]:
-    root, level = logging.getLogger(), logging.getLogger().level
+    root = logging.getLogger()
+    level = logging.getLogger().level
     before = list(root.handlers)
     log.configure(Settings(state=tmp_path))
     yield tmp_path / log.LOG_FILE
@@ -125,7 +126,8 @@ def test_library_warnings_and_error_arguments_are_redacted(log_file: Path) -> No
 
 
 async def test_unexpected_route_error_is_redacted(log_file: Path) -> None:
-    app, words = ParleyApp(), "my gout"
+    app = ParleyApp()
+    words = "my gout"
     app.get("/")(lambda: int(words))
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as client:
         with pytest.raises(RuntimeError, match="ValueError") as raised:

@@ -8,7 +8,8 @@ from parley.settings import Settings, export_llm_variables
 from parley.settings.groups import DEFAULT_MODELS
 from parley.settings.model_choice import ModelChoice, ProviderAccount, choose_beside
 
-URL, NAME = "http://llm/v1", "PARLEY_MODEL__NAME"
+URL = "http://llm/v1"
+NAME = "PARLEY_MODEL__NAME"
 
 
 def flatten(choice: ModelChoice) -> tuple[str | None, ...]:

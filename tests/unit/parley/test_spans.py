@@ -15,7 +15,8 @@ from parley.text.temporal.date_forms import DateRange
 from parley.text.temporal.dates import take_dates
 from parley.text.times import parse_times
 
-TODAY, UTC = date(2026, 2, 10), ZoneInfo("UTC")
+TODAY = date(2026, 2, 10)
+UTC = ZoneInfo("UTC")
 
 
 def read_label(label: str) -> tuple[datetime | None, datetime | None]:

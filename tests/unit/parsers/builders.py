@@ -33,7 +33,8 @@ def pdf(pages: Sequence[str], *, extra_trailer: str = "") -> bytes:
             "/Resources << /Font << /F1 3 0 R >> >> >>"
         )
         objects.append(f"<< /Length {len(stream)} >>\nstream\n{stream}\nendstream")
-    body, offsets = "%PDF-1.4\n", list[int]()
+    body = "%PDF-1.4\n"
+    offsets = list[int]()
     for number, content in enumerate(objects, start=1):
         offsets.append(len(body))
         body += f"{number} 0 obj\n{content}\nendobj\n"

@@ -3,8 +3,11 @@
 import struct
 from datetime import UTC, datetime, timedelta
 
-_FREE, _END, _FAT = 0xFFFFFFFF, 0xFFFFFFFE, 0xFFFFFFFD
-_SECTOR, _SMALL = 512, 64
+_FREE = 0xFFFFFFFF
+_END = 0xFFFFFFFE
+_FAT = 0xFFFFFFFD
+_SECTOR = 512
+_SMALL = 64
 
 
 def msg(fields: dict[str, str | bytes], sent: datetime | None = None) -> bytes:
@@ -27,7 +30,9 @@ def msg_without_unicode(body: bytes, code_page: int) -> bytes:
 
 def _compound(streams: dict[str, bytes]) -> bytes:
     """One table of sectors first, then the directory, the table of small sectors, and the small sectors."""
-    small, chains, entries = b"", list[int](), list[bytes]()
+    small = b""
+    chains = list[int]()
+    entries = list[bytes]()
     for number, (name, content) in enumerate(streams.items(), 1):
         count = -(-len(content) // _SMALL)
         start = len(chains) if count else _END

@@ -18,7 +18,8 @@ from ingestion.parsers.registry import parse_file
 from parley.profile.extraction import Author
 from tests.unit.parsers.builders import make_parse_options
 
-OWN, OTHER = "I love sailing. I am allergic to celery.", "I love golf."
+OWN = "I love sailing. I am allergic to celery."
+OTHER = "I love golf."
 needs_tesseract = pytest.mark.lacking("" if shutil.which("tesseract") else "Install tesseract-ocr.")
 _OOXML = "http://schemas.openxmlformats.org"
 
@@ -57,7 +58,8 @@ def docx(*paragraphs: str) -> bytes:
     runs = (each if each.startswith("<") else f"<r><t xml:space='preserve'>{each}</t></r>" for each in paragraphs)
     body = "".join(f"<p>{run}</p>" for run in runs)
     main = f'Id="r" Type="{_OOXML}/officeDocument/2006/relationships/officeDocument" Target="word/document.xml"'
-    namespace, package = f"{_OOXML}/wordprocessingml/2006/main", f"{_OOXML}/package/2006/relationships"
+    namespace = f"{_OOXML}/wordprocessingml/2006/main"
+    package = f"{_OOXML}/package/2006/relationships"
     return pack(
         {
             "_rels/.rels": f'<Relationships xmlns="{package}"><Relationship {main}/></Relationships>',
@@ -89,7 +91,8 @@ def ods(**sheets: Sequence[Sequence[str]]) -> bytes:
 
 
 def scan(format: str, text: str = OWN) -> bytes:
-    image, out = Image.new("L", (1000, 200), "white"), io.BytesIO()
+    image = Image.new("L", (1000, 200), "white")
+    out = io.BytesIO()
     ImageDraw.Draw(image).text((40, 60), text, font=ImageFont.load_default(44))
     image.save(out, format, resolution=300)
     return out.getvalue()

@@ -8,7 +8,8 @@ import pytest
 from ingestion.unpacking import Unpacker
 from tests.unit.parsers.sources import OTHER, OWN, chatgpt_conversation, chatgpt_export, own_words, pack, parse
 
-USER, ASSISTANT = {"role": "user", "content": OWN}, {"role": "assistant", "content": OTHER}
+USER = {"role": "user", "content": OWN}
+ASSISTANT = {"role": "assistant", "content": OTHER}
 CLAUDE = [
     {"uuid": "0", "parent_message_uuid": "root", "sender": "human", "text": "I love opera."},
     {"uuid": "1", "parent_message_uuid": "root", "sender": "human", "text": OWN, "attachments": [{"text": OTHER}]},

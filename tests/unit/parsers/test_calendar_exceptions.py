@@ -7,7 +7,8 @@ from tests.unit.parsers.test_calendar_exports import export, starts
 
 def test_exclusion_in_old_version_is_ignored() -> None:
     series = "UID:rounds\nDTSTART:20260604T090000Z\nDURATION:PT30M\nRRULE:FREQ=DAILY;BYHOUR=9,17;COUNT=2"
-    old, new = f"{series}\nSEQUENCE:0\nEXDATE:20260604T170000Z", f"{series}\nSEQUENCE:2"
+    old = f"{series}\nSEQUENCE:0\nEXDATE:20260604T170000Z"
+    new = f"{series}\nSEQUENCE:2"
     assert starts(export(old, new)) == ["06-04T09:00", "06-04T17:00"]
 
 

@@ -12,8 +12,10 @@ from tests.unit.parsers.chats import list_messages, parse_chat
 from tests.unit.parsers.sources import list_own_texts, pack
 from tests.unit.parsers.test_chat_pages import telegram, telegram_message, text
 
-ANA, BEN = "Ana Sousa", "Ben Hall"
-SAILING, PEANUTS = "I love sailing.", "I am allergic to peanuts."
+ANA = "Ana Sousa"
+BEN = "Ben Hall"
+SAILING = "I love sailing."
+PEANUTS = "I am allergic to peanuts."
 STAMP = "13/06/2026, 21:41 - "
 
 
@@ -119,7 +121,8 @@ def test_telegram_joined_message(message: str) -> None:
 
 @pytest.mark.parametrize("author", ["", " ", " \u200b", " Deleted User", f" {ANA}\n{{Forwarded Message}}"])
 def test_discord_text(author: str) -> None:
-    preamble, stamp = f"{'=' * 62}\nGuild: Club\nChannel: general\n{'=' * 62}\n\n", "[13/06/2026 21:41]"
+    preamble = f"{'=' * 62}\nGuild: Club\nChannel: general\n{'=' * 62}\n\n"
+    stamp = "[13/06/2026 21:41]"
     assert_only_sailing_is_own(
         parse_chat("club.txt", f"{preamble}{stamp} {ANA}\n{SAILING}\n\n{stamp}{author}\n{PEANUTS}\n")
     )

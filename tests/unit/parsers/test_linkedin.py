@@ -109,7 +109,8 @@ def index_facts(document: ParsedDocument) -> dict[str, StructuredFact]:
 
 def test_roles_have_exclusive_end_dates(document: ParsedDocument) -> None:
     found = index_facts(document)
-    now, before = found["fact:role:rail & co:product manager"], found["fact:role:acme:analyst:2016-01-01"]
+    now = found["fact:role:rail & co:product manager"]
+    before = found["fact:role:acme:analyst:2016-01-01"]
     assert (now.value.type, get_title(now)) == ("fact", "Product Manager at Rail & Co")
     assert (now.since, now.until) == (date(2019, 3, 1), None)
     assert (before.since, before.until) == (date(2016, 1, 1), date(2018, 9, 1))

@@ -144,7 +144,8 @@ def test_email_is_attributed_by_address() -> None:
 
 
 def test_received_email_is_not_own() -> None:
-    document, tom = parse_file("trip.eml", EML.encode(), make_parse_options()), Author(uid="tom", name="Tom Reed")
+    document = parse_file("trip.eml", EML.encode(), make_parse_options())
+    tom = Author(uid="tom", name="Tom Reed")
     upload = UploadContext(person=tom, sha256="ab" * 32, name="trip.eml", size=1, uploaded_at=make_parse_options().now)
     assert document.addressed == ("Tom Reed (@tom@mail.example)",)
     assert DocumentAuthorship(document, upload).speakers.own_names == frozenset()

@@ -5,7 +5,8 @@ import pytest
 from tests.unit.parsers.builders import pdf
 from tests.unit.parsers.sources import OTHER, OWN, TEAMS_VTT, own_words, parse
 
-CUE, SRT = "00:00:01.000 --> 00:00:02.000", "00:00:01,000 --> 00:00:02,000"
+CUE = "00:00:01.000 --> 00:00:02.000"
+SRT = "00:00:01,000 --> 00:00:02,000"
 TRANSCRIPTS = {
     "teams.vtt": TEAMS_VTT.replace("\n", "\r\n").encode("utf-16"),
     "two-voices.vtt": f"WEBVTT\n\n{CUE}\n<v.loud Sousa, Ana>{OWN}<v Hall, Ben>{OTHER}\n",

@@ -59,7 +59,8 @@ def word_part(name: str, content: str) -> dict[str, str]:
     return {f"word/{name}.xml": f"<w:{name} xmlns:w='{namespace}'>{content}</w:{name}>"}
 
 
-WHITE, SHADED = "<w:color w:val='FFFFFF'/>", "<w:shd w:val='clear' w:fill='000080'/>"
+WHITE = "<w:color w:val='FFFFFF'/>"
+SHADED = "<w:shd w:val='clear' w:fill='000080'/>"
 WORD = {
     "white": (paragraph(run("no ", WHITE), run("tea")), "tea"),
     "white on blue": (paragraph(run("tea", WHITE), properties=SHADED), "tea"),

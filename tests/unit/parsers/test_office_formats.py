@@ -50,7 +50,8 @@ def parse_fixture(path: str, name: str) -> ParsedDocument:
 
 @pytest.mark.parametrize("name", EXPECTED)
 def test_every_format_gives_the_same_text(name: str) -> None:
-    document, (text, reasons) = parse_fixture(f"saved/{name}", name), EXPECTED[name]
+    document = parse_fixture(f"saved/{name}", name)
+    (text, reasons) = EXPECTED[name]
     assert list(filter(None, document.text.splitlines())) == text.splitlines()
     assert document.skipped.keys() >= {*reasons, "Struck-out passages"}
 

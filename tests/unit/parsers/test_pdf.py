@@ -236,7 +236,8 @@ def with_stream(content: bytes, filters: str = "/FlateDecode") -> bytes:
 
 @pytest.fixture(scope="module")
 def bomb() -> bytes:
-    packer, part = zlib.compressobj(1), b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000
+    packer = zlib.compressobj(1)
+    part = b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000
     return b"".join(packer.compress(part) for _ in range(1_000)) + packer.flush()
 
 

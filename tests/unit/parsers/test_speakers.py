@@ -10,7 +10,8 @@ from tests.unit.parsers.chats import list_messages, parse_chat
 from tests.unit.parsers.sources import docx, own_words
 
 REPORTED = Path(__file__).parents[2] / "fixtures" / "reported"
-SAILING, PEANUTS = "I love sailing.", "I am allergic to peanuts."
+SAILING = "I love sailing."
+PEANUTS = "I am allergic to peanuts."
 TIMED_LAYOUTS = (
     "00:01:02\t{name}:\t{text}\r\n",
     "10:01:02\t From {name} : {text}\n",

@@ -29,7 +29,9 @@ class Group:
     """Everybody is in one project."""
 
     def __init__(self, world: TwinWorld, twins: dict[str, Twin]) -> None:
-        self.world, self.twins, self._numbers = world, twins, count(1)
+        self.world = world
+        self.twins = twins
+        self._numbers = count(1)
 
     @classmethod
     async def create(cls, **diaries: str) -> Self:
@@ -56,7 +58,8 @@ class Group:
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
         """Run a room of everybody to its result, and return its ID. Without options, the twins propose."""
-        world, room = self.world, f"r{next(self._numbers)}"
+        world = self.world
+        room = f"r{next(self._numbers)}"
         issue = IssueRequest(name="dinner", options=tuple(OptionRequest(label=label) for label in options))
         request = RoomRequest(
             project=PROJECT,
@@ -111,7 +114,8 @@ class Group:
 
 def find_scores(state: RoomState, person: str) -> dict[str, float]:
     """The person's last visible scores by label; empty if their ballot is hidden."""
-    ballot, labels = state.you.ballot, label_options(state)
+    ballot = state.you.ballot
+    labels = label_options(state)
     return {labels[each.option]: each.score for each in ballot.ratings} if ballot and ballot.person == person else {}
 
 

@@ -19,7 +19,8 @@ class Poll:
     """A room that waits for Ana, Ben and Cem."""
 
     def __init__(self, group: Group, room: str) -> None:
-        self.group, self.room = group, room
+        self.group = group
+        self.room = room
 
     @classmethod
     async def open(cls, *issues: IssueRequest, ana: str = "", **terms: Any) -> Self:

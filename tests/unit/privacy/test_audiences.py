@@ -152,7 +152,8 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    proposal, result = view.history.build_proposal(view.history.current), view.build_state().result
+    proposal = view.history.build_proposal(view.history.current)
+    result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
     conflicts = await group.twins["ana"].check_unused(proposal, result.winner)
     assert [each.value.type for each in conflicts] == ["allergy"]
@@ -173,7 +174,8 @@ async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note()
 
 async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there() -> None:
     group = await Group.create(ana="I hate tacos.", ben="")
-    entry, rooms = await group.find_entry("ana", "tacos"), []
+    entry = await group.find_entry("ana", "tacos")
+    rooms = []
 
     async def count_withdrawals() -> list[int]:
         submissions = [(await group.get_history(room)).get_submissions().values() for room in rooms]

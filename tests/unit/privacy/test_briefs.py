@@ -17,7 +17,8 @@ from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
 
-FOR, AGAINST = "I love karaoke.", "I strongly dislike karaoke."
+FOR = "I love karaoke."
+AGAINST = "I strongly dislike karaoke."
 HOURS = "I can work at most 10 hours a week."
 FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
 
@@ -77,7 +78,8 @@ async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
         drafts = [{"subject": subject, "sides": sides} for subject, sides in points.items()]
         return {"points": drafts, "unrelated": cite(prompt, "tea") + cite(prompt, "hours")}
 
-    model, request = ScriptedModel(compare), await gather(band)
+    model = ScriptedModel(compare)
+    request = await gather(band)
     compared = await COMPARE_VIEWS.run(model, request)
     [point] = compared.points
     assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "No.": ["ben"]}, None)

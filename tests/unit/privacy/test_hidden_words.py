@@ -30,7 +30,8 @@ async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
 
 @pytest.mark.parametrize("cancelled", [False, True])
 async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recount(cancelled: bool) -> None:
-    room, words = Outing(PROPOSAL, wait_for_people=True), "swim drive lido shade agree"
+    room = Outing(PROPOSAL, wait_for_people=True)
+    words = "swim drive lido shade agree"
     assert (await room.run()).winner.label == "Lido"
     assert await find_words(room, words) == words
     await room.submit(FORGETTING)
@@ -41,7 +42,9 @@ async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recoun
         "Ana's twin: (withdrawn)",
         f"Cara's twin: {room.cara.says}",
     ]
-    room.ana.says, room.ben.replies, room.answers = "", "", [{"decision": ["The lake."]}]
+    room.ana.says = ""
+    room.ben.replies = ""
+    room.answers = [{"decision": ["The lake."]}]
     await room.run(*([RoomCancelled()] if cancelled else []))
     assert await find_words(room, words) == "agree"
 
@@ -86,7 +89,8 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
 
 async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None:
     room = Outing(PROPOSAL)
-    room.ana.mode, room.ana.note = "show_me_first", "No ferries."
+    room.ana.mode = "show_me_first"
+    room.ana.note = "No ferries."
     await room.run()
     own = view_openly(await room.events(), "ana").build_state().you.debate
     assert (own.position.text, own.is_posted, own.note) == (room.ana.says, False, "No ferries.")
@@ -95,11 +99,14 @@ async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None
 
 
 async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:
-    room, words = Outing(PROPOSAL, wait_for_people=True), "swim drive shade"
+    room = Outing(PROPOSAL, wait_for_people=True)
+    words = "swim drive shade"
     await room.run()
     assert await find_words(room, words) == words
     assert not await find_words(room, words, GUEST) and not await find_words(room, words, Reader("eve"))
-    room.ana.says, room.ben.replies, room.answers = "I paddle.", "", [PROPOSAL | {"reasons": []}]
+    room.ana.says = "I paddle."
+    room.ben.replies = ""
+    room.answers = [PROPOSAL | {"reasons": []}]
     await room.run(GuestsAdmitted())
     assert await find_words(room, f"{words} paddle", GUEST) == "paddle"
 

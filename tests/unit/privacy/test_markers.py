@@ -39,7 +39,8 @@ ANAS = (
 )
 BEN = Reader("ben", insider=True)
 GUEST = Reader("cleo", insider=True, is_guest=True)
-LOSING, ADOPTED = "What for dinner? We insist.", "What for dinner? We eat anything."
+LOSING = "What for dinner? We insist."
+ADOPTED = "What for dinner? We eat anything."
 
 
 class Table(Group):
@@ -51,7 +52,8 @@ class Table(Group):
     @classmethod
     async def seat(cls, mode: str = "speak_for_me", *more: str) -> "Table":
         table = await cls.create(ana="", ben="", cleo="")
-        world, table.model = table.world, EchoModel()
+        world = table.world
+        table.model = EchoModel()
         jobs = {"matcher": build_matcher(table.model), "extractor": build_extractor(table.model)}
         world.dependencies = replace(world.dependencies, model=table.model, **jobs)
         await table.chat("ana", *ANAS, *more)
@@ -79,7 +81,8 @@ class Table(Group):
     async def find_shown(self, reader: Reader = BEN) -> set[str]:
         """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
         view = RoomView(await self.list_events(), reader)
-        history, paper = view.history, build_ballot_paper(view.history)
+        history = view.history
+        paper = build_ballot_paper(view.history)
         counts = [view.rewind_to(each.result_event.version) for each in history.completed_rounds]
         shown: list[object] = [each.build_state() for each in (*counts, view)]
         shown += [*map(view.publish_event, view.events), paper.issues, paper.options]
@@ -159,7 +162,8 @@ async def test_saying_less_hides_a_proposal_that_was_not_adopted_at_once(how: st
 async def test_an_edit_that_narrows_the_audience_withdraws_the_old_words(audience: Audience) -> None:
     table = await Table.seat()
     await table.debate()
-    ana, entry = table.twins["ana"], await table.find_entry("ana", "zqxsaid")
+    ana = table.twins["ana"]
+    entry = await table.find_entry("ana", "zqxsaid")
     old = ana.memory.fold.statements[entry]
     new = old.replace(value=old.value.replace(subject="maki"), origin="form", audience=audience, quote="Loves maki")
     await ana.editor.save_form(Form(statements=(new,), transaction="edit", replaces=entry, sets_audience=True))
@@ -192,7 +196,8 @@ async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wake
 @pytest.mark.parametrize("schema", ["Speech", "MediatorText", "CheckedText"])
 async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) -> None:
     table = await Table.seat()
-    complete, changes = table.model.complete, ["self"]
+    complete = table.model.complete
+    changes = ["self"]
 
     async def interrupt(messages: Sequence[ChatMessage], **options: Any) -> str:
         if changes and options["schema"].__name__ == schema and "zqxsaid" in str(messages):
@@ -280,7 +285,8 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     await table.submit(room, Withdrawal(person="ana", sources=used), reopen=False)
 
     events = await table.list_events()
-    hidden, pseudonym = HiddenWords(RoomHistory(events), "ana"), Pseudonym(RoomHistory(events), "ana", new_pseudonym())
+    hidden = HiddenWords(RoomHistory(events), "ana")
+    pseudonym = Pseudonym(RoomHistory(events), "ana", new_pseudonym())
     redacted = [each.with_event(pseudonym.apply(hidden.redact(each))) for each in events]
     left = to_json(redacted).decode()
     assert bool(before.winner.wording) == (question == ADOPTED)

@@ -127,7 +127,8 @@ async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -
 
 @pytest.mark.parametrize("is_member", [True, False])
 async def test_only_members_twins_judge_with_the_conversation(is_member: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    group, model = await Group.create(ana="I love jazz.", ben=""), ScriptedModel(judge_all)
+    group = await Group.create(ana="I love jazz.", ben="")
+    model = ScriptedModel(judge_all)
     await post(group, "ben", "The Cellar is the place with the zqxband.")
     await restart(group, "ana", model=model, matcher=build_matcher(model))
     if not is_member:

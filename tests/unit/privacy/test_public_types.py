@@ -128,7 +128,8 @@ def test_a_new_field_does_not_leave_the_twin() -> None:
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])
 async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
     room = Outing(PROPOSAL)
-    room.ana.rules_out, room.cara.note = frozenset({"hill"}), "No deep water."
+    room.ana.rules_out = frozenset({"hill"})
+    room.cara.note = "No deep water."
     await room.run()
     view = view_openly(add_field(await room.events()), reader)
     state = view.build_state()

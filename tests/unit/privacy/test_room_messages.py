@@ -74,7 +74,8 @@ async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
             derive_notifications(view.events, now).notifications,
         )
 
-    room, now = await open_room(group, expected=3), group.world.clock.now()
+    room = await open_room(group, expected=3)
+    now = group.world.clock.now()
     before = await observe()
     await post(group, room, "cleo", "I love pizza.")
     await group.submit(room)
@@ -84,7 +85,9 @@ async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
 async def test_a_comment_that_crosses_the_closing_does_not_delay_it(
     group: Group, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    room, append, texts = await open_room(group), group.world.journal.append, ["Wait!", "One more thing."]
+    room = await open_room(group)
+    append = group.world.journal.append
+    texts = ["Wait!", "One more thing."]
 
     async def interrupt(events: Sequence[NewEvent], *arguments: Any, **options: Any) -> object:
         if texts and select(events, ResultReached):

@@ -36,7 +36,8 @@ async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, obj
     group = await Group.create(ana=ANA, ben=BEN, cleo="I like sushi.")
     for person in group.twins:
         await group.allow_everything(person)
-    room, allergy = await group.decide(*DINNERS, **terms), await group.find_entry("ana", "peanuts")
+    room = await group.decide(*DINNERS, **terms)
+    allergy = await group.find_entry("ana", "peanuts")
     state = await group.read(room, "cleo")
     assert state.you.ballot.person == "cleo" and bool(state.conversation) == (not terms)
     assert [allergy in await group.read_everything(room, person) for person in ("ana", "cleo")] == [True, False]

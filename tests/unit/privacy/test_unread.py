@@ -42,7 +42,8 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
     for person in group.twins:
         await group.allow_everything(person)
     room = await group.decide("Pizza", "Salad")
-    own, others = (await group.read(room, "ana")).result, (await group.read(room, "ben")).result
+    own = (await group.read(room, "ana")).result
+    others = (await group.read(room, "ben")).result
     assert own and others and own.provisional and not own.questions
     assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
     assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
@@ -111,7 +112,8 @@ async def test_it_is_erased_with_its_file() -> None:
 
 async def test_a_request_for_secrecy_can_name_it() -> None:
     world = (await Group.create(ana="I love pizza.", ben="")).world
-    text, question = "The zqxpen stairs are a nightmare.", "Are the zqxpen stairs a nightmare?"
+    text = "The zqxpen stairs are a nightmare."
+    question = "Are the zqxpen stairs a nightmare?"
     await world.upload("ana", "shared.md", text)
     assert all(["zqxpen" in await world.ask(twin, question, "m1", "ben") for twin in ("ana", "ben")])
     answer = await send(world, "Keep the stairs thing private")

@@ -16,7 +16,8 @@ EXCHANGE_ID = "040000008200E00074C5B7101A82E008" + b"vCal-Uid\x01\0\0\0".hex() +
 
 
 def fold_with_booking(other: TwinEvent) -> ProfileFold:
-    fold, times = ProfileFold("ana", "Ana", "UTC"), dict.fromkeys(("occurred_at", "recorded_at"), TIME["start"])
+    fold = ProfileFold("ana", "Ana", "UTC")
+    times = dict.fromkeys(("occurred_at", "recorded_at"), TIME["start"])
     events = [make_time_booked(**BOOKING), other]
     fold.read(
         StoredEvent(stream="twin/ana", key=event.kind, event=event, version=version, transaction_id="t", **times)

@@ -65,7 +65,8 @@ def fold(*events: StoredEvent) -> ProfileFold:
 
 def reload(folded: ProfileFold, events: Sequence[StoredEvent]) -> ProfileFold:
     """Restore a fold from its snapshot, and from those of the journal's `events` that it names."""
-    (snapshot, ids), again = folded.take_snapshot(), fold()
+    (snapshot, ids) = folded.take_snapshot()
+    again = fold()
     again.restore(Snapshot.model_validate_json(snapshot.model_dump_json()), [x for x in events if str(x.id) in ids])
     return again
 
@@ -75,7 +76,8 @@ def list_current(folded: ProfileFold) -> list[str]:
 
 
 def test_retraction_applies_to_profile() -> None:
-    sushi, tea = make_preference(1, "sushi"), make_preference(2, "tea")
+    sushi = make_preference(1, "sushi")
+    tea = make_preference(2, "tea")
     assert list_current(fold(sushi, tea, make_event(3, Retracted(ids=[str(sushi.id), str(uuid4())])))) == ["tea"]
 
 
@@ -192,9 +194,11 @@ def make_answer(number: int, message: int, session: str) -> StoredEvent:
 
 
 def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEvent:
-    number, messages = len(events) + 1, select(events, MessageSent)
+    number = len(events) + 1
+    messages = select(events, MessageSent)
     stated = [str(each.id) for each in select(events, PreferenceStated)]
-    kind, recent = random.choice("mmmmaaeessdfi"), random.choice(messages[-2:] or [None])
+    kind = random.choice("mmmmaaeessdfi")
+    recent = random.choice(messages[-2:] or [None])
     if recent and kind == "a":
         answer = make_answer(number, len(messages) - 1, messages[-1].event.session_id)
         if all(each.key != answer.key for each in events):
@@ -218,7 +222,10 @@ def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEven
 
 @pytest.mark.parametrize("seed", range(30))
 def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everything(seed: int) -> None:
-    random, events, whole, restored = Random(seed), list[StoredEvent](), fold(), fold()
+    random = Random(seed)
+    events = list[StoredEvent]()
+    whole = fold()
+    restored = fold()
     for _ in range(100):
         event = make_next_event(random, events)
         if random.random() < 0.5 or isinstance(event.event, Forgotten):  # The twin records secrets before it acts.
@@ -267,7 +274,8 @@ def test_guests_see_only_what_was_shared_and_is_not_private() -> None:
 def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expires() -> None:
     result = ResultRemembered(project="p", room="r", text="Tea won.")
     folded = fold(make_preference(1, "tea", "p", valid_until=(AT + timedelta(hours=9)).isoformat()))
-    profile, size = folded.profile, len(folded.state.model_dump_json())
+    profile = folded.profile
+    size = len(folded.state.model_dump_json())
     folded.read(make_event(hour, result) for hour in range(2, 9))
     assert folded.profile is profile and len(folded.state.model_dump_json()) == size
     folded.read([make_event(9, result)])
@@ -276,7 +284,9 @@ def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expire
 
 @pytest.mark.parametrize("seed", range(20))
 def test_a_profile_that_follows_each_event_equals_one_built_at_once(seed: int) -> None:
-    random, events, following = Random(seed), list[StoredEvent](), fold()
+    random = Random(seed)
+    events = list[StoredEvent]()
+    following = fold()
     for number in range(1, 25):
         said = AT + timedelta(hours=random.randrange(20))
         event = make_preference(

@@ -26,7 +26,8 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from tests.profiles import NOW, make_entry, make_profile
 
-NEXT_WEEK, LONG_AGO = NOW + timedelta(days=7), NOW - timedelta(days=400)
+NEXT_WEEK = NOW + timedelta(days=7)
+LONG_AGO = NOW - timedelta(days=400)
 
 
 def budget(amount: int, occasion: str | None = None, project: str | None = None, **fields: object) -> ProfileEntry:
@@ -169,7 +170,8 @@ def test_a_passing_taste_counts_only_for_its_own_days(when: str, days: int, scor
 
 @pytest.mark.parametrize("narrowing", [{"valid_until": NEXT_WEEK}, {"scope": Scope(project="choir")}])
 async def test_a_soft_limit_lifts_no_hard_one(narrowing: dict[str, object]) -> None:
-    hard, soft = budget(20), make_entry(PriceLimit(amount=15, soft=True), **narrowing)
+    hard = budget(20)
+    soft = make_entry(PriceLimit(amount=15, soft=True), **narrowing)
     assert await check([hard, soft], "Which boat?", *PRICES) == ["met", "violated", "violated"]
     assert find_protected(soft, make_profile(hard))
 

@@ -16,8 +16,11 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from tests.profiles import NOW, make_entry, make_profile
 
-EGG, VEGAN, VEGETARIAN = Allergy(allergen="egg"), Diet(name="vegan"), Diet(name="vegetarian")
-LIKES_EGG, NEWS = Preference(subject="egg", score=1), PersonalFact(text="That is over")
+EGG = Allergy(allergen="egg")
+VEGAN = Diet(name="vegan")
+VEGETARIAN = Diet(name="vegetarian")
+LIKES_EGG = Preference(subject="egg", score=1)
+NEWS = PersonalFact(text="That is over")
 
 
 def day(number: int) -> datetime:
@@ -121,8 +124,10 @@ def test_a_statement_replaces_only_one_with_its_scope() -> None:
     def budget(amount: int, on: int, occasion: str | None, **fields: object) -> ProfileEntry:
         return state(PriceLimit(amount=amount), on, scope=Scope(occasion=occasion), **fields)
 
-    gift, general = budget(20, 1, "a gift"), budget(30, 2, None)
-    laptop, newer = budget(600, 3, "a laptop", supersedes=[gift.key, general.key]), budget(25, 4, "Gifts")
+    gift = budget(20, 1, "a gift")
+    general = budget(30, 2, None)
+    laptop = budget(600, 3, "a laptop", supersedes=[gift.key, general.key])
+    newer = budget(25, 4, "Gifts")
     assert list_current(gift, general, laptop) == [gift.value, general.value, laptop.value]
     assert list_current(gift, general, newer) == [general.value, newer.value]
     assert list_current(gift, state(NEWS, 2, supersedes=[gift.key])) == [NEWS]

@@ -49,7 +49,8 @@ class ScriptedModel:
     async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
         self.prompts.setdefault(schema.__name__, []).append(str(messages))
         if schema.__name__ == "ExtractionResponse":
-            claims, self.claims = self.claims, []
+            claims = self.claims
+            self.claims = []
             return json.dumps({"statements": claims})
         if self.meanwhile:
             await self.meanwhile()
@@ -78,7 +79,8 @@ class Pair(Group):
     """Ana, who has a diary, and Ben."""
 
     def __init__(self) -> None:
-        self.model, self.scheduled = ScriptedModel(), list[str]()
+        self.model = ScriptedModel()
+        self.scheduled = list[str]()
         super().__init__(TwinWorld({"ana": "Ana", "ben": "Ben"}, self.model), {})
         self.world.dependencies = replace(
             self.world.dependencies,

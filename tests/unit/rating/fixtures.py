@@ -40,8 +40,10 @@ class LiteralMatcher:
 
 
 def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
-    typed, label = assess_typed(request, option), option.candidate.label.lower()
-    checks, scores = list(typed.checks), [typed.estimate]
+    typed = assess_typed(request, option)
+    label = option.candidate.label.lower()
+    checks = list(typed.checks)
+    scores = [typed.estimate]
     for entry in request.profile.current:
         if isinstance(value := entry.value, Allergy):
             status = "violated" if value.allergen in label else "unknown" if "mystery" in label else "met"

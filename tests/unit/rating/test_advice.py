@@ -39,7 +39,8 @@ async def test_explanations_stay_out_of_the_room_and_survive_a_restart_but_not_f
 
 
 async def test_asking_for_advice_is_no_evidence() -> None:
-    world, question = (await Group.create(ana="")).world, "Which should I choose: origami or bouldering?"
+    world = (await Group.create(ana="")).world
+    question = "Which should I choose: origami or bouldering?"
     await world.chat("ana", question)
     request = RecommendationRequest(
         id="r", context=question, options=("origami", "bouldering"), project=None, asked_at=world.clock.now()

@@ -83,7 +83,8 @@ async def test_a_debate_can_meet_a_condition_but_makes_nothing_safe(
 
 
 async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one_without_the_debate() -> None:
-    model, policy = ScriptedModel(obey), make_policy(make_entry(PEANUT), make_entry(like("rice")))
+    model = ScriptedModel(obey)
+    policy = make_policy(make_entry(PEANUT), make_entry(like("rice")))
     evaluator = replace(make_evaluator(), matcher=build_matcher(model))
     before = await cast_ballot(evaluator, policy, DINNER)
     vote = Decision(subject="room/r1#dinner", question="Which?", options=[{"label": "Rice", "score": 1}], at=NOW)

@@ -51,14 +51,16 @@ def test_what_cancels_a_score_cancels_its_confidence(against: float, confidence:
 def test_a_whole_is_only_as_known_as_its_parts() -> None:
     liked, disliked = (PrivateRating(option="a", score=score, confidence=0.9) for score in (4.5, 1))
     unknown = PrivateRating(option="b", score=2.3, confidence=0.5, basis="unknown")
-    partly, torn = PrivateRating.merge("o", [liked, unknown], 4), PrivateRating.merge("o", [liked, disliked], 2.9)
+    partly = PrivateRating.merge("o", [liked, unknown], 4)
+    torn = PrivateRating.merge("o", [liked, disliked], 2.9)
     assert (partly.basis, torn.basis) == ("inferred", "stated")
     assert 0.9 > partly.confidence > 0.6 > torn.confidence
     assert not PrivateRating.merge("o", [unknown, unknown], 2.3).is_opinion
 
 
 def make_rated_profile(days_ago: int = 0) -> Profile:
-    options, at = [RatedOption(label="Rowing", score=1)], NOW - timedelta(days=days_ago)
+    options = [RatedOption(label="Rowing", score=1)]
+    at = NOW - timedelta(days=days_ago)
     decision = Decision(subject="s", question="Which sport?", options=options, at=at, why="Too cold.")
     return make_profile(make_entry(like("rowing"), id="liking")).replace(decisions={"rating": decision})
 
@@ -72,7 +74,8 @@ def test_an_own_rating_holds_for_its_question(by_llm: bool) -> None:
 
 
 def test_a_rating_for_another_question_moves_only_an_offline_estimate() -> None:
-    judged, profile = Estimate(4, 0.8, basis="inferred", by_llm=True), make_rated_profile()
+    judged = Estimate(4, 0.8, basis="inferred", by_llm=True)
+    profile = make_rated_profile()
     assert apply_same_decisions(judged, profile, "What to watch?", "Rowing") == judged
     moved = apply_same_decisions(NOTHING_KNOWN, profile, "What to watch?", "Rowing")
     assert moved.basis == "inferred" and 1 < moved.score < 2.5

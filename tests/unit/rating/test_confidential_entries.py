@@ -63,7 +63,8 @@ async def make_twin(*entries: ProfileEntry) -> Twin:
 
 async def test_confidential_tastes_change_the_ballot_but_no_words() -> None:
     asked = PROPOSAL.replace(rules=PROPOSAL.rules.replace(other_options_welcome=True))
-    confiding, plain = await make_twin(OPEN, *CONFIDENTIAL), await make_twin(OPEN)
+    confiding = await make_twin(OPEN, *CONFIDENTIAL)
+    plain = await make_twin(OPEN)
     assert await confiding.write_position(asked) == await plain.write_position(asked)
     assert await confiding.write_reply(asked) is None
     ratings = (await confiding.cast_ballot(asked)).index_ratings()
@@ -78,7 +79,8 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
     confidential = plain.model_copy(update={"private": True, "confidential": True, "quote": "Dialysis on Fridays."})
     events_by_run = []
     for known in (plain, confidential):
-        harness, ana = RoomHarness(config), await make_twin(known)
+        harness = RoomHarness(config)
+        ana = await make_twin(known)
         if known is plain:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")

@@ -141,7 +141,8 @@ async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: 
 
 @pytest.mark.parametrize(("issues", "entitles"), [((WHEN, DINNER), False), ((DINNER,), True)])
 async def test_nobody_is_told_about_an_old_decision(group: Group, issues: Any, entitles: bool) -> None:
-    room, clock = await decide(group, *issues), group.world.clock
+    room = await decide(group, *issues)
+    clock = group.world.clock
     assert is_current(await group.get_history(room), clock.now())
     assert not is_current(await group.get_history(room), clock.advance(timedelta(days=31)))
     await tell(group, "ana", ALLERGY)
@@ -216,7 +217,8 @@ async def test_deciding_against_something_conflicts_with_nothing(group: Group, a
 async def test_simultaneous_checks_of_a_room_share_one_judgement(group: Group, monkeypatch: pytest.MonkeyPatch) -> None:
     room = await decide(group, DINNER)
     await tell(group, "ana", ALLERGY)
-    evaluate, requests = Evaluator.evaluate, []
+    evaluate = Evaluator.evaluate
+    requests = []
 
     async def record(*request: Any) -> Any:
         requests.append(request)

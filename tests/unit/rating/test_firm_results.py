@@ -47,7 +47,8 @@ async def run_round(harness: RoomHarness, ana: Any) -> Result:
 
 @pytest.mark.parametrize("votes_for_the_day", [False, True])
 async def test_accepting_a_day_does_not_settle_a_clash_with_the_hour(votes_for_the_day: bool) -> None:
-    harness, ana = make_harness(day=["Tuesday"], hour=["10:00", "19:00"]), make_twin("ana", make_absence(16, 22))
+    harness = make_harness(day=["Tuesday"], hour=["10:00", "19:00"])
+    ana = make_twin("ana", make_absence(16, 22))
     if votes_for_the_day:
         await harness.submit(harness.paper.parse_vote("ana", "Tuesday", {}))
     result = await run_round(harness, ana)
@@ -80,13 +81,15 @@ async def test_a_chosen_budget_is_not_added_to_a_price(ceiling: float | None, st
 
 
 async def check_total(option: Option, *issues: Issue) -> str:
-    proposal, own = make_proposal(*issues), OwnVote("ana", RoomHistory().get_submissions())
+    proposal = make_proposal(*issues)
+    own = OwnVote("ana", RoomHistory().get_submissions())
     ballot = await make_twin("ana", LIMIT.value).cast_ballot(proposal)
     return count_ballot("ana", own, Opinions(proposal, {"ana": ballot}), [option]).ratings[0].status
 
 
 async def test_consent_to_a_clash_outlasts_a_new_ballot_but_covers_no_new_absence() -> None:
-    harness, ana = make_harness(day=["Tuesday"], hour=["10:00", "19:00"]), make_twin("ana", make_absence(16, 22))
+    harness = make_harness(day=["Tuesday"], hour=["10:00", "19:00"])
+    ana = make_twin("ana", make_absence(16, 22))
     await run_round(harness, ana)
     for submission in (harness.paper.parse_vote("ana", None, {"Tuesday": 5, "19:00": 5}), ProfileChanged(person="ana")):
         await harness.submit(submission)
@@ -97,9 +100,11 @@ async def test_consent_to_a_clash_outlasts_a_new_ballot_but_covers_no_new_absenc
 
 
 async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() -> None:
-    config, twin = make_harness(dish=["peanuts", "rice"]).config, make_twin("ana", PEANUT, like("rice", 0.5))
+    config = make_harness(dish=["peanuts", "rice"]).config
+    twin = make_twin("ana", PEANUT, like("rice", 0.5))
     long_ago = config.proposal.model_copy(update={"asked_at": NOW - timedelta(days=1000)})
-    harness, ana = RoomHarness(config.model_copy(update={"proposal": long_ago})), AuditedParticipant(twin, twin)
+    harness = RoomHarness(config.model_copy(update={"proposal": long_ago}))
+    ana = AuditedParticipant(twin, twin)
     await harness.submit(harness.paper.parse_vote("ana", "peanuts", {}))
     await harness.submit(ProfileChanged(person="ana"))
     asked = await run_round(harness, ana)

@@ -190,7 +190,8 @@ async def test_a_removed_option_that_somebody_proposes_again_keeps_its_veto() ->
 
 @pytest.mark.parametrize(("changes_mind", "winner"), [(False, "17 March 2030"), (True, "16 March 2030")])
 async def test_a_time_that_is_added_again_inherits_only_a_no_that_stands(changes_mind: bool, winner: str) -> None:
-    first, second = "16 March 2030", "17 March 2030"
+    first = "16 March 2030"
+    second = "17 March 2030"
     group = await Group.create(vera="", omar="", ida="")
     room = await group.decide(issues=list_options(first, second, name="day"), wait_for_people=True)
     await vote(group, room, "vera", {first: 0, second: 3})
@@ -203,7 +204,8 @@ async def test_a_time_that_is_added_again_inherits_only_a_no_that_stands(changes
 
 
 async def test_a_no_to_a_whole_option_stays_with_its_time() -> None:
-    first, second = "16 March 2030", "17 March 2030"
+    first = "16 March 2030"
+    second = "17 March 2030"
     group = await Group.create(vera="", omar="", ida="")
     issues = (*list_options(first, second, name="day"), *list_options("Rice"))
     room = await group.decide(issues=issues, wait_for_people=True)
@@ -215,7 +217,8 @@ async def test_a_no_to_a_whole_option_stays_with_its_time() -> None:
 
 
 async def test_a_no_to_a_time_outlasts_a_partial_vote_and_a_new_label_but_not_a_new_day() -> None:
-    first, second = "16 March 2030 at 7pm", "17 March 2030 at 7pm"
+    first = "16 March 2030 at 7pm"
+    second = "17 March 2030 at 7pm"
     group = await Group.create(vera="", omar="", ida="")
     room = await group.decide(issues=list_options(first, second, name="day"), rule="star")
     await vote(group, room, "vera", {first: 0})
@@ -307,7 +310,8 @@ async def test_a_room_waits_for_earlier_voters_to_see_an_added_time() -> None:
 
 async def test_a_doubted_vote_stays_in_the_turnout_but_keeps_the_room_open() -> None:
     group = await Group.create(vera="", omar="")
-    room, scores = await group.decide("Peanut stew", "Rice", expected=2), {"Peanut stew": 5, "Rice": 3}
+    room = await group.decide("Peanut stew", "Rice", expected=2)
+    scores = {"Peanut stew": 5, "Rice": 3}
     await vote(group, room, "vera", scores)
     assert (await learn(group, room, ALLERGY)).turnout.answered == 1
     await vote(group, room, "omar", scores)

@@ -23,7 +23,8 @@ from tests.unit.matching.requests import make_request
 from tests.unit.rating.fixtures import like
 
 PAGE_ID = str(uuid4())
-KAYAK, POTTERY = "Kayaking was misery.", "Pottery was bliss."
+KAYAK = "Kayaking was misery."
+POTTERY = "Pottery was bliss."
 
 
 def make_memory(text: str, **metadata: object) -> Memory:

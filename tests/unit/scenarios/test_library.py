@@ -25,7 +25,8 @@ def list_quotes(twin: Twin) -> list[str]:
 
 
 async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_loop() -> None:
-    ana, ben = Twin("Ana", "I am allergic to peanuts."), Twin("李雷", "I love satay. I like pizza.")
+    ana = Twin("Ana", "I am allergic to peanuts.")
+    ben = Twin("李雷", "I love satay. I like pizza.")
     decision = decide(DINNER, [ana, ben])
     assert decision.winner == "pizza" and "peanut" not in str(decision)
     assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}

@@ -14,6 +14,7 @@ async def test_asking_finds_the_favourite_within_three_ratings(tmp_path: Path) -
     (tmp_path / "comments.csv").write_text("\n".join(["comment-id,author-id,comment-body", *statements, *comments]))
     (tmp_path / "participants-votes.csv").write_text("\n".join(["participant,0,1,2,3,4,5", *votes]))
     figures = await rooms.run(tmp_path, "dev", 1, 0, None, Progress(StringIO()))
-    before, after = figures["before asking"], figures["after asking"]
+    before = figures["before asking"]
+    after = figures["after asking"]
     assert (before["firm"], after["firm"], after["gain"]) == (0, 1, 100)
     assert 0 < after["ratings_per_person"] <= 3

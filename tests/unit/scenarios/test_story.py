@@ -159,7 +159,8 @@ def test_natural_files_need_an_llm(capsys: pytest.CaptureFixture[str], monkeypat
 def test_a_failed_request_is_shown(
     response: object, expected: str, story: Story, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    transport, console = httpx.MockTransport(Mock(side_effect=repeat(response))), Console(record=True, width=200)
+    transport = httpx.MockTransport(Mock(side_effect=repeat(response)))
+    console = Console(record=True, width=200)
     monkeypatch.setattr(runner, "Client", partial(Client, transport=transport))
     assert run_story(story, "http://api", tmp_path, console, Timeouts(sleep=Mock())) == 1
     assert expected in console.export_text()

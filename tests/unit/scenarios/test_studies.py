@@ -101,7 +101,8 @@ def test_example_uses_all_kinds_of_plugin() -> None:
         return {row["option"]: row["score"] for row in rows.to_pylist()}
 
     for person in ("p0", "p1"):
-        honest, reported = read_scores("baseline", person), read_scores("one is demanding", person)
+        honest = read_scores("baseline", person)
+        reported = read_scores("one is demanding", person)
         assert any(reported[each] < honest[each] for each in honest.keys() & reported) == (person == "p0")
     assert {row["variant"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"} == {
         "taking turns"
@@ -139,7 +140,8 @@ async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(
     )
     found = run_study(study, "out")
     assert found.rooms["people"].to_pylist() == found.rooms["size"].to_pylist() == ([3] * 6 + [4] * 6) * 2
-    members, means = found.rooms["members"].to_pylist(), found.rooms["mean"].to_numpy()
+    members = found.rooms["members"].to_pylist()
+    means = found.rooms["mean"].to_numpy()
     assert members[:12] == members[12:] and len(set(members)) == 12
     [row] = found.differences.filter((pc.field("metric") == "mean") & (pc.field("size") == 4)).to_pylist()
     assert row["pairs"] == 6 and row["low"] < row["difference"] == pytest.approx((means[18:] - means[6:12]).mean())

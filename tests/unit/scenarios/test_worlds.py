@@ -35,7 +35,8 @@ def test_impossible_results_have_no_welfare() -> None:
 
 
 async def test_a_deadlock_ends_in_the_same_way_with_and_without_autogen() -> None:
-    world, trials = all_refused(Random(0)), []
+    world = all_refused(Random(0))
+    trials = []
     for chat in (take_turns, hold_group_chat):
         twins = [build_twin(world, person) for person in world.people]
         trials.append(Trial.from_run(await simulate_room(twins, chat=chat, seed=0, **build_request_fields(world)), ()))

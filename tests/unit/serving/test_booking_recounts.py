@@ -46,7 +46,8 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
     """Project an event now that Ana is free at all but the `booked` times. Return whether it requests a recount."""
 
     class Journal:
-        read, append = harness.journal.read, harness.journal.append
+        read = harness.journal.read
+        append = harness.journal.append
 
         async def find_rooms(self, query: str, **_: object) -> list[str]:
             return ["room/r1"]

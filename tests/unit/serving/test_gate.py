@@ -20,10 +20,12 @@ FOLDERS: list[Path] = []
 
 async def echo(scope: Scope, receive: Receive, send: Send) -> None:
     """Respond with the number of bytes received."""
-    size, more = 0, True
+    size = 0
+    more = True
     while more:
         message = await receive()
-        size, more = size + len(message["body"]), message["more_body"]
+        size = size + len(message["body"])
+        more = message["more_body"]
     await make_text_app(str(size), 200)(scope, receive, send)
 
 
@@ -155,7 +157,8 @@ async def test_oversized_bodies_are_rejected_with_or_without_content_length() ->
 
 def make_stalling_client(*chunks: bytes) -> tuple[Receive, list[int]]:
     """Return a `receive` that stalls after these chunks, and a list that records each read."""
-    waiting, taken = list(chunks), list[int]()
+    waiting = list(chunks)
+    taken = list[int]()
 
     async def receive() -> Message:
         if not waiting:
@@ -203,14 +206,16 @@ async def test_only_the_first_gate_checks_a_request() -> None:
 
 
 async def test_buffer_holds_at_most_two_full_uploads() -> None:
-    taken, freed = asyncio.Event(), asyncio.Event()
+    taken = asyncio.Event()
+    freed = asyncio.Event()
 
     async def slow(scope: Scope, receive: Receive, send: Send) -> None:
         taken.set()
         await freed.wait()
         await echo(scope, receive, send)
 
-    middleware, full = make_gate(slow, max_archive_mb=10), b"x" * 10 * 1024 * 1024
+    middleware = make_gate(slow, max_archive_mb=10)
+    full = b"x" * 10 * 1024 * 1024
     async with asyncio.TaskGroup() as group:
         sending = [group.create_task(send_request(middleware, "POST", "/upload", content=full)) for _ in range(2)]
         await taken.wait()
@@ -236,7 +241,8 @@ async def test_trickling_body_times_out() -> None:
 
 
 async def test_upload_is_buffered_on_disk_and_replayed_in_chunks(buffer_dir: Path) -> None:
-    mb, held = 1024 * 1024, list[tuple[int, int]]()
+    mb = 1024 * 1024
+    held = list[tuple[int, int]]()
 
     async def application(scope: Scope, receive: Receive, send: Send) -> None:
         more = True

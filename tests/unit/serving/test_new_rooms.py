@@ -16,7 +16,8 @@ from tests.unit.actors.world import PROJECT, TwinWorld
 
 
 async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
-    world, limit = TwinWorld({"ana": "Ana", "ben": "Ben"}), RATES["new rooms"].limit
+    world = TwinWorld({"ana": "Ana", "ben": "Ben"})
+    limit = RATES["new rooms"].limit
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=("ana", "ben"))
     services: Any = SimpleNamespace(adapters=world, hosts=AsyncMock())
     without_redis = AsyncMock(spend=AsyncMock(return_value=None))

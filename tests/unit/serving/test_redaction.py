@@ -23,7 +23,8 @@ from tests.unit.privacy.group import Group
 def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
     history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
-    hidden, pseudonym = HiddenWords(history, person), Pseudonym(history, person, "former")
+    hidden = HiddenWords(history, person)
+    pseudonym = Pseudonym(history, person, "former")
     return RoomHistory(each.replace(event=pseudonym.apply(hidden.redact(each))) for each in room)
 
 
@@ -88,7 +89,8 @@ def test_sentence_is_found_in_the_own_words_of_a_choice() -> None:
 
 
 def test_sentence_is_blanked_bytewise_and_only_when_complete() -> None:
-    sentences, text = SentenceRedactor(["I like thé"]), "Ça va. I like\nthé, a lot. I like thé cakes."
+    sentences = SentenceRedactor(["I like thé"])
+    text = "Ça va. I like\nthé, a lot. I like thé cakes."
     assert sentences.redact({"text": text}, near=False) == {"text": f"Ça va. {' ' * 11}, a lot. I like thé cakes."}
     assert sentences.find_spans(text.encode(), near=False) == [(8, 19)]
 

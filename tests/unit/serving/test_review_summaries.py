@@ -13,7 +13,8 @@ FILE = "a" * 64
 
 
 def build_entry(day: int, value: ProfileValue) -> ProfileEntry:
-    at, span = datetime(2026, 1, 1, tzinfo=UTC) + timedelta(days=day), Span(document=FILE, start=0, end=1)
+    at = datetime(2026, 1, 1, tzinfo=UTC) + timedelta(days=day)
+    span = Span(document=FILE, start=0, end=1)
     return ProfileEntry(id=str(day), value=value, quote="…", origin="llm", stated_at=at, valid_from=at, span=span)
 
 

@@ -28,7 +28,9 @@ class SimulatedStart:
     """Runs the launcher's wait on a clock that only its sleeps advance."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, state: Path) -> None:
-        self.now, self._patch, self._settings = 0.0, monkeypatch.setattr, Settings(state=state)
+        self.now = 0.0
+        self._patch = monkeypatch.setattr
+        self._settings = Settings(state=state)
 
     def wait(self, memory_at: Callable[[int], dict[int, int]], ready_at: float = float("inf")) -> ServerInfo:
         process = ProcessId.find(os.getpid())
@@ -91,7 +93,8 @@ def script_serve(monkeypatch: pytest.MonkeyPatch, failures: list[Exception]) -> 
 
 
 def test_the_replicas_load_while_the_proxy_starts(monkeypatch: pytest.MonkeyPatch) -> None:
-    status, deployed = SimpleNamespace(proxies={}), threading.Event()
+    status = SimpleNamespace(proxies={})
+    deployed = threading.Event()
 
     def start(**_: object) -> None:
         status.proxies["head"] = "STARTING"

@@ -21,7 +21,8 @@ class ScriptedModel:
     """Gives scripted outputs in order and repeats the last one. A function receives the prompt."""
 
     def __init__(self, *script: Script) -> None:
-        self.script, self.prompts = list(script), list[str]()
+        self.script = list(script)
+        self.prompts = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: object = None) -> str:
         self.prompts.append("\n".join(message.content for message in messages))

@@ -17,7 +17,8 @@ from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 
 MARK = "ZX77"
-LIVES, LENDS = f"I live in Porto-{MARK}.", f"I promise to lend everybody 100 euros {MARK}."
+LIVES = f"I live in Porto-{MARK}."
+LENDS = f"I promise to lend everybody 100 euros {MARK}."
 JAILED = f"I was arrested {MARK}."
 SENTENCES = (LIVES, LENDS, JAILED)
 ALL = " ".join(SENTENCES)

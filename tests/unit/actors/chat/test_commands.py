@@ -19,7 +19,9 @@ from tests.unit.actors.chat.support import (
 )
 from tests.unit.actors.world import TwinWorld
 
-OLIVES, ALLERGY, GATE = "I like olives.", "I'm allergic to peanuts.", "The gate has the code 4411."
+OLIVES = "I like olives."
+ALLERGY = "I'm allergic to peanuts."
+GATE = "The gate has the code 4411."
 ALLERGIC = "Allergic to peanut"
 from_both_sources = pytest.mark.parametrize("source", ["message", "file"])
 

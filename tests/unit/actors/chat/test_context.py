@@ -13,7 +13,8 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
     await world.chat("ana", "I love rowing.")
     [sent] = select(await world.journal.read(twin_address("ana")), MessageSent)
     stored = {each.metadata["source"]: each.metadata for each in await world.memory_store.list_memories("ana")}
-    message, preference = stored["chat"], stored["preference"]
+    message = stored["chat"]
+    preference = stored["preference"]
     assert (message["domain"], message["session_id"], message["turn"]) == ("chat", "talk", 1)
     assert (message["journal_id"], message["transaction_id"]) == (str(sent.id), sent.transaction_id)
     assert message["expiration_date"] == (sent.recorded_at + timedelta(days=90)).date().isoformat()

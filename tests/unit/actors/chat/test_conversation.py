@@ -141,7 +141,8 @@ async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(worl
 
 async def test_messages_are_found_and_forgotten_while_the_projections_lag(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("actors.twin_memory.TwinMemory.observe", AsyncMock())
-    world, question = make_world(), "What is the code word?"
+    world = make_world()
+    question = "What is the code word?"
     assert "walrus" in (await send(world, "The code word is walrus.", question)).text
     assert "walrus" not in await world.ask("ana", question, "m1", "ben")
     assert "walrus" not in (await send(world, "Forget my code word.", question)).text
@@ -186,7 +187,8 @@ async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(
     world: TwinWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await send(world, "The tent is green.")
-    [stored], release = await world.memory_store.list_memories("ana"), asyncio.Event()
+    [stored] = await world.memory_store.list_memories("ana")
+    release = asyncio.Event()
 
     async def load_slowly(_: str) -> list[Memory]:
         await release.wait()

@@ -46,7 +46,8 @@ def set_up(model: ScriptedModel | None = None) -> TwinWorld:
 
 @pytest.mark.parametrize("question", ["What did we decide about the fence, and why?", "Which fence are we building?"])
 async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(question: str) -> None:
-    world, text = set_up(), "We decided to build a chain link fence."
+    world = set_up()
+    text = "We decided to build a chain link fence."
     message = MessagePosted(message=Message(id="c", person="ben", text=text), by="ben")
     memory = ResultRemembered(project=PROJECT, room="old", text=text)
     await world.journal.append(build_message_events(PROJECT, message, BETWEEN), "t")
@@ -57,7 +58,8 @@ async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(q
 
 
 async def test_a_result_is_given_in_the_words_of_its_record() -> None:
-    room, world = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})), make_world(None)
+    room = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]}))
+    world = make_world(None)
     await room.room(ScriptedTwin("ana", {"up": 5, "heat": 3}), ScriptedTwin("ben", {"up": 3, "heat": 5})).run()
     [entry] = derive_entries(await room.events())
     world.set_log([entry.replace(decision=entry.decision.replace(valid_at=EARLY))])

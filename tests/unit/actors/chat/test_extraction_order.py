@@ -24,7 +24,8 @@ class HeldExtractor(ScriptedModel):
     def __init__(self) -> None:
         claim = {"kind": "allergy", "object": "sesame", "quote": "allergic to sesame"}
         super().__init__(json.dumps({"statements": [claim]}))
-        self.asked, self.released = asyncio.Event(), asyncio.Event()
+        self.asked = asyncio.Event()
+        self.released = asyncio.Event()
         self.released.set()
 
     @override
@@ -35,7 +36,8 @@ class HeldExtractor(ScriptedModel):
 
 
 def set_up(*answers: Script) -> tuple[TwinWorld, HeldExtractor]:
-    world, extractor = make_world(ScriptedModel(*answers)), HeldExtractor()
+    world = make_world(ScriptedModel(*answers))
+    extractor = HeldExtractor()
     world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
     return world, extractor
 

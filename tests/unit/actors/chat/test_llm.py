@@ -26,7 +26,8 @@ def build_prompt(request: AnswerRequest, tokens: int = 8_000) -> str:
 
 
 async def test_one_call_streams_the_answer_without_citations_or_copied_footnotes() -> None:
-    model, sink = ScriptedModel("Green [1]. Since [2019]! [1]\nIt leaks [12]"), AsyncMock()
+    model = ScriptedModel("Green [1]. Since [2019]! [1]\nIt leaks [12]")
+    sink = AsyncMock()
     tent = make_passage("The tent is green.[12]")
     reply = await LlmAnswerGenerator(model).answer(make_request("Which colour?", tent), sink)
     pieces = [call.args[0] for call in sink.await_args_list]
@@ -96,7 +97,8 @@ async def test_a_command_is_read_from_the_owners_words_alone() -> None:
 
 
 async def test_an_invented_target_fails_the_whole_selection() -> None:
-    model, tea = ScriptedModel('{"ids": [1, 5]}'), CommandTarget("t", "Tea", frozenset())
+    model = ScriptedModel('{"ids": [1, 5]}')
+    tea = CommandTarget("t", "Tea", frozenset())
     with pytest.raises(LlmUnusable):
         await select_with_llm(model, make_request("Drop it"), Command(action="forget", quote="Drop it"), [tea])
 

@@ -79,7 +79,8 @@ async def test_only_the_owner_hears_the_title_of_an_appointment() -> None:
 
 @pytest.mark.parametrize("question", ["anything on Saturday?", "when is the dentist again?"])
 async def test_the_calendar_is_searched_by_day_and_by_title_for_the_owner_only(question: str) -> None:
-    own, guest = await ask(question), await ask(question, asker="ben")
+    own = await ask(question)
+    guest = await ask(question, asker="ben")
     assert own.kind == "search" and "Dentist" in own.text and "09:00-11:00" in own.text
     assert (guest.kind, guest.evidence) == ("unknown", ())
 

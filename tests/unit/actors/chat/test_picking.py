@@ -15,7 +15,9 @@ from parley.chat import Answer
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
 
-LACTOSE, HIKING, BUDGET = "Allergic to lactose", "Likes hiking", "Pays at most 40 EUR per person"
+LACTOSE = "Allergic to lactose"
+HIKING = "Likes hiking"
+BUDGET = "Pays at most 40 EUR per person"
 MONDAYS = "Unavailable every Monday after 17:00"
 STATEMENTS = ("My budget is 40 euros.", "I'm lactose intolerant.", "I like hiking.")
 VAGUE = "please keep the boiler and money stuff between us"

@@ -18,7 +18,8 @@ def call(name: str, **arguments: object) -> list[Script]:
 
 
 def set_up(*script: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
-    world, workspace = make_world(model := ScriptedModel(*script)), AsyncMock(Workspace)
+    world = make_world(model := ScriptedModel(*script))
+    workspace = AsyncMock(Workspace)
     workspace.list_targets.return_value = []
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     return world, model, workspace
@@ -32,10 +33,8 @@ async def test_small_talk_takes_one_call_and_reports_no_recording() -> None:
 
 async def test_the_answer_after_a_tool_is_streamed_with_the_tools_evidence() -> None:
     world, model, workspace = set_up(*call("list_waiting"), "One vote [1]. By Friday.")
-    room, link = (
-        Evidence(id="r", source="result", quote="Dog?", whose="record"),
-        PageLink(label="Dog?", fragment="#/r"),
-    )
+    room = Evidence(id="r", source="result", quote="Dog?", whose="record")
+    link = PageLink(label="Dog?", fragment="#/r")
     workspace.list_waiting.return_value = [ToolResult("Vote by Friday.", (room,), link)]
     answer = await send(world, "Anything for me?")
     assert read_items(model.prompts[-1]) == [{"id": "1", "result": "Vote by Friday."}]
@@ -89,7 +88,8 @@ async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
 
 
 async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner() -> None:
-    world, workspace = make_world(), AsyncMock(Workspace)
+    world = make_world()
+    workspace = AsyncMock(Workspace)
     workspace.list_waiting.return_value = [ToolResult("Vote by Friday.")]
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     assert await world.chat("ana", "What is waiting?") == ["Vote by Friday."]
