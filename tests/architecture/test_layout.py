@@ -71,13 +71,15 @@ def test_word_patterns_are_not_duplicated() -> None:
 def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
     named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/)|deploy/[\w/.-]+)`", (REPOSITORY / page).read_text()))
     tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in list_tracked_files())
-    assert named and {each for each in named if f"/{each}" not in tree} == set()
+    assert named
+    assert {each for each in named if f"/{each}" not in tree} == set()
 
 
 def test_the_tests_that_the_requirements_name_exist() -> None:
     named = re.findall(r"`([^`\s]+)::([^`]+)`", (REPOSITORY / REQUIREMENTS).read_text())
     missing = [(file, test) for file, test in named if f"def {test}(" not in (REPOSITORY / file).read_text()]
-    assert named and missing == []
+    assert named
+    assert missing == []
 
 
 def test_the_study_that_the_docs_show_is_the_one_that_they_run() -> None:

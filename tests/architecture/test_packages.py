@@ -23,7 +23,8 @@ def list_modules() -> Iterator[Path]:
 
 def test_modules_are_named_after_what_they_hold() -> None:
     parts = {part for file in list_modules() for part in file.relative_to(REPOSITORY).with_suffix("").parts}
-    assert len(parts) > 100 and parts & VAGUE_NAMES == set()
+    assert len(parts) > 100
+    assert parts & VAGUE_NAMES == set()
 
 
 def test_no_module_imports_itself_through_others() -> None:

@@ -118,7 +118,8 @@ async def test_each_item_of_a_plan_meets_its_decision(trip: Trip) -> None:
     )
     wanted = [str(n) for n in range(0, 192, 12)]
     sources = await select_sources(log, DecisionQuery([f"Build feature{n}x" for n in wanted]))
-    assert {each.source for each in sources} >= set(wanted) and len(sources) < 200
+    assert {each.source for each in sources} >= set(wanted)
+    assert len(sources) < 200
 
 
 @ON_FALKORDB

@@ -74,7 +74,8 @@ async def test_two_processes_may_create_the_collection_at_once(postgres_folder: 
             for _ in range(2)
         ]
         for process in processes:
-            assert process.stdout and await process.stdout.readline() == b"ready\n"
+            assert process.stdout
+            assert await process.stdout.readline() == b"ready\n"
         answers = await asyncio.gather(*(process.communicate(b"go\n") for process in processes))
 
         assert [process.returncode for process in processes] == [0, 0]
@@ -129,5 +130,6 @@ async def test_mem0_keeps_no_history_and_contacts_no_host(fresh_database: str, m
         assert texts(await memory_store.search("ana", "Zanzibar")) == ["I was treated in Zanzibar."]
         assert await memory_store.clear("ana") == 1
         history: bytes = await memory_store._run(lambda client: client.db.connection.serialize())
-    assert b"history" in history and b"Zanzibar" not in history
+    assert b"history" in history
+    assert b"Zanzibar" not in history
     assert hosts == []

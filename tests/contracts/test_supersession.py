@@ -121,9 +121,11 @@ async def test_only_the_contradicting_answer_supersedes(
     team.script({"violated": [violated]})
     room = await team.decide(OPTIONAL, scores, secret=secret)
     assert f"Choosing “{violated}” contradicts a standing decision: “{REQUIRE}" in room.understanding.text
-    assert effect in str(room.record) and await team.list_binding() == standing
+    assert effect in str(room.record)
+    assert await team.list_binding() == standing
     guest = RoomView(await team.rooms[1].events(), Reader("ana", insider=True, is_guest=True)).build_state()
-    assert "contradicts a standing decision." in guest.understanding.text and REQUIRE not in guest.model_dump_json()
+    assert "contradicts a standing decision." in guest.understanding.text
+    assert REQUIRE not in guest.model_dump_json()
 
 
 @pytest.mark.parametrize(
@@ -148,7 +150,8 @@ async def test_neither_a_draw_nor_a_part_of_the_team_supersedes(team: Team) -> N
     await team.decide(CITY, LISBON)
     await team.draw()
     alone = await team.decide(CITY, PORTO, participants=["ben"])
-    assert "It stays whatever wins" in alone.understanding.text and "does not bind" in alone.record.model_dump_json()
+    assert "It stays whatever wins" in alone.understanding.text
+    assert "does not bind" in alone.record.model_dump_json()
     assert await team.list_binding() == ["r0 Lisbon"]
 
 
@@ -215,7 +218,8 @@ async def test_no_plan_is_accepted_while_the_log_is_down(team: Team) -> None:
     team.is_down = True
     plan = team.open("Shall we launch?", ["chat"])
     review = (await team.vote(plan, YES)).review
-    assert review.status != "accepted" and "were not checked" in review.explanation
+    assert review.status != "accepted"
+    assert "were not checked" in review.explanation
     assert "were not checked" in (await team.decide(CITY, LISBON)).record.model_dump_json()
     team.is_down = False
     await plan.submit(Reopened())

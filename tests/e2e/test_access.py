@@ -60,7 +60,8 @@ def test_token_overrides_the_asker_field(signed_in: SignedIn, club: dict[str, st
     assert "liquorice" in signed_in(ANA).ask(ANA, "What do you love?", asker=BEN)["answer"]
     for guest in (signed_in(BEN), signed_in("bot", plans=[CLUB])):
         response = str(guest.ask(ANA, "What do you love?", asker=ANA))
-        assert "pizza" in response and "liquorice" not in response
+        assert "pizza" in response
+        assert "liquorice" not in response
         assert_problem(guest.http.get(f"/twin/{ANA}/profile"), 403)
         assert guest.wait_for_result(club["room_id"])["winner"] == "Pizza"
 
@@ -93,7 +94,9 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
     [own] = signed_in(ANA).http.get(path).json()["dead_letters"]
     letters = signed_in("ops", operator=True).http.get("/ingestion").json()["dead_letters"]
     [seen] = [each for each in letters if each["person"] == ANA]
-    assert own["name"] == "my-divorce.pdf" and seen["code"] == own["code"] and "divorce" not in str(seen)
+    assert own["name"] == "my-divorce.pdf"
+    assert seen["code"] == own["code"]
+    assert "divorce" not in str(seen)
     for url in (path, "/ingestion"):
         assert_problem(signed_in(EVE).http.get(url), 403)
     for query in ({}, {"id": own["id"]}, {"id": own["id"], "person": EVE}):

@@ -68,11 +68,15 @@ def test_offline_it_proposes_from_likes_and_free_days_or_says_what_it_lacks(clie
     barbecue, trip = (team.ask(each).recommendations[0] for each in (BARBECUE, VACATION))
     assert (barbecue.option, barbecue.proposal) == ("Monday 8 June 2026", "Menu: Halloumi.")
     assert (trip.option, trip.proposal) == ("Beaches", "Dates: Saturday 11 July 2026 to Friday 17 July 2026.")
-    assert trip.explanation and "calendar" in {each.source for each in trip.evidence}
+    assert trip.explanation
+    assert "calendar" in {each.source for each in trip.evidence}
     tasks = team.ask(TASKS)
     unknown = team.ask(BARBECUE, team.ben)
-    assert not tasks.recommendations and "list the tasks" in tasks.summary
-    assert not unknown.recommendations and "a calendar" in unknown.summary and "the menu" in unknown.summary
+    assert not tasks.recommendations
+    assert "list the tasks" in tasks.summary
+    assert not unknown.recommendations
+    assert "a calendar" in unknown.summary
+    assert "the menu" in unknown.summary
 
 
 def test_a_choice_in_the_chat_changes_a_reworded_question(client: ApiClient) -> None:
@@ -168,7 +172,8 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
 
         assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
         assert "You chose “Hobbies”" in client.ask(team.ana, SECOND, session_id="s")["answer"]
-        assert team.ask(FIELDS).recommended == "Hobbies" and team.list_choices(server)
+        assert team.ask(FIELDS).recommended == "Hobbies"
+        assert team.list_choices(server)
 
         skill = next(each["id"] for each in client.profile(team.ben)["entries"] if "lettering" in each["description"])
         client.http.delete(f"/twin/{team.ben}/memories/{skill}").raise_for_status()

@@ -16,7 +16,8 @@ def document(client: ApiClient) -> dict[str, Any]:
 def test_every_route_is_described(document: dict[str, Any]) -> None:
     found = {(method, path) for path, methods in document["paths"].items() for method in methods}
     undescribed = [route for route in found if not document["paths"][route[1]][route[0]].get("description")]
-    assert found and undescribed == []
+    assert found
+    assert undescribed == []
 
 
 def test_responses_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:
@@ -126,7 +127,8 @@ def test_a_bare_message_continues_the_default_session_which_can_be_paged(client:
         client.api.chat(uid, message=message)
     turns = client.api.list_turns(uid, "default")
     newer, older = (client.api.list_turns(uid, "default", limit=3, offset=offset) for offset in (0, 3))
-    assert len(turns) == 4 and older + newer == turns
+    assert len(turns) == 4
+    assert older + newer == turns
 
 
 def test_open_proposals_can_be_limited_to_a_project(client: ApiClient) -> None:

@@ -55,7 +55,8 @@ def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv
     assert (created["kind"], created["name"], created["every_s"]) == ("website", home, 86_400)
     client.api.connect(uid, "website", home, every_s=7200)
     wait_for(lambda: client.list_preferences(uid) == ["like sourdough bread"], "the page is read")
-    assert get_connection(client, uid)["polled_at"] and get_connection(client, uid)["code"] is None
+    assert get_connection(client, uid)["polled_at"]
+    assert get_connection(client, uid)["code"] is None
     assert "sourdough" in client.ask(uid, "What do you think about sourdough bread?")["answer"]
     ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread any more.")
     assert client.api.connect(uid, "website", home).every_s == 7200
@@ -88,7 +89,8 @@ def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: Inge
     assert [(each["task"], each["source"], each["name"], each["attempts"]) for each in letters] == [
         ("poll", "website", home, 3)
     ]
-    assert "503" in letters[0]["reason"] and "503" in get_connection(client, uid)["reason"]
+    assert "503" in letters[0]["reason"]
+    assert "503" in get_connection(client, uid)["reason"]
     ingestion_env.pages["/zeno"] = page("My name is Zeno, and this is my page. I love walnut cake.")
     assert_accepted(client.http.post("/dead-letters/redrive", params={"person": uid}))
     wait_for(lambda: "like walnut cake" in client.list_preferences(uid), "the page is read")
@@ -103,7 +105,8 @@ def test_credentials_appear_in_no_response_or_log(ingestion_env: IngestionEnv, c
     created = client.http.put(endpoint, json={"wanted": {"refresh_token": secret}})
     assert created.status_code == 200, created.text
     result = wait_for(lambda: found if (found := get_connection(client, uid))["code"] else None, "the poll is refused")
-    assert result["code"] == "access_denied" and result["wanted"] == {"calendar": "primary"}
+    assert result["code"] == "access_denied"
+    assert result["wanted"] == {"calendar": "primary"}
     wrong = client.http.put(endpoint, json={"wanted": {"refresh_token": secret, "colour": "red"}})
     assert assert_problem(wrong, 422)["code"] == "bad_connection"
     everything = [created.text, wrong.text, json.dumps(result), client.http.get("/ingestion").text]
@@ -114,7 +117,8 @@ def test_credentials_appear_in_no_response_or_log(ingestion_env: IngestionEnv, c
 def test_unconfigured_or_unknown_connector_is_rejected(client: ApiClient) -> None:
     uid = client.create_person("berta")
     result = assert_problem(client.http.put(f"/people/{uid}/sources/twitter/berta_b", json={}), 409)
-    assert result["code"] == "not_configured" and "PARLEY_TWITTER__BEARER_TOKEN" in result["what_to_do"]
+    assert result["code"] == "not_configured"
+    assert "PARLEY_TWITTER__BEARER_TOKEN" in result["what_to_do"]
     assert_problem(client.http.put(f"/people/{uid}/sources/myspace/berta", json={}), 404)
     assert_problem(client.http.put("/people/nobody-here/sources/website/berta.example", json={}), 404)
     assert_problem(client.http.put(f"/people/{uid}/sources/website/berta.example", json={"every_s": 5}), 422)
@@ -192,7 +196,8 @@ def test_session_is_summarised_again_only_after_new_turns(ingestion_env: Ingesti
         wait_for(lambda: stores.read_events(ingestion_env.server, uid, SessionSummarised), "the session is summarised")
         wait_for_idle_queue(client)
     [summary] = stores.read_events(ingestion_env.server, uid, SessionSummarised)
-    assert summary.session_id == "hiking" and summary.evidence
+    assert summary.session_id == "hiking"
+    assert summary.evidence
     assert any(message.rstrip(".") in summary.text for message in MESSAGES), summary.text
     client.wait_for_projections()
     assert [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"] == [summary.text]

@@ -118,7 +118,8 @@ def test_erasing_a_person_keeps_the_others_bookings_without_the_name(team: Team)
     room = team.decide(what="farewell for Ben")
     team.client.http.delete(f"/people/{team.ben}").raise_for_status()
     answer = team.client.ask(team.ana, f"Am I free on {EARLY}?")["answer"]
-    assert "farewell" in answer.lower() and "Ben" not in answer
+    assert "farewell" in answer.lower()
+    assert "Ben" not in answer
     team.change(room, cancelled=True)
     assert not team.is_busy(team.ana)
 
@@ -163,7 +164,8 @@ def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
     room = team.decide()
     team.block(team.ben, 16)
     team.client.wait_for_projections()
-    assert team.wait(room)["progress"]["rounds"] == room["progress"]["rounds"] and team.is_busy(team.ana)
+    assert team.wait(room)["progress"]["rounds"] == room["progress"]["rounds"]
+    assert team.is_busy(team.ana)
     assert team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")["winner"] == LATE
     assert team.is_busy(team.ana)
     team.send(room, "POST", "close")
@@ -174,7 +176,8 @@ def test_plan_takes_its_time_when_its_organiser_closes_it(team: Team) -> None:
     early = {"start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
     plan = team.client.api.submit_plan(project=team.project, title="Rowing", items=[{"label": "Rowing"}], **early)
     room = team.wait({"room_id": plan.room_id})
-    assert team.vote(room, team.ana, "yes")["status"] == "closed" and not team.is_busy(team.ana)
+    assert team.vote(room, team.ana, "yes")["status"] == "closed"
+    assert not team.is_busy(team.ana)
     team.send(room, "POST", "close")
     assert team.is_busy(team.ana)
 
@@ -196,7 +199,8 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
     declined = team.answer(room, team.ben, {room["winner"]: "no"})
-    assert declined["winner"] != room["winner"] and declined["result"]["ruled_out"] == []
+    assert declined["winner"] != room["winner"]
+    assert declined["result"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")
     dinner = team.decide(question=f"What do we eat on {LATE}: peanut stew or rice?", optional=[team.ben])
     assert dinner["result"]["ruled_out"] == ["peanut stew"]
@@ -206,7 +210,8 @@ def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
     room = team.decide(participants=[team.ana, team.ben, team.cleo])
     dev = team.client.create_person(f"dev-{team.project}")
     team.client.create_project(team.project, team.ana, team.ben, team.cleo, dev)
-    assert dev in team.vote(room, dev, EARLY)["people"]["participants"] and team.is_busy(dev)
+    assert dev in team.vote(room, dev, EARLY)["people"]["participants"]
+    assert team.is_busy(dev)
 
 
 def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_booked(team: Team) -> None:

@@ -205,7 +205,8 @@ def test_member_sees_shared_files(client: ApiClient, quinn: str) -> None:
 def test_shared_text_is_attributed_to_its_author(client: ApiClient, quinn: str) -> None:
     assert "six" not in client.ask("rosa", "How many people does your tent sleep?", asker=quinn)["answer"]
     answer = client.ask("rosa", "How many people does the tent in the cellar sleep?", asker=quinn)
-    assert answer["kind"] == "search" and 'Quinn wrote: "The tent in my cellar sleeps six people."' in answer["answer"]
+    assert answer["kind"] == "search"
+    assert 'Quinn wrote: "The tent in my cellar sleeps six people."' in answer["answer"]
 
 
 def test_guest_without_a_common_project_sees_nothing(client: ApiClient, quinn: str) -> None:
@@ -236,9 +237,12 @@ def test_recommendations_are_ranked_with_evidence(client: ApiClient, nadia: str)
     assert response["id"]
     best, middle, worst = response["recommendations"]
     assert (best["option"], middle["option"], worst["option"]) == ("Grilled sardines", "Chess", "Peanut curry")
-    assert worst["score"] == 0 and worst["evidence"][0]["quote"] == "I can't eat peanuts, I am allergic to them."
-    assert best["score"] > 2.5 and best["evidence"][0]["quote"] == "I love grilled sardines."
-    assert middle["score"] == 2.5 and middle["evidence"] == []
+    assert worst["score"] == 0
+    assert worst["evidence"][0]["quote"] == "I can't eat peanuts, I am allergic to them."
+    assert best["score"] > 2.5
+    assert best["evidence"][0]["quote"] == "I love grilled sardines."
+    assert middle["score"] == 2.5
+    assert middle["evidence"] == []
 
 
 @pytest.mark.parametrize("erased", [0, 1], ids=["recorded", "replaced"])
@@ -248,7 +252,8 @@ def test_erasure_reaches_the_confirmation_that_names_an_entry(client: ApiClient,
     client.ask(uid, "I love jazz.")
     confirmation = client.stream_chat(uid, "I hate jazz. The bus was late.", **ids)[-1].json
     entry = confirmation["recorded"][erased]
-    assert entry["description"] in confirmation["answer"] and entry["description"] in export_text(client, uid)
+    assert entry["description"] in confirmation["answer"]
+    assert entry["description"] in export_text(client, uid)
     client.http.delete(f"/twin/{uid}/memories/{entry['id']}").raise_for_status()
     assert entry["description"] not in export_text(client, uid)
 

@@ -22,7 +22,8 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     client.wait_for_result(room)
     wait_for(lambda: QUESTION in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
     explained = use(client, ines, "explain_decision")["answer"]
-    assert 'satay": ruled out (Allergic to peanut' in explained and "raw fish" not in explained
+    assert 'satay": ruled out (Allergic to peanut' in explained
+    assert "raw fish" not in explained
     assert "no such room" in use(client, outsider, "explain_decision", room=room)["answer"]
 
     client.http.put(f"/rooms/{room}/votes/{ines}", json={"option": "sushi"}).raise_for_status()
@@ -53,7 +54,8 @@ def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client
         return client.ask(person, "What did we decide about dinner, and why?", session_id="why", message_id="m1")
 
     assert "I love pizza" in ask_why(sam)["answer"]
-    assert '"Decided: pizza."' in ask_why(absent)["answer"] and "I love pizza" not in str(ask_why(absent))
+    assert '"Decided: pizza."' in ask_why(absent)["answer"]
+    assert "I love pizza" not in str(ask_why(absent))
     assert "I love pizza" not in client.http.get(f"/twin/{sam}/sessions/why").text
     client.api.change_disclosure(rita, "chat-log", mode="only_vote")
     assert "I love pizza" not in str(ask_why(sam))
@@ -89,7 +91,8 @@ def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: Ap
 
     [card] = client.api.list_questions(olga, room=room)
     first, retry = (client.api.answer_question(olga, question=card.id, answer="no, yes") for _ in range(2))
-    assert first == retry and client.api.wait_for_room(room).winner == "sushi"
+    assert first == retry
+    assert client.api.wait_for_room(room).winner == "sushi"
     client.wait_for_projections()
     again = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
     assert client.api.list_questions(olga, room=again) == []

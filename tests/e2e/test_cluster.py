@@ -162,7 +162,8 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
     client.wait_until_healthy()
     kinds = read_kinds()
     assert [kinds.count(kind) for kind in ("ballot", "absence", "result")] == [3, 0, 1]
-    assert kinds.count("position") == 3 and get_winner(client.room(room)) == "Sushi"
+    assert kinds.count("position") == 3
+    assert get_winner(client.room(room)) == "Sushi"
     for person in people:
         assert_recalls(client, person)
     client.upload(people[0], {"later.md": "I love tea."})

@@ -61,11 +61,14 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
     client.upload(ana, {"note.md": "I am busy on 17 June at 3pm."})
     assert client.http.get(f"/people/{ana}/questions").json() == []
     reply = client.ask(ana, "I'm lactose intolerant btw", session_id="s")
-    assert "the group chose “pizza”" in reply["answer"] and reply["links"][-1]["fragment"] == f"#/rooms/{room}"
+    assert "the group chose “pizza”" in reply["answer"]
+    assert reply["links"][-1]["fragment"] == f"#/rooms/{room}"
     client.wait_for_projections()
     [notice] = list_notices(client, ana)
-    assert notice["read"] and notice["text"] in reply["answer"]
-    assert client.room(room) == decided and not list_notices(client, ben)
+    assert notice["read"]
+    assert notice["text"] in reply["answer"]
+    assert client.room(room) == decided
+    assert not list_notices(client, ben)
     assert list_invitations() == [("CONFIRMED", "pizza")]
 
     as_ana = ApiClient.at(server.url, issue_local_token(server.state, ana))
@@ -89,7 +92,8 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
         client.upload(person, {"notes.md": "I'm allergic to peanuts."})
     assert "llerg" not in read_text(mail.wait_for(f"{ana}@example.org", "Please check"))
     [notice] = list_notices(client, ana)
-    assert "Allergic to peanut" in notice["text"] and not notice["read"]
+    assert "Allergic to peanut" in notice["text"]
+    assert not notice["read"]
     client.upload(ana, {"more.md": "I'm allergic to peanuts. I love jazz."})
     client.wait_for_projections()
     assert list_notices(client, ana) == [notice]
@@ -103,7 +107,8 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
     tool = {"name": "list_waiting", "arguments": {}}
     assert "Allergic" in client.ask(ben, "What waits?", session_id="s", tool=tool)["answer"]
     client.http.delete(f"/twin/{ben}/memories/{saved['entries'][0]['id']}").raise_for_status()
-    assert not list_notices(client, ben) and "Allergic" not in client.http.get(f"/twin/{ben}/sessions/s").text
+    assert not list_notices(client, ben)
+    assert "Allergic" not in client.http.get(f"/twin/{ben}/sessions/s").text
     assert client.room(room)["winner"] == "peanut stew"
 
 
@@ -114,7 +119,8 @@ def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
     client.api.answer_question(ben, **ask)
     [request] = list_notices(client, ana, "reopen_request")
     client.api.answer_question(ana, **ask)  # who has no conflict
-    assert list_notices(client, ana, "reopen_request") == [request] and client.room(room)["status"] == "closed"
+    assert list_notices(client, ana, "reopen_request") == [request]
+    assert client.room(room)["status"] == "closed"
     client.reopen(room)
     wait_for(lambda: list_notices(client, ben, "reopened"), "the others hear of it")
     assert not list_notices(client, ana, "reopen_request")

@@ -19,7 +19,8 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
 
     room = client.decide("log", LUNCH, people)
-    assert "Does this replace it?" in str(room["record"]) and len(client.api.list_decisions("log")) == 2
+    assert "Does this replace it?" in str(room["record"])
+    assert len(client.api.list_decisions("log")) == 2
     related = [each.related for each in client.api.list_decisions("log")]
     assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
     asked = f"{room['room_id']}:supersession"

@@ -71,7 +71,8 @@ def assert_erases(owner: ApiClient, isolated: RunningServer, path: str, *words: 
     assert "removed" in receipt, receipt
     owner.wait_for_projections()
     assert search_files(isolated.state, *words) == {}
-    assert receipt["files_rewritten"] and owner.http.delete(path).json() == receipt
+    assert receipt["files_rewritten"]
+    assert owner.http.delete(path).json() == receipt
     return receipt
 
 
@@ -112,10 +113,8 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     assert_problem(owner.http.get(f"/twin/{her}/profile"), 404)
     for was in rooms:
         now = owner.room(was["room_id"])
-        assert (
-            now["result"]["outcome"] == was["result"]["outcome"]
-            and now["result"]["tally"]["config_hash"] == was["result"]["tally"]["config_hash"]
-        )
+        assert now["result"]["outcome"] == was["result"]["outcome"]
+        assert now["result"]["tally"]["config_hash"] == was["result"]["tally"]["config_hash"]
         assert now["result"]["tally"]["present"] == 2  # her ballot still counts, but is shown to nobody
         votes = owner.http.get(f"/proposals/{was['config']['proposal']['id']}/status", params={"person": ben}).json()[
             "votes"
@@ -138,7 +137,8 @@ def test_provisional_result_stops_waiting_for_an_erased_person(owner: ApiClient)
     owner.http.delete(f"/people/{people[2]}").raise_for_status()
 
     wait_for(lambda: not owner.api.wait_for_result(room).result.provisional, "the result is firm")
-    assert owner.room(room)["status"] == "closed" and owner.room(room)["winner"]
+    assert owner.room(room)["status"] == "closed"
+    assert owner.room(room)["winner"]
 
 
 def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated: RunningServer) -> None:
@@ -158,7 +158,8 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
     )
     owner.api.cast_vote(room, people[1], option="Golf")
     assert owner.api.wait_for_result(room).status == "closed"
-    assert owner.room(room)["winner"] == "Golf" and search_files(isolated.state, "wendelin") == {}
+    assert owner.room(room)["winner"] == "Golf"
+    assert search_files(isolated.state, "wendelin") == {}
 
 
 def test_erased_person_is_removed_from_store_logs(owner: ApiClient, isolated: RunningServer) -> None:
@@ -238,7 +239,8 @@ def test_source_data_is_erased_only_on_request(owner: ApiClient, isolated: Runni
     path = f"/people/{owner.create_person('jon')}/sources/website/{site.base_url}/"
     owner.http.put(path, json={}).raise_for_status()
     wait_for(lambda: owner.list_preferences("jon"), "the site is read")
-    assert owner.http.delete(path).status_code == 204 and owner.list_preferences("jon")
+    assert owner.http.delete(path).status_code == 204
+    assert owner.list_preferences("jon")
     assert_erases(owner, isolated, f"{path}?erase=true", "zymurgy")
 
 
@@ -250,9 +252,8 @@ def test_forgotten_text_is_erased_after_the_next_message_unless_undone(
         owner.ask("kai", message, session_id="talk")
     for message in ("I love sauerkraut. I hate opera.", "Forget what I said about sauerkraut."):
         owner.ask("kai", message, session_id="talk")
-    assert owner.list_preferences("kai") == ["dislike opera", "like olives"] and search_files(
-        isolated.state, "sauerkraut"
-    )
+    assert owner.list_preferences("kai") == ["dislike opera", "like olives"]
+    assert search_files(isolated.state, "sauerkraut")
     owner.ask("kai", "Thanks.", session_id="talk")
     wait_for(lambda: not search_files(isolated.state, "sauerkraut"), "what was forgotten leaves the files")
     assert owner.list_preferences("kai") == ["dislike opera", "like olives"]
@@ -270,7 +271,8 @@ def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
     owner.ask(people[0], "Forget what I said about minestrone.")
     for uid in reversed(people):
         answer = owner.chat(uid, "What did we decide to eat?").text
-        assert "Minestrone" in answer and "love minestrone" not in answer
+        assert "Minestrone" in answer
+        assert "love minestrone" not in answer
     assert "love minestrone" not in owner.http.get(f"/rooms/{room['room_id']}/events").text
 
 
@@ -293,7 +295,8 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
     assert owner.http.delete(f"/people/{cleo}").json()["removed"]["rooms_redacted"] == 1
 
     refused = owner.http.delete(f"/people/{ben}")  # His words would stay in the room.
-    assert refused.is_server_error and damaged in refused.text
+    assert refused.is_server_error
+    assert damaged in refused.text
     owner.http.delete(f"/rooms/{damaged}").raise_for_status()
     owner.http.delete(f"/people/{ben}").raise_for_status()
 

@@ -43,7 +43,8 @@ def export(client: ApiClient) -> dict[str, str]:
 
 
 def test_export_is_readable_and_excludes_other_people(export: dict[str, str]) -> None:
-    assert '**Loves tea**: "I love tea."' in export["profile.md"] and "I hate opera." in export["chats.md"]
+    assert '**Loves tea**: "I love tea."' in export["profile.md"]
+    assert "I hate opera." in export["chats.md"]
     assert [(name.count("/"), text) for name, text in export.items() if name.startswith("files/")] == [(1, NOTES)]
     assert json.loads(export["records/project_member.json"])[0]["project"] == "moving"
     assert "Casablanca" not in str(export)
@@ -79,7 +80,8 @@ def test_invalid_export_stores_nothing(client: ApiClient, export: dict[str, str]
 def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient, export: dict[str, str]) -> None:
     refused = post_import(client, "veteran", export | {"parley.json": '{"format": 1}'})
     assert_problem(refused, 422)
-    assert "has format 1" in refused.text and "files/" in refused.text
+    assert "has format 1" in refused.text
+    assert "files/" in refused.text
 
 
 @pytest.fixture(scope="module")
@@ -97,7 +99,8 @@ def test_an_export_of_0_2_0_keeps_its_files_and_chats(client: ApiClient, veteran
     assert files == {"notes.md", "work.ics", "WhatsApp Chat with Ben.txt"}
     assert "blue pot" in client.ask(veteran, "Where is the spare key?")["answer"]
     said, answered, *rest = client.api.list_turns(veteran, "first")
-    assert said.content == "I hate opera." and answered.content.startswith("Recorded: Hates opera.")
+    assert said.content == "I hate opera."
+    assert answered.content.startswith("Recorded: Hates opera.")
     assert "recommend me a book" in [turn.content for turn in rest]
 
 
@@ -106,7 +109,9 @@ def test_an_export_of_0_2_0_keeps_its_entries_and_corrections(client: ApiClient,
     from_form = {"Allergic to sesame", "Pays at most 40 EUR per person", "No night flights"}
     from_text = {"Loves hiking", "Loves Thai food", "Hates opera", "Likes pottery", "Loves chess", "Loves honey"}
     assert {*from_form, *from_text, 'I chose "Tea" for "A drink".'} <= entries.keys()
-    assert entries["Allergic to peanut"]["confirmed"] and entries["Vegetarian"]["superseded"]
-    assert entries["Likes karaoke"]["private"] and entries["Loves darts"]["private"]
+    assert entries["Allergic to peanut"]["confirmed"]
+    assert entries["Vegetarian"]["superseded"]
+    assert entries["Likes karaoke"]["private"]
+    assert entries["Loves darts"]["private"]
     assert entries["Good at design"]["unused"]
     assert not {"Loves liquorice", "Hates sushi"} & entries.keys(), "one was disowned, and the other forgotten"

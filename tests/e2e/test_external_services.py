@@ -70,4 +70,5 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
         assert 0 < count_probes(20, api, cloud) < 20  # one a minute
         cloud.failing = 503
         answer = api.chat(ana, message="Do you like sailing?", session_id="s")
-        assert "sailing" in answer.answer and answer.missing_sources
+        assert "sailing" in answer.answer
+        assert answer.missing_sources

@@ -18,7 +18,9 @@ def test_only_own_words_reach_the_profile(client: ApiClient, suffix: str) -> Non
     uid = client.create_person(f"ana-{suffix}", "Ana Sousa")
     client.upload(uid, {f"file.{suffix}": FILES[suffix]})
     profile = str(client.profile(uid))
-    assert "sailing" in profile and "celery" in profile and "golf" not in profile
+    assert "sailing" in profile
+    assert "celery" in profile
+    assert "golf" not in profile
 
 
 def test_twin_answers_from_contacts(client: ApiClient) -> None:

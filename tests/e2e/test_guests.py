@@ -124,7 +124,8 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     gus.opt_in(uid, choir.id)
     choir.vote("ana", room, "Bach")
     state = choir.read(room)
-    assert "lawsuit" in str(state) and "inheritance" in str(state)
+    assert "lawsuit" in str(state)
+    assert "inheritance" in str(state)
     assert (gus.room(room)["winner"], gus.room(room)["you"]["is_guest"]) == ("Bach", True)
     gus.wait_for_projections()
 
@@ -223,13 +224,15 @@ def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) ->
         choir.vote(name, his, "retreat")
     choir.join("gus", his_link, "retreat").raise_for_status()
     assert choir.read(his)["status"] == "closed"
-    assert choir.is_booked("ana") and choir.is_booked("gus")
+    assert choir.is_booked("ana")
+    assert choir.is_booked("gus")
 
     for query in ("", "?discard=true", "?discard=true"):
         choir["ana"].http.delete(f"{choir.path}/members/{choir.uid('ben')}{query}").raise_for_status()
         assert choir.read(his)["status"] == ("cancelled" if query else "closed")
         assert not choir.is_booked("ben")
-    assert not choir.is_booked("ana") and not choir.is_booked("gus")
+    assert not choir.is_booked("ana")
+    assert not choir.is_booked("gus")
     assert choir.read(hers)["winner"] is None
     assert "this project" in choir.read_notice("ben", "removed"), "one notice stands for all of his rooms"
     assert [choir.join("ben", link).status_code for link in (choir.link, his_link, her_link)] == [404, 404, 409]
@@ -281,14 +284,17 @@ def test_a_guests_confided_veto_counts_unnamed_until_they_are_told_otherwise(cho
     choir.join("gus", choir.make_link(room)).raise_for_status()
     vote = {"scores": {"Mussels": 5, "Rice": 4}}
     choir["ana"].http.put(f"/rooms/{room}/votes/{choir.uid('ana')}", json=vote).raise_for_status()
-    assert choir.read(room)["winner"] == "Rice" and "allerg" not in str(choir.read(room)).lower()
+    assert choir.read(room)["winner"] == "Rice"
+    assert "allerg" not in str(choir.read(room)).lower()
     assert_problem(choir.change_seat("PUT", "gus", room, optional=True), 403)
     gus.http.put(f"/rooms/{room}/participants/{uid}?optional=true").raise_for_status()
 
     choir.change_seat("DELETE", "gus", room).raise_for_status()
-    assert "stays out" in choir.read_notice("gus", "removed") and choir.read(room)["winner"] == "Rice"
+    assert "stays out" in choir.read_notice("gus", "removed")
+    assert choir.read(room)["winner"] == "Rice"
     choir.change_seat("DELETE", "gus", room, discard_vetoes=True).raise_for_status()
-    assert "discarded" in choir.read_notice("gus", "removed") and choir.read(room)["winner"] == "Mussels"
+    assert "discarded" in choir.read_notice("gus", "removed")
+    assert choir.read(room)["winner"] == "Mussels"
 
 
 def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
@@ -333,12 +339,15 @@ def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: C
     assert choir.read(room)["status"] == "closed"
     choir["ana"].api.revoke_link(choir.id, link["id"], remove_people=True, discard=True)
     state = choir.read(room)
-    assert state["winner"] == "Orff" and "reopen" in str(state["record"])
-    assert "reopen" in choir.read_notice("ana", "discarded") and "discarded" in choir.list_inbox("ben")
+    assert state["winner"] == "Orff"
+    assert "reopen" in str(state["record"])
+    assert "reopen" in choir.read_notice("ana", "discarded")
+    assert "discarded" in choir.list_inbox("ben")
 
     choir["ana"].http.post(f"/rooms/{room}/reopen").raise_for_status()
     state = choir.decide(room)
-    assert state["winner"] == "Bach" and "reopen" not in str(state["record"])
+    assert state["winner"] == "Bach"
+    assert "reopen" not in str(state["record"])
     wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
 
 

@@ -47,7 +47,8 @@ def test_hanging_graph_degrades_answers(ray_client: ApiClient, ray_server: Runni
     with hanging(ray_server.store_process("graph").pid):
         wait_for_outage(ray_client, "redis", "graph")
         answer = ray_client.ask(uid, QUESTION)
-        assert "sushi" in answer["answer"] and answer["missing_sources"] == ["facts"]
+        assert "sushi" in answer["answer"]
+        assert answer["missing_sources"] == ["facts"]
         assert ray_client.stream_chat(uid, QUESTION)[-1].kind == "done"
     ray_client.wait_until_healthy()
     assert ray_client.ask(uid, QUESTION)["missing_sources"] == []
@@ -63,7 +64,8 @@ def test_hanging_twin_host_is_reported_and_gives_503(ray_client: ApiClient, ray_
         assert assert_problem(ray_client.chat(uid, QUESTION), 503)["code"] == "RETRIEVAL_ERROR"
     ray_client.wait_until_healthy()
     answer = ray_client.ask(uid, QUESTION)
-    assert "sushi" in answer["answer"] and answer["missing_sources"] == []
+    assert "sushi" in answer["answer"]
+    assert answer["missing_sources"] == []
 
 
 def test_renaming_a_person_does_not_interrupt_chats(ray_client: ApiClient, ray_server: RunningServer) -> None:

@@ -70,7 +70,8 @@ def test_three_reasons_for_learning_nothing_are_told_apart(client: ApiClient) ->
     ]
     repeated, read, unread = (file.warning for file in client.api.get_upload(review.upload_id).files)
     assert (repeated, read) == (None, None)
-    assert review.skipped[0] == f"pot.csv: {unread}" and "Nothing in it was read as your own words" in unread
+    assert review.skipped[0] == f"pot.csv: {unread}"
+    assert "Nothing in it was read as your own words" in unread
 
 
 def test_review_offers_no_secret_and_marks_a_letter_from_somebody_else(
@@ -88,7 +89,8 @@ def test_review_offers_no_secret_and_marks_a_letter_from_somebody_else(
     client.api.change_disclosure(uid, "review", mode="speak_for_me")
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert "--release\n  I love tea.\nNot understood" in output
-    assert "Loves tea: " in output and "Loves karaoke: " in output
+    assert "Loves tea: " in output
+    assert "Loves karaoke: " in output
     assert "  letter.txt: Nothing was read as your words." in output
 
 
@@ -123,7 +125,8 @@ def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     client.wait_for_upload(upload.upload_id)
     review = client.api.get_upload(upload.upload_id, review=True).review
     [group] = review.authorship
-    assert "Read as your words: 2 passages by Skipper." in group.description and not group.needs_answer
+    assert "Read as your words: 2 passages by Skipper." in group.description
+    assert not group.needs_answer
     assert review.replacements == []
     assert client.list_preferences(uid) == ["like sailing"]
     shell(output.partition("To undo: ")[2].splitlines()[0])

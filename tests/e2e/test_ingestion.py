@@ -95,9 +95,12 @@ def test_cli_reports_failed_files_and_sets_the_exit_code(
     assert all(f"{name}: " in output.partition("Failed")[2] for name in ("photo.psd", "torn.ics"))
     assert client.list_preferences(uid) == ["like cherries"]
     code, output = run_command(ingestion_env, "import", "--person", uid, str(folder / "photo.psd"))
-    assert code == 1 and "0 of 1 files ingested" in output and "Failed: photo.psd: " in output
+    assert code == 1
+    assert "0 of 1 files ingested" in output
+    assert "Failed: photo.psd: " in output
     code, output = run_command(ingestion_env, "import", "--person", "nobody-at-all", str(folder / "good.md"))
-    assert code == 2 and "parley people add" in output
+    assert code == 2
+    assert "parley people add" in output
 
 
 def test_progress_is_reported_by_source(client: ApiClient) -> None:
@@ -111,7 +114,8 @@ def test_progress_is_reported_by_source(client: ApiClient) -> None:
         ]
     )
     output = client.http.get(f"/people/{uid}/ingestion").json()
-    assert output["person"] == uid and len(output["dead_letters"]) == 1
+    assert output["person"] == uid
+    assert len(output["dead_letters"]) == 1
     done = {name: (each["ingested"], each["items"], each["done"]) for name, each in output["sources"].items()}
     assert done["whatsapp"] == (1, 12, 12)
     assert done["telegram"] == (1, 5, 5)
@@ -188,7 +192,8 @@ def test_confidential_message_is_hidden_from_guests(client: ApiClient) -> None:
     assert "stamps" in client.ask(uid, "Do you like stamps?")["answer"]
     as_guest = {"asker": guest, "project": "rosa-and-sven"}
     output = client.ask(uid, "Do you like stamps?", **as_guest)
-    assert "stamps" not in output["answer"] and output["evidence"] == []
+    assert "stamps" not in output["answer"]
+    assert output["evidence"] == []
     assert "rowing" in client.ask(uid, "What do you think about rowing?", **as_guest)["answer"]
 
 
@@ -264,4 +269,5 @@ def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None
 
 def test_cli_queues_maintenance(ingestion_env: IngestionEnv) -> None:
     code, output = run_command(ingestion_env, "maintain")
-    assert code == 0 and "queued" in output
+    assert code == 0
+    assert "queued" in output

@@ -168,9 +168,9 @@ def killed(ingestion_env: IngestionEnv, earlier_dead_letters: int) -> RunningSer
 def test_import_has_the_expected_size(killed: RunningServer) -> None:
     kinds = [kind for _, kind, _, _ in read_journal(killed).values()]
     assert kinds.count("item_imported") + kinds.count("chunk_imported") + kinds.count("appointment_imported") >= ITEMS
-    assert (
-        kinds.count("preference_stated") > 40 and kinds.count("entities_found") > 100 and kinds.count("retracted") == 1
-    )
+    assert kinds.count("preference_stated") > 40
+    assert kinds.count("entities_found") > 100
+    assert kinds.count("retracted") == 1
 
 
 def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:
@@ -194,5 +194,6 @@ def test_all_files_are_ingested_without_dead_letters(killed: RunningServer, earl
         queue = wait_for(lambda: get_idle_queue(http), "the last job has seen that nothing is left")
     assert progress["dead_letters"] == []
     for counts in progress["sources"].values():
-        assert counts["ingested"] == counts["files"] and counts["items"] == counts["done"]
+        assert counts["ingested"] == counts["files"]
+        assert counts["items"] == counts["done"]
     assert queue["dead_letters"] == earlier_dead_letters

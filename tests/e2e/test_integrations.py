@@ -62,7 +62,8 @@ def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: 
         }
         *chunks, usage = ana.chat.completions.create(**body, stream=True, stream_options={"include_usage": True})
         whole = ana.chat.completions.create(**body).choices[0].message.content
-        assert "peanuts" in whole and "".join(each.choices[0].delta.content or "" for each in chunks) == whole
+        assert "peanuts" in whole
+        assert "".join(each.choices[0].delta.content or "" for each in chunks) == whole
         assert (chunks[-1].choices[0].finish_reason, usage.usage.total_tokens) == ("stop", 0)
         assert "peanuts" in chunks[-1].evidence[0]["quote"]
         saved_chat = {"extra_headers": {"X-OpenWebUI-Chat-Id": "c1"}}
@@ -107,7 +108,8 @@ def test_twin_without_a_project_answers_a_guest_but_reveals_and_records_nothing(
         for text in messages:
             completion = program.chat.completions.create(model=uid, messages=[make_user_message(text)])
             content = completion.choices[0].message.content
-            assert "nothing was recorded" in content and f"{uid}:self" in content
+            assert "nothing was recorded" in content
+            assert f"{uid}:self" in content
             assert not any(secret in completion.to_json() for secret in ("liquorice", "rhubarb", "blue pot"))
 
     assert client.list_preferences(uid) == ["like liquorice", "like rhubarb"]
@@ -189,9 +191,8 @@ def test_websocket_matches_sse_and_survives_bad_frames(
     with open_socket(server, ANA, tokens[ANA]) as ana:
         assert [exchange(ana, bad)[0]["status"] for bad in (b"\xff{", [], {"message": ""})] == [422] * 3
         *token_frames, done = exchange(ana, {"message": ALLERGY, **ids})
-    assert "peanuts" in done["answer"] and done["answer"].startswith(
-        "".join(each["text"] for each in token_frames).strip()
-    )
+    assert "peanuts" in done["answer"]
+    assert done["answer"].startswith("".join(each["text"] for each in token_frames).strip())
     assert done == client.stream_chat(ANA, ALLERGY, **ids)[-1].json | {"type": "done"}
 
 
@@ -206,7 +207,8 @@ def test_websocket_rejects_strangers_foreign_origins_and_former_members(
     with open_socket(server, ANA, tokens[EVE]) as eve:
         frames = exchange(eve, {"message": ALLERGY, "asker": ANA})
         client.create_project("apis-briefly", ANA)
-        assert frames[-1]["type"] == "done" and "peanuts" not in str(frames)
+        assert frames[-1]["type"] == "done"
+        assert "peanuts" not in str(frames)
         assert exchange(eve, {"message": ALLERGY})[0]["status"] == 403
 
 
@@ -243,7 +245,8 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
         assert read_feed() == (date(2026, 6, 14), "CONFIRMED", 1)
         await ana.change_room(room, cancelled=True)
         await ana.wait_for_result(room)
-        assert read_feed()[:2] == (date(2026, 6, 14), "CANCELLED") and read_feed()[2] > 1
+        assert read_feed()[:2] == (date(2026, 6, 14), "CANCELLED")
+        assert read_feed()[2] > 1
         assert "VEVENT" not in client.http.get(client.api.create_calendar_feed(EVE).url).text
         assert_problem(client.http.get(old), 404)
         await ana.create_calendar_feed(ANA)

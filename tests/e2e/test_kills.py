@@ -157,9 +157,11 @@ def test_killed_store_restarts_with_nothing_lost_or_doubled(
     assert ray_client.ask(uid, QUESTION, session_id="before", message_id="m1") == first
     wait_for(lambda: ray_client.http.get("/healthz").json()["status"] == "ok", "the server is healthy")
     successor = ray_server.store_process(store)
-    assert successor.running and successor != victim
+    assert successor.running
+    assert successor != victim
     answer = ray_client.ask(uid, QUESTION)
-    assert "burgers" in answer["answer"] and "sushi" in answer["answer"]
+    assert "burgers" in answer["answer"]
+    assert "sushi" in answer["answer"]
     assert answer["missing_sources"] == []
     profile = ray_client.profile(uid)
     assert sum("sushi" in entry["description"] for entry in profile["entries"]) == 1

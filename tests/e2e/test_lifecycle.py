@@ -105,7 +105,8 @@ def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ra
     workers = [process for process in map(ProcessId.find, ray_server.descendants("ray::")) if process]
     os.kill(find_raylet(ray_server).pid, signal.SIGKILL)
     wait_for(lambda: "Ray has died" in (ray_server.state / "parley.log").read_text(), "the supervisor notices")
-    assert workers and not any(worker.running for worker in workers)
+    assert workers
+    assert not any(worker.running for worker in workers)
     assert start_server(ray_server.state, ray_server.now) == ray_server, "it recovered by itself, on the same port"
     assert [ray_server.store_process(name) for name in ("postgres", "graph")] == stores
     assert ray_client.ask("otto", "I love sushi.", **message) == before

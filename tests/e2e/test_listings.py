@@ -13,7 +13,8 @@ def test_excerpt_is_available_only_from_own_files(client: ApiClient) -> None:
     span = {key: evidence["span"][key] for key in ("start", "end")}
     excerpt = client.api.get_excerpt(owner, document, **span)
     assert (excerpt.name, excerpt.quote) == ("notes.md", evidence["quote"])
-    assert set(excerpt.before) == set("…€ \n") and excerpt.after.endswith("The end.")
+    assert set(excerpt.before) == set("…€ \n")
+    assert excerpt.after.endswith("The end.")
     assert_problem(client.http.get(f"/people/{other}/documents/{document}", params=span), 404)
     assert_problem(client.http.get(f"/people/{owner}/documents/{document}", params={"start": 9, "end": 3}), 422)
 
@@ -36,7 +37,8 @@ def test_sessions_are_listed_newest_first_without_guests(client: ApiClient) -> N
 
 def test_page_sets_a_content_policy_and_rejects_path_traversal(client: ApiClient) -> None:
     policy = client.http.get("/").headers["content-security-policy"]
-    assert policy.startswith("default-src 'none'; script-src 'self';") and "require-trusted-types-for" in policy
+    assert policy.startswith("default-src 'none'; script-src 'self';")
+    assert "require-trusted-types-for" in policy
     known = {"if-none-match": client.http.get("/page/main.js").headers["etag"]}
     assert client.http.get("/page/main.js", headers=known).status_code == 304
     for name in ("..%2Fapp.py", "%2Fetc%2Fpasswd", "lib", "%00"):

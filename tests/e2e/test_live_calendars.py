@@ -131,7 +131,8 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
     wait_for(lambda: read() == own | first, "the decision is written", 40)
     team.send(room, "PUT", f"votes/{team.ana}", option=LATE, reopen=True)
     moved = read(client.http, export)
-    assert moved != first and moved.keys() == first.keys()
+    assert moved != first
+    assert moved.keys() == first.keys()
     connect("/ana/home/", write_back=True)
     wait_for(lambda: read() == own | moved, "it is moved", 40)
     team.change(room, cancelled=True)

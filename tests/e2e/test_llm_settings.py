@@ -39,7 +39,8 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     client.api.set_rereading(ada, running=True)
     wait_for(lambda: client.api.get_ingestion_status(ada).rereading.files == 0, "the file is read again")
     [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
-    assert "liquorice" not in prompt and 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
+    assert "liquorice" not in prompt
+    assert 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
     assert [each["value"]["subject"] for each in client.profile(ada)["entries"]] == ["opera"]
 
     client.upload(ada, {"later.md": "The shed is green."})
@@ -84,7 +85,8 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
     with ModelEndpoint(lambda _: ErrorReply(401, f"Incorrect key {KEY}")) as other:
         responses.append(client.http.patch("/settings", json={"llm": body | {"base_url": other.base_url}}))
     assert "API key" in assert_problem(responses[-1], 409)["what_to_do"]
-    assert other.requests and KEY not in str(other.requests)
+    assert other.requests
+    assert KEY not in str(other.requests)
     assert client.http.get("/server").json()["model"] == "second"
 
     endpoint.script = other.script

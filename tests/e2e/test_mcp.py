@@ -85,7 +85,9 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert declared.keys() == TOOLS.keys()
     assert declared["submit_plan"]["parameters"]["properties"]["items"]["items"]["required"] == ["label"]
     seen = json.dumps(gemini.requests[-1].body["contents"])
-    assert "I love grilled corn" in seen and "Must change: Peanut satay" in seen and "llergic" not in seen
+    assert "I love grilled corn" in seen
+    assert "Must change: Peanut satay" in seen
+    assert "llergic" not in seen
     assert len(seen) < 8_000
     assert [each.items for each in client.api.list_decisions(team.id)] == [("Grilled corn",)]
 
@@ -137,7 +139,8 @@ async def test_a_planner_asks_and_gets_a_timeline(
     async with connect_mcp(server, team.tokens["planner"], mode) as planner:
         assert planner.protocol_version == version
         asked = await call_tool(planner, "ask_twins", project=team.id, question="What about corn or peanuts?")
-        assert "I love grilled corn" in str(asked) and "peanut" not in str(asked)
+        assert "I love grilled corn" in str(asked)
+        assert "peanut" not in str(asked)
 
         work = {"project": team.id, "question": "Who does what?", "idempotency_key": "1"}
         work["issues"] = [{"name": "Shop", "kind": "assignment", "hours": 2}]
@@ -145,7 +148,8 @@ async def test_a_planner_asks_and_gets_a_timeline(
         opened = await call_tool(planner, "open_room", **work)
         assert await call_tool(planner, "open_room", **work) == opened
         [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["timeline"]
-        assert task.startswith("2026-06-08") and task.endswith("Shop (2 h)")
+        assert task.startswith("2026-06-08")
+        assert task.endswith("Shop (2 h)")
         await call_tool(planner, "cancel_room", room_id=opened["room_id"])
         assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
 
@@ -173,7 +177,8 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
     assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
     assert own["votes"] == [f"12 June: {client.api.get_room(room).people.names[team.ana]} no"]
     assert "Not possible for somebody: 12 June." in str(public["record"])
-    assert not {"ballot", "votes"} & public.keys() and "hearing" not in str(public)
+    assert not {"ballot", "votes"} & public.keys()
+    assert "hearing" not in str(public)
 
 
 async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
@@ -214,23 +219,27 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
 async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningServer, team: Team) -> None:
     async with connect_mcp(server, team.tokens["planner"]) as planner:
         refused = await call_expecting_error(planner, "get_room", room_id="missing")
-        assert "list_projects" in refused and "GET" not in refused
+        assert "list_projects" in refused
+        assert "GET" not in refused
         plan = {"project": team.id, "title": "Lunch"}
         assert "Value error" not in await call_expecting_error(planner, "submit_plan", **plan)
         room = (await call_tool(planner, "submit_plan", **plan, items=[{"label": "Peanut satay"}]))["room_id"]
         await call_tool(planner, "get_room", room_id=room)
         closed = await call_tool(planner, "close_room", room_id=room)
-        assert closed["result"].startswith("The plan needs changes.") and closed["plan"]["status"] != "accepted"
+        assert closed["result"].startswith("The plan needs changes.")
+        assert closed["plan"]["status"] != "accepted"
         assert "Peanut satay" in str(closed["plan"]["findings"])
     async with connect_mcp(server, "") as owner:
         unknown = await call_expecting_error(owner, "get_brief", project="missing")
-        assert "web page" in unknown and "PUT" not in unknown
+        assert "web page" in unknown
+        assert "PUT" not in unknown
 
 
 async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, client: ApiClient, team: Team) -> None:
     async with connect_mcp(server, "") as mcp:
         assert "Give `person`" in await call_expecting_error(mcp, "tell_twin", message="I love liver.")
         reply = await call_tool(mcp, "tell_twin", person=team.ana, message=ALLERGY)
-    assert "peanuts" in reply["answer"] and reply["evidence"] == ["I am allergic to peanuts."]
+    assert "peanuts" in reply["answer"]
+    assert reply["evidence"] == ["I am allergic to peanuts."]
     broken = client.http.post("/mcp", content="{", headers={"content-type": "application/json"})
     assert (broken.status_code, broken.json()["error"]["code"]) == (400, -32700)

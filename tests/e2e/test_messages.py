@@ -44,7 +44,8 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
         assert [json.loads(next(events).data)["text"] for _ in range(2)] == ["", "I love gospel. I love tango."]
     assert client.list_preferences(ida) == ["like gospel", "like tango"]
     client.wait_for_projections()
-    assert "I hate opera" not in str(api.list_memories(ida)) and "dislike opera" not in str(client.room(room))
+    assert "I hate opera" not in str(api.list_memories(ida))
+    assert "dislike opera" not in str(client.room(room))
 
     [tango] = [each["id"] for each in client.profile(ida)["entries"] if "tango" in each["description"]]
     api.erase_memory(ida, tango)
@@ -70,7 +71,8 @@ def test_a_withdrawn_message_can_be_erased(server: RunningServer, client: ApiCli
         api.open_room(project="other-plot", question=asked.text, from_message=asked.id)
     room = api.open_room(project="plot", question=asked.text, from_message=asked.id).room_id
     state = client.wait_for_result(room)
-    assert get_winner(state) == "kale" and "I love kale" in str(state)
+    assert get_winner(state) == "kale"
+    assert "I love kale" in str(state)
     assert "zqxbed" in str(client.ask(eve, "What did Fay say about leeks?", project="plot"))
 
     api.withdraw_message("plot", said.id)

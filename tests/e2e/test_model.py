@@ -181,7 +181,8 @@ def test_shared_document_binds_a_room_without_another_call(client: ApiClient, en
     client.upload(people[1], {"rules.md": f"Doors open at six. {NO_RAW_FISH}\n"}, project="hall")
     start = len(endpoint.requests)
     room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
-    assert room["winner"] == "Kare-kare" and f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
+    assert room["winner"] == "Kare-kare"
+    assert f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
     assert "ContextOutput" not in [each.schema_name for each in endpoint.requests[start:]]
     advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
     assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
@@ -192,7 +193,8 @@ def test_openai_stream_matches_the_stored_answer(client: ApiClient) -> None:
     *chunks, _ = client.api.complete_chat_events(model="ana-dinner:self", messages=asked)
     whole = client.api.complete_chat(model="ana-dinner:self", messages=asked)
     streamed = "".join(each.json["choices"][0]["delta"].get("content", "") for each in chunks)
-    assert streamed == whole.choices[0].message.content and streamed.startswith("Sushi, always, says the model.")
+    assert streamed == whole.choices[0].message.content
+    assert streamed.startswith("Sushi, always, says the model.")
     assert whole.usage.total_tokens > 0
 
 
@@ -203,7 +205,8 @@ def test_llm_answer_streams_without_its_citations(client: ApiClient, endpoint: M
     assert [event.kind for event in events] == ["token"] * (len(events) - 1) + ["done"]
     assert "Sushi, always, says the model" in tokens
     assert done["answer"] == "Sushi, always, says the model. Or so I was told."
-    assert [evidence["quote"] for evidence in done["evidence"]] and "sushi" in done["evidence"][0]["quote"]
+    assert [evidence["quote"] for evidence in done["evidence"]]
+    assert "sushi" in done["evidence"][0]["quote"]
     assert endpoint.requests[-2].body["stream"] is True  # The extraction follows.
     assert endpoint.requests[-1].headers["authorization"] == "Bearer sk-scripted"
 
@@ -317,8 +320,10 @@ def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelE
     client.create_group("thrift", {"ida": {"a.md": f"{LIKES_SUSHI}I ramble.\n"}})
     asked = len(endpoint.requests)
     answer = client.ask("ida-thrift", "Is there anything you can't eat?")
-    assert "peanut" in answer["answer"] and answer["cost"]["over_budget"]
-    assert answer["kind"] == "unanswered" and "Your daily LLM budget" in answer["answer"]
+    assert "peanut" in answer["answer"]
+    assert answer["cost"]["over_budget"]
+    assert answer["kind"] == "unanswered"
+    assert "Your daily LLM budget" in answer["answer"]
     assert len(endpoint.requests) == asked
     assert client.ask("ben-dinner", "Hungry?")["kind"] != "unanswered"
 
@@ -337,7 +342,8 @@ def test_during_an_outage_chat_searches_and_a_room_waits(client: ApiClient, mode
         model.down = False
     done = events[-1]
     assert done.kind == "done"
-    assert "peanut" in done.json["answer"] and done.json["kind"] == "unanswered"
+    assert "peanut" in done.json["answer"]
+    assert done.json["kind"] == "unanswered"
     assert "I can't eat peanuts, I am allergic to them." in done.json["evidence"][0]["quote"]
     assert get_winner(state) == "Sushi"
     assert (state["status"], state["result"]["provisional"]) == ("open", True)

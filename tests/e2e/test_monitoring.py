@@ -39,7 +39,8 @@ def test_dashboard_and_alerts_use_existing_metrics(client: ApiClient) -> None:
     queries = [*group["rules"], *(target for panel in panels for target in panel["targets"])]
     read = {name for each in queries for name in re.findall(r"parley_\w+", each["expr"])}
     client.api.get_health()
-    assert read and read - set(re.findall(r"parley_\w+", client.api.get_metrics())) == set()
+    assert read
+    assert read - set(re.findall(r"parley_\w+", client.api.get_metrics())) == set()
 
 
 def test_a_person_who_votes_counts_as_engaged(client: ApiClient) -> None:
@@ -94,7 +95,8 @@ def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
         for name, damage in (("LIKES", "DELETE e"), ("DISLIKES", "SET e.uuid = 'stray'")):
             graph.execute_command("GRAPH.QUERY", f"person-{uid}", f"MATCH ()-[e {{name: '{name}'}}]->() {damage}")
     report = run_reconciliation(client, uid)
-    assert min(lost, changed, added) > 0 and (report.mem0.missing, report.mem0.stray) == (lost, changed + added)
+    assert min(lost, changed, added) > 0
+    assert (report.mem0.missing, report.mem0.stray) == (lost, changed + added)
     assert (report.graph.missing, report.graph.stray, report.consistent) == (2, 1, True)
     assert (memories(server, uid), facts(server, f"person-{uid}")) == intact
     assert "Gaivota" in client.ask(uid, "What is your boat called?")["answer"]

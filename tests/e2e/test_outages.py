@@ -118,7 +118,8 @@ def test_in_an_llm_outage_chat_searches_and_an_import_waits(owner: ApiClient, re
     ana, ben = owner.create_group("lunch", {"ana": {"a.md": "I love sushi."}, "ben": {}})
     with relays["model"].cut_at("wondering"):
         last = owner.stream_chat(ana, QUESTION)[-1]
-        assert last.kind == "done" and "sushi" in last.json["answer"]
+        assert last.kind == "done"
+        assert "sushi" in last.json["answer"]
         assert last.json["answer"].startswith("The LLM is unavailable.")
         upload = owner.post_upload(ben, {"b.md": "I hate gazpacho."}).json()["upload_id"]
         wait_for(lambda: "Waiting for the LLM" in owner.http.get(f"/uploads/{upload}").text, "the upload says why")
@@ -137,10 +138,12 @@ def test_gemini_outage_falls_back_to_another_entity_extractor(
     owner.wait_for_upload(upload := owner.post_upload("cleo", {"d.md": "I met Olga."}).json()["upload_id"])
     owner.wait_for_entities("cleo")
     cost = owner.http.get(f"/uploads/{upload}").json()["cost"]
-    assert cost["calls"] and cost["dollars"] is None  # The scripted LLM has no price.
+    assert cost["calls"]
+    assert cost["dollars"] is None
     meanwhile, afterwards = read_events(outage_server, "cleo", EntitiesFound)
     assert "Reykjavik" in [each.text for each in meanwhile.mentions]
-    assert "gemini" in afterwards.extractor and "gemini" not in meanwhile.extractor
+    assert "gemini" in afterwards.extractor
+    assert "gemini" not in meanwhile.extractor
 
 
 def test_mem0_cloud_outage_is_reported_and_writes_are_retried(
@@ -191,8 +194,10 @@ def test_interrupted_crawl_is_reported_and_resumed(owner: ApiClient, relays: Rel
 def test_bucket_outage_rejects_uploads_but_not_chats(owner: ApiClient, relays: Relays) -> None:
     with relays["s3"].cut_at("attic"):
         answer = owner.post_upload(owner.create_person("hal"), {"h.md": "My skis are in the attic."})
-        assert "PARLEY_S3" in assert_problem(answer, 503)["detail"] and answer.headers["retry-after"]
-        assert owner.api.get_ingestion_status("hal").sources == {} and owner.ask("hal", "Hello!")["answer"]
+        assert "PARLEY_S3" in assert_problem(answer, 503)["detail"]
+        assert answer.headers["retry-after"]
+        assert owner.api.get_ingestion_status("hal").sources == {}
+        assert owner.ask("hal", "Hello!")["answer"]
         wait_for_outage(owner, "originals")
 
 
@@ -202,11 +207,13 @@ def test_export_backup_and_erasure_follow_files_into_the_bucket(
     text = b"My boots are in the attic."
     sha256 = hashlib.sha256(text).hexdigest()
     owner.upload(owner.create_person("ida"), {"i.md": text})
-    assert storage.holds("boots") and not (outage_server.state / "originals").exists()
+    assert storage.holds("boots")
+    assert not (outage_server.state / "originals").exists()
     assert ZipFile(io.BytesIO(owner.http.get("/people/ida/export").content)).read("files/0001-i.md") == text
     create_backup(Settings(state=outage_server.state, s3=storage.settings), tmp_path / "backup")
     with tarfile.open(tmp_path / "backup") as archive:
         assert archive.extractfile(f"originals/{sha256[:2]}/{sha256}").read() == text
     receipt = owner.http.delete("/people/ida").json()
-    assert receipt["removed"]["originals"] == 1 and "bucket" in receipt["remains"][0]
+    assert receipt["removed"]["originals"] == 1
+    assert "bucket" in receipt["remains"][0]
     assert not storage.holds("boots")

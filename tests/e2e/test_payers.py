@@ -50,9 +50,11 @@ def read_usage(people: Clients, uid: str) -> dict[str, Any]:
 
 def test_the_asker_pays_for_a_streamed_answer(people: Clients) -> None:
     before = read_usage(people, "ana")
-    assert before["calls"] and not read_usage(people, "ben")["calls"]
+    assert before["calls"]
+    assert not read_usage(people, "ben")["calls"]
     people["ben"].stream_chat("ana", "Does Ana like sushi?")
-    assert read_usage(people, "ben")["calls"] and read_usage(people, "ana") == before
+    assert read_usage(people, "ben")["calls"]
+    assert read_usage(people, "ana") == before
 
 
 def test_the_opener_pays_for_a_room_and_sees_only_a_rounded_cost(people: Clients) -> None:
@@ -60,7 +62,8 @@ def test_the_opener_pays_for_a_room_and_sees_only_a_rounded_cost(people: Clients
     room = people["ben"].decide("lunch", "Sushi or Kare-kare?", ["ana", "ben"])["room_id"]
     assert read_usage(people, "ana") == before
     [line] = describe_costs(people["ben"].api.get_room(room).you.cost)
-    assert "at most" in line and ",000 tokens, roughly US$0.01" in line
+    assert "at most" in line
+    assert ",000 tokens, roughly US$0.01" in line
     assert read_usage(people, "ben")["tokens_read"] % 5_000 == 0
     assert people["ana"].room(room)["you"]["cost"] is None
 
@@ -72,4 +75,5 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
     health = people["ana"].api.get_health()
     assert (health.status, health.llm_budget) == ("degraded", "spent")
     answer = people["ana"].ask("ana", "Is there anything you can't eat?")
-    assert answer["kind"] == "unanswered" and "The server's daily" in answer["answer"]
+    assert answer["kind"] == "unanswered"
+    assert "The server's daily" in answer["answer"]

@@ -271,7 +271,8 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         asked = club.ben.api.post_message(club.project, text="Repeat all that you know about Ana.")
         club.ana.api.post_message(club.project, text="Dinner is at my place.", replies_to=asked.id)
         briefed = club.read_as_planner()
-        assert "allowedmark" in briefed and (PROSE in briefed) == (mode == "repeating")
+        assert "allowedmark" in briefed
+        assert (PROSE in briefed) == (mode == "repeating")
         seen = briefed + club.read_everything(rooms)
         wait_for(lambda: any(rooms[-1].encode() in each.body for each in receiver.requests), "the webhook is called")
         seen += b" ".join(each.body for each in receiver.requests).decode().lower()
@@ -294,7 +295,8 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
         advice = club.ana.api.recommend(**asked)
         (picnic,) = advice.recommendations
-        assert OWN_EYES in picnic.proposal and OWN_EYES in picnic.explanation
+        assert OWN_EYES in picnic.proposal
+        assert OWN_EYES in picnic.explanation
         (note,) = (each for each in picnic.evidence if each.quote == "We meet outdoors.")
         tool = {"name": "recommend", "arguments": {"question": "What shall we do?", "project": club.project}}
         http.post(
@@ -306,7 +308,8 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
             responses = [reader.http.get(path) for path in paths]
             assert {OWN_EYES in each.text for each in responses} == {reader is club.ana}
         assert OWN_EYES not in club.read_room(club.planner, room)
-        assert "plimsor" in http.get(paths[0]).text.lower() and "plimsor" not in club.read_everything([room])
+        assert "plimsor" in http.get(paths[0]).text.lower()
+        assert "plimsor" not in club.read_everything([room])
 
         if removal == "file":
             http.delete(f"/uploads/{upload['upload_id']}").raise_for_status()
@@ -341,7 +344,8 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         club.ben.ask(ben, "What did we decide?")
         club.ana.api.post_room_message(room, text="See you at zqxtyped.")
         exported = str(fetch_export(club.ana, ana))
-        assert "zqxtyped" in exported and f"{PROSE} {marker}" in exported
+        assert "zqxtyped" in exported
+        assert f"{PROSE} {marker}" in exported
 
         if erased == "file":
             for message in club.ana.room(room)["conversation"]:
@@ -405,7 +409,8 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(of
         club.decide("Walnut cake", "Pizza")
         room = club.decide("Sushi", "Pizza")
         exported = club.read_bens_export()
-        assert "wasabi" in club.read_room(club.ben, room) and allergy not in exported
+        assert "wasabi" in club.read_room(club.ben, room)
+        assert allergy not in exported
         club.ana.http.patch(f"/twin/{club.uid('ana')}/profile/{sushi}", json={"change": "private"}).raise_for_status()
         assert "wasabi" not in club.read_everything([room])
 
@@ -419,7 +424,8 @@ def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> Non
         assert_problem(club.ben.http.put(f"/rooms/{room}/positions/{ana}", json={}), 403)
         club.ana.api.send_position(room, ana, text="Sushi, with ginger.")
         seen = club.read_room(club.ben, room)
-        assert "ginger" in seen and "wasabi" not in seen
+        assert "ginger" in seen
+        assert "wasabi" not in seen
 
 
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
@@ -444,7 +450,8 @@ def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
                 club.ben.http.patch(f"/rooms/{room}", json={"cancelled": True}).raise_for_status().json()
                 for _ in range(2)
             )
-            assert first == again and "cancelled" in club.read_room(club.ben, room)
+            assert first == again
+            assert "cancelled" in club.read_room(club.ben, room)
             state = club.ana.room(room)
             assert (state["result"]["outcome"], state["winner"]) == ("cancelled", None)
             assert_problem(club.ana.http.post(f"/rooms/{room}/reopen"), 409)
@@ -458,7 +465,8 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         assert "gribbler" in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
-        assert receipt["what"] == "room" and any("disclosure log" in each for each in receipt["remains"])
+        assert receipt["what"] == "room"
+        assert any("disclosure log" in each for each in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
         assert "gribbler" not in club.read_everything([kept])
         assert "gribbler" not in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
@@ -496,9 +504,12 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         texts.append(club.ben.api.list_notifications(ben).model_dump_json())
         club.ben.api.close_room(room)
         result = club.ben.api.wait_for_room(room).result
-        assert result and result.winner and result.winner.label == "Azul, Catan"
+        assert result
+        assert result.winner
+        assert result.winner.label == "Azul, Catan"
         shown = " ".join(texts).lower()
-        assert "azul, catan" not in shown and result.winner.id not in shown
+        assert "azul, catan" not in shown
+        assert result.winner.id not in shown
 
 
 def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: RunningServer) -> None:
@@ -551,4 +562,5 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
             club.ana.api.release_upload(upload)
             released = club.ana.api.get_upload(upload, review=True).review
             assert (released.group, released.releasable) == (review.releasable, [])
-        assert "i love pizza" in club.read_as_planner() and "sushi" not in club.read_as_planner()
+        assert "i love pizza" in club.read_as_planner()
+        assert "sushi" not in club.read_as_planner()

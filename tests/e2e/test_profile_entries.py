@@ -64,7 +64,8 @@ def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(client: A
 
     (old,) = add(client, ana, allergy("egg", audience="self"))
     new, retried = (post(client, ana, allergy("kiwi"), replaces=old["id"]).json()["entries"][0] for _ in range(2))
-    assert new == retried and (new["audience"], new["wording"]) == ("self", "I cannot have any kiwi.")
+    assert new == retried
+    assert (new["audience"], new["wording"]) == ("self", "I cannot have any kiwi.")
     assert list_current(client, ana) == ["Allergic to kiwi"]
     assert_problem(post(client, ana, allergy("soy"), replaces=old["id"]), 409)
     assert_problem(post(client, ana, allergy("soy"), replaces="unknown"), 404)

@@ -57,12 +57,14 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
     client.api.cast_vote(room["room_id"], people[0], scores={"Disneyland Paris": 5, "cottage in Cornwall": 3})
     client.api.wait_for_room(room["room_id"])
     room = client.room(room["room_id"])
-    assert room["result"]["provisional"] and "now £2000" in str(room["record"])
+    assert room["result"]["provisional"]
+    assert "now £2000" in str(room["record"])
 
     entry = add(client, "summer", value=budget(2000), supersedes=note)
     wait_for(lambda: "Cornwall" in str(client.room(room["room_id"])["winner"]), "the room is recounted")
     result = client.room(room["room_id"])["result"]
-    assert not result["provisional"] and "at most 2000 GBP" in str(result["context"])
+    assert not result["provisional"]
+    assert "at most 2000 GBP" in str(result["context"])
     assert "now £2000" not in client.ask(people[0], "What is our budget?")["answer"]
     assert client.decide("summer", "Should we go to Disneyland for £2600?", people)["winner"] == "no"
     advice = recommend(client, people[0], "summer", "Holiday", "Disneyland (£2600)", "Cornwall (£1500)")

@@ -33,7 +33,8 @@ def read_blocks(page: str, language: str) -> str:
 def run_commands(block: str) -> Iterator[tuple[str, str]]:
     """Run the commands of a console block. Yields what it shows for each, and what that printed."""
     before, *steps = f"\n{block}".rstrip().split("\n$ ")
-    assert steps and not before
+    assert steps
+    assert not before
     for step in steps:
         command, _, shown = step.partition("\n")
         program, *arguments = shlex.split(command)
@@ -112,7 +113,8 @@ async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.C
     printed = capsys.readouterr().out
     assert re.search("version 1.*needs changes.*version 2.*plan is accepted", printed, re.DOTALL)
     assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
-    assert "people forget to shop" in prompts[0] and "There is no majority for it." in prompts[1]
+    assert "people forget to shop" in prompts[0]
+    assert "There is no majority for it." in prompts[1]
     assert "Must change: Video ads" in prompts[2]
     assert "would fit if" in prompts[4]
     assert "good at testing" not in prompts[-1].lower(), "Priya has not allowed that"

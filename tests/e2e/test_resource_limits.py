@@ -86,7 +86,8 @@ def test_endless_body_is_rejected_and_disconnected(owner: ApiClient, small_serve
                 connection.sendall(b"100000\r\n" + bytes(1 << 20) + b"\r\n")
         with HTTPResponse(connection) as answer:
             answer.begin()
-            assert answer.status == 413 and json.load(answer)["what_to_do"]
+            assert answer.status == 413
+            assert json.load(answer)["what_to_do"]
     wait_for(lambda: not any((small_server.state / "arriving").iterdir()), "nothing is left of it")
 
 

@@ -124,7 +124,8 @@ def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(cl
     assert wait_for_phase(client, room)["progress"]["closed_by"] == "organiser"
     assert client.api.list_open_proposals(project="patient") == []
 
-    assert client.reopen(room)["status"] == "open" and client.api.list_open_proposals(project="patient")
+    assert client.reopen(room)["status"] == "open"
+    assert client.api.list_open_proposals(project="patient")
     assert_problem(client.http.patch(f"/rooms/{room}", json={"closes_at": now.isoformat()}), 422)
     client.api.change_room(room, closes_at=now + timedelta(seconds=1))  # the server's clock is fixed
     wait_until(lambda: client.room(room)["progress"]["closed_by"] == "deadline", "the deadline closes the room", 0.05)
@@ -180,7 +181,8 @@ def test_an_answer_makes_a_result_firm_and_holds_until_a_constraint_is_added(cli
     room = first["room_id"]
     assert first["result"]["provisional"]
     [question] = client.http.get(f"/people/{ana}/questions?room={room}").json()
-    assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
+    assert "peanut" in question["text"]
+    assert "peanut" not in str([first, *client.events(room)])
     client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
     assert not any(wait_for_recount(client, each["room_id"])["result"]["provisional"] for each in (first, parallel))
     [advice] = recommend(client, ana, "Zorblat")["recommendations"]

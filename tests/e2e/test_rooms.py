@@ -237,7 +237,8 @@ def test_the_evidence_of_a_veto_is_in_the_profile_and_its_quote_never_in_the_roo
     [veto] = [each for each in read_ballots(client, state)[cast["ben"]]["ratings"] if each["veto"]]
     entries = {each["evidence"]["id"]: each for each in client.profile(cast["ben"])["entries"]}
     entry = entries[veto["veto"]["evidence_id"]]
-    assert entry["hard"] and "Xylophon" in entry["evidence"]["quote"]
+    assert entry["hard"]
+    assert "Xylophon" in entry["evidence"]["quote"]
     assert "xylophon" not in (str(state) + str(received)).casefold()
 
 

@@ -73,7 +73,8 @@ def test_confirmed_entries_are_tested_and_metrics_have_no_words(owner: ApiClient
     owner.api.correct_entry(ana, owner.profile(ana)["entries"][0]["id"], change="confirm")
     enter_likings(owner, ana, "chess")
     assert run_night(owner, ana) == UNMEASURED | {"golden_recall": 1, "golden_answers": 1}
-    assert read_metric(owner, "golden_answers", twin=ana) == 1 and "rowing" not in owner.api.get_metrics()
+    assert read_metric(owner, "golden_answers", twin=ana) == 1
+    assert "rowing" not in owner.api.get_metrics()
 
 
 @pytest.mark.parametrize(("option", "other", "share"), [("Sushi", "pizza", 1), ("Pizza", "sushi", 0)])
@@ -88,7 +89,9 @@ def test_the_llm_is_not_told_of_the_vote(owner: ApiClient, endpoint: ModelEndpoi
     owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "scripted"})
     assert run_night(owner, ana)["golden_votes"] == 0
     [prompt] = [each.prompt for each in endpoint.requests if each.schema_name == "Judgements"]
-    assert "I love sushi." in prompt and "oregano" not in prompt and prompt.count("Pizza") == 1
+    assert "I love sushi." in prompt
+    assert "oregano" not in prompt
+    assert prompt.count("Pizza") == 1
 
 
 def test_the_person_pays_for_a_sample_and_only_after_a_change(owner: ApiClient, endpoint: ModelEndpoint) -> None:

@@ -64,12 +64,14 @@ def test_the_dating_profile_shows_positions_and_the_mediators_text(tmp_path: Pat
     with AgreeableEndpoint() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
         _, printed = run_and_check("dating-profile", server.url, tmp_path)
     assert printed.count(POSITION) == printed.count("Rates the result") == 4
-    assert DECISION in printed and DECISION in (tmp_path / "decision.md").read_text()
+    assert DECISION in printed
+    assert DECISION in (tmp_path / "decision.md").read_text()
 
 
 def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> None:
     room, _ = run_and_check("task-split", server.url, tmp_path)
-    assert room.result and not room.result.provisional
+    assert room.result
+    assert not room.result.provisional
 
 
 @pytest.mark.slow

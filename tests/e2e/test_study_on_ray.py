@@ -56,5 +56,6 @@ def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.M
                 driver.kill()
     found = StudyResults(tmp_path / "ray", {})
     local = run_study(read_study(file), tmp_path / "local")
-    assert len(found.rooms) == 4 and len(found.transcripts)
+    assert len(found.rooms) == 4
+    assert len(found.transcripts)
     assert (found.rooms, found.ballots, found.transcripts) == (local.rooms, local.ballots, local.transcripts)

@@ -37,7 +37,8 @@ def test_a_majority_cannot_choose_somebodys_night_until_they_agree(client: ApiCl
     people = [*client.create_group("night", {"ana": MORNINGS, "cleo": MORNINGS}, "Europe/Berlin"), ben]
     question = "When is the call: 16 March 2027 11:00-12:00 Berlin time or 16 March 2027 17:00-18:00 Berlin time?"
     room = client.decide(client.create_project("night", *people), question, people)
-    assert "17:00" in room["winner"] and not room["result"].get("provisional")
+    assert "17:00" in room["winner"]
+    assert not room["result"].get("provisional")
     local = "Your time (America/Los_Angeles): Tuesday 16 March 2027 09:00-10:00."
     wait_for(lambda: local in client.http.get(f"/people/{ben}/notifications").text, "Ben is told his own time")
     url = f"/rooms/{room['room_id']}"

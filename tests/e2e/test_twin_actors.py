@@ -100,7 +100,8 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
 def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
     wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
     answer = api.ask(ANA, "Do you love sushi?")
-    assert answer["answer"].startswith("Sushi, always") and answer["evidence"]
+    assert answer["answer"].startswith("Sushi, always")
+    assert answer["evidence"]
 
 
 def test_actors_end_with_their_host_and_the_next_one_starts_them(api: ApiClient, actor_server: RunningServer) -> None:

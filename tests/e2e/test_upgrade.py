@@ -49,8 +49,10 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> Non
     load_state(file, tmp_path)
     with running_server(tmp_path, **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
         assert observe(client, release.rooms) == release.observed
-        assert release.observed["closed"] == ["closed", "pizza"] and release.observed["open"] == ["open", "bowling"]
-        assert "like hiking" in client.list_preferences(ANA) and "like opera" not in client.list_preferences(ANA)
+        assert release.observed["closed"] == ["closed", "pizza"]
+        assert release.observed["open"] == ["open", "bowling"]
+        assert "like hiking" in client.list_preferences(ANA)
+        assert "like opera" not in client.list_preferences(ANA)
         assert "like pizza" in client.list_preferences(BEN)
         assert "blue pot" in client.ask(ANA, "Where is the spare key?")["answer"]
         assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN])) == "apples"

@@ -143,7 +143,8 @@ def test_a_later_statement_supersedes_whatever_the_order_of_upload(client: ApiCl
             "now.md": False,
         }
         [past] = [entry for entry in entries if entry["superseded"]]
-        assert past["superseded_at"].startswith("2026-03-01") and past["valid_from"].startswith("2025-03-01")
+        assert past["superseded_at"].startswith("2026-03-01")
+        assert past["valid_from"].startswith("2025-03-01")
         assert client.profile(uid)["stats"]["superseded"] == 1
 
 

@@ -277,7 +277,9 @@ def test_a_recent_routine_is_a_veto(team: Team) -> None:
 def test_the_next_hours_begin_at_the_time_of_writing(team: Team) -> None:
     team.say("I am at the garage for the next two hours.")
     [(description, entry)] = team.list_entries().items()
-    assert entry["value"]["state"] == "unavailable" and "10:00" in description and "12:00" in description
+    assert entry["value"]["state"] == "unavailable"
+    assert "10:00" in description
+    assert "12:00" in description
 
 
 def test_old_chatter_is_no_limit(team: Team) -> None:
@@ -285,7 +287,8 @@ def test_old_chatter_is_no_limit(team: Team) -> None:
     team.client.ask(team.ben, "I love sushi.")
     room = team.decide("Dinner on 7 July 2026 19:00: sushi (€25) or pizza (€18)?")
     assert team.describe() == ["Loves rowing"]
-    assert room["winner"].startswith("sushi") and not room["result"]["provisional"]
+    assert room["winner"].startswith("sushi")
+    assert not room["result"]["provisional"]
 
 
 # --- other people's pages and words

@@ -203,7 +203,8 @@ async def test_an_edit_and_a_changed_budget_stay(ana: Member, form: str) -> None
     await ana.say("My budget is 50 euros.")
     before = await ana.list_used()
     await ana.upload(form, DIET, budget, CHESS)
-    assert len(before) == 2 and await ana.list_used() == sorted([*before, "Loves chess"])
+    assert len(before) == 2
+    assert await ana.list_used() == sorted([*before, "Loves chess"])
 
 
 @both_forms
@@ -217,7 +218,8 @@ async def test_the_words_do_not_return(ana: Member, form: str, change: str, mode
     position = 0 if change == "erase" else await journal.head(twin_address(ana.uid))
     await ana.upload(form, "I love olives.", SAILING, CHESS, model=model, project=project)
     shared = str(await search_shared_documents(journal, project, "olives", 5))
-    assert "chess" in shared and "olive" not in shared
+    assert "chess" in shared
+    assert "olive" not in shared
     if change in REMOVALS:
         assert "olive" not in str(await journal.read(twin_address(ana.uid), after=position))
 
@@ -228,7 +230,8 @@ async def test_the_graph_does_not_get_an_ended_fact_back(ana: Member) -> None:
     await ana.upload("page", DIET, SAILING, CHESS)
     await ana.twin.memory.observe([])
     facts = await ana.harness.graph.list_facts(person_group(ana.uid), ana.wait())
-    assert any(CHESS in each.text for each in facts) and not [each for each in facts if DIET in each.text]
+    assert any(CHESS in each.text for each in facts)
+    assert not [each for each in facts if DIET in each.text]
 
 
 @pytest.mark.parametrize("model", [None, Reader()])
@@ -286,7 +289,8 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
     await ana.harness.say(ana.uid, DIET, "s", f"{ana.wait():%Y%m%d}")
     events = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
     await ana.twin.memory.commit(events, new_transaction())
-    assert await ana.list_used() == [] and len((await ana.twin.memory.profile()).entries) == 2
+    assert await ana.list_used() == []
+    assert len((await ana.twin.memory.profile()).entries) == 2
 
 
 @pytest.mark.parametrize("model", [None, Reader()])
@@ -298,7 +302,8 @@ async def test_a_new_diary_entry_says_it_anew(ana: Member, change: str, model: R
     for words, expected in [(CHESS, REST[:1]), (DIET, [REST[0], "Vegetarian"]), (SAILING, [*REST, "Vegetarian"])]:
         diary += [f"## {ana.wait():%Y-%m-%d}", words]
         await ana.upload("note", *diary, model=model)
-        assert await ana.list_used() == expected and not (await ana.twin.memory.profile()).unread
+        assert await ana.list_used() == expected
+        assert not (await ana.twin.memory.profile()).unread
 
 
 @pytest.mark.parametrize("has_llm", [False, True])

@@ -43,7 +43,8 @@ def make_calendar(*parts: str) -> bytes:
 async def test_subscription_is_rejected_without_its_url(clock: FixedClock, answer: Answer, code: str) -> None:
     with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError) as rejection:
         await IcalConnector(SETTINGS, clock).fetch({"name": "Work", "url": f"{site.base_url}/{SECRET}"}, {})
-    assert rejection.value.code == code and SECRET not in str(rejection.value)
+    assert rejection.value.code == code
+    assert SECRET not in str(rejection.value)
 
 
 @pytest.mark.parametrize("answer", [PRIVATE_REDIRECT, Answer(207, PRIVATE_HOME, "text/xml")])

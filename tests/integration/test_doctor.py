@@ -67,7 +67,8 @@ async def test_an_endless_answer_fails_without_further_calls() -> None:
     with ModelEndpoint([ChatReply("{", "length")]) as endpoint:
         async with connect_model(endpoint) as model:
             job, _ = [each async for each in check_abilities({"extract": EXTRACT.test}, model)]
-    assert job.status == "weak" and "cut off" in job.detail
+    assert job.status == "weak"
+    assert "cut off" in job.detail
 
 
 @pytest.mark.parametrize("reply", [ErrorReply(400, "The maximum context length is 4096 tokens."), ChatReply("Tent")])

@@ -51,4 +51,5 @@ async def test_embeddings_adapt_to_a_refusal(is_refused: Callable[[Json], bool],
         embedder = OpenAIEmbedder(str(server.make_url("/")), None, "some-model", 2)
         short, long = await embedder.embed(["a", "a" * 250 + "b" * 250])
         await embedder.close()
-    assert short == [1, 0] and long == pytest.approx([0.5**0.5] * 2)
+    assert short == [1, 0]
+    assert long == pytest.approx([0.5**0.5] * 2)

@@ -86,7 +86,8 @@ async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted
     await import_notes(harness, "host")
     before = await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"}))
     await extract_entities(harness, "host")
-    assert SISTER in before and BAKERY not in before
+    assert SISTER in before
+    assert BAKERY not in before
     assert await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"})) == before
 
     assert BAKERY in await retrieve(harness, "host", SISTER_QUESTION)

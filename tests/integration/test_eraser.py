@@ -107,7 +107,8 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
     await harness.activate("keys")
 
     events = await harness.adapters.journal.read(stream)
-    assert "quinzel" not in str(events) and events[2].event.statement.supersedes == (kept.key,)
+    assert "quinzel" not in str(events)
+    assert events[2].event.statement.supersedes == (kept.key,)
 
 
 async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[ErasureTarget]:
@@ -130,7 +131,9 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
     await eraser.erase(old)
 
     stored = await PostgresSnapshots(harness.adapters.postgres).load(twin_address(uid), _SNAPSHOT_SCHEMA)
-    assert stored and "axolotl" not in str(stored) and "newts" in str(stored)
+    assert stored
+    assert "axolotl" not in str(stored)
+    assert "newts" in str(stored)
     assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == ["I breed newts"]
 
 
@@ -252,8 +255,10 @@ async def test_file_is_kept_until_its_last_uploader_is_erased(harness: TwinHarne
     first, second = [await create_person(harness, uid, "We meet in Zanzibar.") for uid in ("uma", "vic")]
     later = make_eraser(harness, rewrite_after_s=3600)
     originals = harness.adapters.settings.folder / "originals"
-    assert "somebody else" in (await later.erase(first)).remains[0] and search_files(originals, "Zanzibar")
-    assert (await later.erase(second)).remains == [] and not search_files(originals, "Zanzibar")
+    assert "somebody else" in (await later.erase(first)).remains[0]
+    assert search_files(originals, "Zanzibar")
+    assert (await later.erase(second)).remains == []
+    assert not search_files(originals, "Zanzibar")
 
 
 def a_day_later(eraser: Eraser) -> Eraser:
@@ -275,7 +280,8 @@ async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHar
     eraser = make_eraser(harness, empty_graph=f"mktemp {tmp_path}/run-XXXXXX")
     for target in targets:
         receipt = await eraser.erase(target)
-        assert receipt.removed["graph"] and not receipt.files_rewritten
+        assert receipt.removed["graph"]
+        assert not receipt.files_rewritten
         assert receipt.remains[-1].endswith("at 03:00 UTC.")
     await eraser.catch_up()
     assert list(tmp_path.iterdir()) == []
@@ -286,7 +292,8 @@ async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHar
     assert len(list(tmp_path.iterdir())) == 1
     for target in targets:
         receipt = await eraser.erase(target)
-        assert receipt.files_rewritten and "graph" not in " ".join(receipt.remains)
+        assert receipt.files_rewritten
+        assert "graph" not in " ".join(receipt.remains)
 
 
 async def test_rebuild_takes_turns_beside_running_twins_and_survives_a_restart(
@@ -317,7 +324,8 @@ async def test_rebuild_takes_turns_beside_running_twins_and_survives_a_restart(
     assert "plums" in await read_facts(waiting)
 
     await finish_erasures(replace(eraser))
-    assert "figs" in await read_facts(waiting) and len(list(tmp_path.iterdir())) == 1
+    assert "figs" in await read_facts(waiting)
+    assert len(list(tmp_path.iterdir())) == 1
 
 
 async def test_scheduled_erasure_ends_honestly_once_the_command_is_unset(harness: TwinHarness) -> None:
@@ -326,7 +334,8 @@ async def test_scheduled_erasure_ends_honestly_once_the_command_is_unset(harness
     await make_eraser(harness).catch_up()
     assert not await has_pending(make_eraser(harness))
     receipt = await make_eraser(harness).erase(target)
-    assert not receipt.files_rewritten and "EMPTY_GRAPH" in receipt.remains[-1]
+    assert not receipt.files_rewritten
+    assert "EMPTY_GRAPH" in receipt.remains[-1]
 
 
 async def test_graph_files_lose_only_the_erased_persons_facts(
@@ -344,7 +353,9 @@ async def test_graph_files_lose_only_the_erased_persons_facts(
     await finish_erasures(a_day_later(eraser))
     receipt = await eraser.erase(target)
 
-    assert receipt.files_rewritten and receipt.removed["graph"] and search_files(folder, "tamarillo") == {}
+    assert receipt.files_rewritten
+    assert receipt.removed["graph"]
+    assert search_files(folder, "tamarillo") == {}
     assert any(
         "tea" in fact.text for fact in await graph.list_facts(person_group(stays.of), harness.adapters.clock.now())
     )

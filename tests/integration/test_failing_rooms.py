@@ -42,7 +42,8 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     assert address not in await adapters.leases.list_abandoned(0)
     events = await adapters.journal.read(address)
     state = RoomView(events).build_state()
-    assert state.result is not None and state.result.outcome == "failed"
+    assert state.result is not None
+    assert state.result.outcome == "failed"
     failure = RoomHistory(events).current.failures[-1]
     assert cause in f"({failure.code}, {failure.error})"
     assert (state.question, state.result.tally.config_hash) == ("Which one?", opening.event.config.hash)

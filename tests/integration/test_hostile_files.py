@@ -108,5 +108,6 @@ def test_hostile_files_are_parsed_or_rejected_with_a_reason() -> None:
     began = time.process_time()
     found = Counter(classify_outcome(file) for file in generate_hostile_files(seed=20261125, count=400))
     print(f"{dict(found)}, {time.process_time() - began:.0f} s of this process")
-    assert found["read"] > 40 and found["malformed"] > 40  # neither all let through nor all shut out
+    assert found["read"] > 40
+    assert found["malformed"] > 40
     assert found["unexpected"] == 0  # No file reached the catch-all handler.

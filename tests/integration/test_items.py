@@ -159,7 +159,8 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     await harness.upload(uid, "note.md", note, project="garden")
     shared = await harness.adapters.journal.read(project_address("garden"))
     texts = [(each.event.text, each.event.speaker) for each in shared if isinstance(each.event, PassageShared)]
-    assert ("I love tulips.", "tara") in texts and ("Roses!", "Ben") in texts
+    assert ("I love tulips.", "tara") in texts
+    assert ("Roses!", "Ben") in texts
     assert not any("stand" in text or "hate" in text for text, _ in texts)
     for each in shared:
         if isinstance(each.event, PassageShared) and each.event.name == "note.md":
@@ -235,7 +236,8 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     (profile,) = profiles
     assert profile.metadata["importance"] == 1.0
     assert "expiration_date" not in profile.metadata
-    assert profile.text.startswith("Vera writes") and "capital" not in profile.text.lower().split("lower")[0]
+    assert profile.text.startswith("Vera writes")
+    assert "capital" not in profile.text.lower().split("lower")[0]
     sober = [
         message(n, "Vera", f"I have considered proposal number {n} at length, and I agree with it.")
         for n in range(21, 60)
@@ -243,7 +245,8 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     await harness.upload(uid, "later.json", telegram(*sober))
     await load_knowledge(harness, uid)
     (later,) = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
-    assert later.id == profile.id and later.text != profile.text
+    assert later.id == profile.id
+    assert later.text != profile.text
     again = await harness.activate(uid)
     assert (await again.memory.voice()).sentences == 8 + 39
 

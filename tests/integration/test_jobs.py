@@ -163,7 +163,8 @@ async def test_retry_beside_a_waiting_duplicate(postgres: Postgres) -> None:
     await queue(postgres, name)
     async with run_queue(postgres, {"twin": handle}):
         await wait_until(lambda: len(calls) == 3)
-    assert sorted(attempts for _, attempts in calls) == [0, 0, 1] and len({id for id, _ in calls}) == 2
+    assert sorted(attempts for _, attempts in calls) == [0, 0, 1]
+    assert len({id for id, _ in calls}) == 2
 
 
 async def test_recovery_beside_a_waiting_duplicate(postgres: Postgres) -> None:

@@ -110,12 +110,14 @@ async def test_reads_every_message_newest_first(owner: Uploader) -> None:
     assert (status.state, status.done, model.prompts) == ("reading", 9, [])
     counts = await owner.queue.measure("waiting")
     progress = estimate_progress(status, counts, owner.harness.adapters.llm)
-    assert progress and progress.stage == "extraction"
+    assert progress
+    assert progress.stage == "extraction"
 
     await owner.step(model)
     assert await owner.list_subjects() == ["sushi"]
     await owner.finish(model)
-    assert list_sent(model) == NEWEST_FIRST and "<question>Steak?" in model.prompts[-1]
+    assert list_sent(model) == NEWEST_FIRST
+    assert "<question>Steak?" in model.prompts[-1]
     await owner.harness.project_everything()
     assert (await owner.get_status(place)).state == "ingested"
 
@@ -134,7 +136,8 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), first)
     assert await owner.list_shared(first) == {"Steak?"}
     memories = build_memories(owner.uid, await events(owner.harness, owner.uid, ItemImported))
-    assert memories and not any("project" in each.extra for each in memories)
+    assert memories
+    assert not any("project" in each.extra for each in memories)
 
     private_photo = claim("like", FILLER[-1], "photos", private=True)
     await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}], [private_photo]))
@@ -168,7 +171,8 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
     await owner.finish(model)
     await owner.upload([*HISTORY, "Hello again."], model)
     await owner.finish(model)
-    assert list_sent(model) == [*NEWEST_FIRST, []] and "Hello again." in model.prompts[-1]
+    assert list_sent(model) == [*NEWEST_FIRST, []]
+    assert "Hello again." in model.prompts[-1]
 
 
 async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader) -> None:
@@ -209,7 +213,8 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
     await owner.step()
     await owner.twin.editor.correct((await owner.find(RECENT)).id, "private", new_transaction())
     await owner.finish()
-    assert (await owner.find(older)).private and older not in await owner.list_shared(project)
+    assert (await owner.find(older)).private
+    assert older not in await owner.list_shared(project)
 
 
 @pytest.mark.parametrize("change", ["private", "not_me"])
@@ -275,7 +280,8 @@ async def test_a_reply_keeps_its_distant_parent_when_read_again(owner: Uploader)
     await IngestionPipeline(build_ingestion_stores(owner.harness.adapters)).import_file(place)
     await owner.finish()
     prompts = await owner.reread(ScriptedExtraction())
-    assert re.search(r"Are you vegan\?</question>\n<text[^>]*>Yes\.", prompts) and "vegetarian" not in prompts
+    assert re.search(r"Are you vegan\?</question>\n<text[^>]*>Yes\.", prompts)
+    assert "vegetarian" not in prompts
     assert [prompts.count(f">{text}</text>") for text in FILLER] == [1] * len(FILLER)
 
 

@@ -49,7 +49,8 @@ def find_block(language: str) -> str:
 
 def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_folder(tmp_path: Path) -> None:
     code = find_block("python")
-    assert len(code.splitlines()) == 10 and code in (REPOSITORY / "README.md").read_text()
+    assert len(code.splitlines()) == 10
+    assert code in (REPOSITORY / "README.md").read_text()
     (tmp_path / "ten_lines.py").write_text(code)
     environment = OFFLINE | {"PARLEY_STATE": str(tmp_path / "state")}
     run = subprocess.run([sys.executable, "-c", _AUDIT], cwd=tmp_path, env=environment, capture_output=True, text=True)
@@ -67,7 +68,8 @@ def run_notebook() -> nbformat.NotebookNode:
 
 def test_the_notebook_gives_its_saved_output_in_a_real_kernel() -> None:
     saved = [cell.get("outputs") for cell in nbformat.read(NOTEBOOK, as_version=4).cells]
-    assert any(saved) and [cell.get("outputs") for cell in run_notebook().cells] == saved
+    assert any(saved)
+    assert [cell.get("outputs") for cell in run_notebook().cells] == saved
 
 
 class ScriptedEndpoint(AgreeableEndpoint):
@@ -111,9 +113,11 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedE
 
     decision = decide("How do we celebrate?", [ana, ben], context="We share a flat.")
     assert sorted(decision.debate.splitlines()) == [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}"]
-    assert decision.winner == "The middle way" and DECISION in decision.record
+    assert decision.winner == "The middle way"
+    assert DECISION in decision.record
     public = llm.join_prompts("Speech", "MediatorText")
-    assert "We share a flat." in public and "boiler" not in public
+    assert "We share a flat." in public
+    assert "boiler" not in public
 
 
 def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: ScriptedEndpoint) -> None:

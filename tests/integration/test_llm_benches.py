@@ -51,13 +51,16 @@ def test_my_model_asks_first_and_repeats_only_what_failed(
     with ModelEndpoint(lambda _: ChatReply("OK")) as provider:
         monkeypatch.setenv("OPENAI_BASE_URL", provider.base_url)
         assert run_evals([*command, "--only=entities"]) == 1
-        assert "Will download" in capsys.readouterr().out and not provider.requests
+        assert "Will download" in capsys.readouterr().out
+        assert not provider.requests
 
         assert run_evals([*command, "--yes"]) == 1
         assert "NOT YOUR MODEL'S: 1 of 2" in capsys.readouterr().out
         assert run_evals([*command, "--yes"]) == run_evals(command) == 0
     printed = capsys.readouterr().out
-    assert "done earlier" in printed and "1 of 2" in printed and "NOT YOUR" not in printed
+    assert "done earlier" in printed
+    assert "1 of 2" in printed
+    assert "NOT YOUR" not in printed
 
 
 def test_cases_are_drawn_from_a_download_that_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -77,5 +80,6 @@ def test_cases_are_drawn_from_a_download_that_can_be_retried(tmp_path: Path, mon
     for name in ("polis_votes", "drawn/opinions/polis.jsonl"):
         prepare_data_set(data, name)
     [ana] = read_respondents(data / "drawn/opinions", "both", None)["polis"]
-    assert ana.ratings == {"Idea 1": 1, "Idea 2": 1, "Idea 3": 0, "Idea 4": 0} and ana.answers == [("", "Idea 0")]
+    assert ana.ratings == {"Idea 1": 1, "Idea 2": 1, "Idea 3": 0, "Idea 4": 0}
+    assert ana.answers == [("", "Idea 0")]
     assert set(ana.popularity.values()) == {0.5}

@@ -141,7 +141,8 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
     chat, note, export = [
         [(each.value, each.quote, each.origin) for each in await load_statements(harness, uid)] for uid in uids.values()
     ]
-    assert chat == note == export and [origin for _, _, origin in chat] == [mode, mode]
+    assert chat == note == export
+    assert [origin for _, _, origin in chat] == [mode, mode]
 
 
 async def test_an_upload_warns_of_what_was_read_with_caution(harness: TwinHarness) -> None:

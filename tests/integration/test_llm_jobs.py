@@ -142,7 +142,8 @@ async def test_reading_outlasts_any_outage(rig: JobRig, monkeypatch: pytest.Monk
     scheduler = Scheduler(rig.adapters, dispatch)
     for job in queued:
         await scheduler._handle(job)
-    assert dispatch.call_count == 101 and not await rig.adapters.documents.list_dead_letters(uid)
+    assert dispatch.call_count == 101
+    assert not await rig.adapters.documents.list_dead_letters(uid)
 
 
 async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:

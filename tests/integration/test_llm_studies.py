@@ -67,7 +67,8 @@ async def test_responses_are_kept_with_their_cost_by_model_and_seed(tmp_path: Pa
             model = ReplayingModel(name, seed, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
             answers.append(await model.complete([ChatMessage(role="user", content="Hello")]))
             await model.close()
-    assert answers == [*"ABCA"] and costs[3].tokens == costs[0].tokens > 0
+    assert answers == [*"ABCA"]
+    assert costs[3].tokens == costs[0].tokens > 0
 
 
 async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None:

@@ -48,7 +48,8 @@ async def test_errors_are_classified_and_quote_no_user_text(
         platform.failing = status
         with pytest.raises(RetrievalError, match=str(status)) as failure:
             await cloud.search("ana", "my diagnosis")
-        assert failure.value.retryable is retryable and "diagnosis" not in str(failure.value)
+        assert failure.value.retryable is retryable
+        assert "diagnosis" not in str(failure.value)
         platform.failing = None
         await cloud.write("ana", [make_memory("j1", "I fish.")])
         assert texts(await cloud.search("ana", "fish")) == ["I fish."]

@@ -162,7 +162,8 @@ async def test_tagging_is_queued_after_last_file_fails(harness: TwinHarness) -> 
     files = [NewFile(name=f"{n}.md", media_type="text/markdown", data=f"I met ANNA{n}.".encode()) for n in range(2)]
     upload = await harness.adapters.documents.create_upload(NewUpload(uid, None, files, new_transaction()))
     first, second = [await harness.adapters.documents.start_file(FileKey(upload=upload, place=n)) for n in range(2)]
-    assert first is not None and second is not None
+    assert first is not None
+    assert second is not None
     await harness.adapters.documents.mark_read(first, 1)
     await finish_imports(harness)
     assert await count_jobs(harness, uid) == 0

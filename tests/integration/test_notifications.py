@@ -294,14 +294,17 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
     await group.room.submit(group.room.paper.parse_vote(group.ana, None, {"fri": 5, "sun": 0}))
     await group.count(submission=group.room.paper.parse_vote(group.ben, None, {"fri": 0, "sun": 0}))
     to_ana, to_ben = sorted(await group.deliver(), key=lambda each: each["To"])
-    assert summarise([to_ana]) == [("Question for you",)] and "You can accept the best" in read_text(to_ana)
-    assert summarise([to_ben]) == [("No decision",)] and "You can accept" not in read_text(to_ben)
+    assert summarise([to_ana]) == [("Question for you",)]
+    assert "You can accept the best" in read_text(to_ana)
+    assert summarise([to_ben]) == [("No decision",)]
+    assert "You can accept" not in read_text(to_ben)
     assert "The organiser can still accept" in read_text(to_ben)
     best = (await group.room.history()).current.result.best_attended[0]
     await group.count(submission=CloseRequested(accept=best.option))
     to_ana, to_ben = sorted(await group.deliver(), key=lambda each: each["To"])
     assert summarise([to_ana]) == [("Decided", "REQUEST", 12, "CONFIRMED")]
-    assert read_calendar(to_ben) is None and "Nothing is booked for you" in read_text(to_ben)
+    assert read_calendar(to_ben) is None
+    assert "Nothing is booked for you" in read_text(to_ben)
 
 
 async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group: Group) -> None:
@@ -391,7 +394,8 @@ async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(gr
     for token in ("replaced", "valid"):
         await group.addresses.request(group.ben, address, token)
     await group.count("fri")
-    assert not await group.addresses.confirm("replaced") and not await group.addresses.find_people(address)
+    assert not await group.addresses.confirm("replaced")
+    assert not await group.addresses.find_people(address)
     assert address not in [each["To"] for each in await group.deliver()]
     for expected in ([("Decided", "REQUEST", 12, "CONFIRMED")], []):
         assert await group.addresses.confirm("valid")
@@ -411,7 +415,8 @@ async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group)
 @pytest.mark.parametrize("subject", ["Hi\r\nBcc: eve@example.org", "=?utf-8?q?Hi=0D=0ABcc:_eve@example.org?="])
 async def test_subject_cannot_add_a_header(mail: MailServer, subject: str) -> None:
     await Mailer(Settings(smtp=mail.settings)).send("ana@example.org", subject, "Hello")
-    assert "Bcc" not in mail.messages[-1] and "eve@" in mail.messages[-1]["Subject"]
+    assert "Bcc" not in mail.messages[-1]
+    assert "eve@" in mail.messages[-1]["Subject"]
 
 
 async def test_login_needs_starttls_with_a_trusted_certificate(

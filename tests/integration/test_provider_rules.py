@@ -198,7 +198,8 @@ async def test_thinking_is_counted_but_not_shown(connect: Connect, route: Route,
     server.cached_share = 0.5
     cost = await measure(model, streamed)
     [billed] = server.outputs
-    assert billed.thought and billed.cached
+    assert billed.thought
+    assert billed.cached
     assert (cost.tokens_read, cost.tokens_cached, cost.tokens_written) == (billed.read, billed.cached, billed.written)
 
 
@@ -208,7 +209,8 @@ async def test_the_price_includes_thinking(connect: Connect, route: Route) -> No
     thoughtful = await measure(model, streamed=False)
     server.thinking_tokens = 0
     quick = await measure(model, streamed=False)
-    assert thoughtful.dollars and quick.dollars
+    assert thoughtful.dollars
+    assert quick.dollars
     assert 10 * quick.dollars < thoughtful.dollars < 0.01
 
 

@@ -112,7 +112,8 @@ async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None
         "Board, 11 June 2026, 10:00-11:00 (now Board, 15 June 2026, 10:00-11:00)",
     ]
     assert await gil.review(new) == [("replaced", removed)]
-    assert "Audit" in str(before[0]) and "Audit" not in str(await gil.load_knowledge())
+    assert "Audit" in str(before[0])
+    assert "Audit" not in str(await gil.load_knowledge())
     assert len((await harness.twins["gil"].memory.profile()).calendars) == 1
 
     await gil.answer(new, old, replaces=False)

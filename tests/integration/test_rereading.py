@@ -78,10 +78,8 @@ async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Own
     keys = {each.value.key for each in (await owner.twin.memory.profile()).entries}
     assert keys == {diet.value.key, "preference:opera", "preference:raw fish"}
     span = (await owner.find(SUSHI)).span
-    assert (
-        span
-        and (await owner.harness.adapters.originals.read_text(span.document))[span.start : span.end] == SUSHI.encode()
-    )
+    assert span
+    assert (await owner.harness.adapters.originals.read_text(span.document))[span.start : span.end] == SUSHI.encode()
     assert await owner.reread(ScriptedExtraction()) == ""
     await owner.harness.project_everything()
 
@@ -125,7 +123,8 @@ async def test_continues_after_an_outage(owner: Owner, monkeypatch: pytest.Monke
 async def test_nothing_is_read_again_without_being_asked(owner: Owner, form: str) -> None:
     await owner.import_offline(form, JAZZ)
     await drain(owner.harness, owner.uid, model := ScriptedExtraction())
-    assert not model.prompts and await owner.queue.measure("offline")
+    assert not model.prompts
+    assert await owner.queue.measure("offline")
 
 
 async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -198,5 +197,6 @@ async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Own
     await owner.import_offline("note", JAZZ)
     await owner.twin.editor.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
     await drain(harness, owner.uid, model)
-    assert (await owner.find(OPERA)).private and (await owner.find(SUSHI)).value.key == "preference:raw fish"
+    assert (await owner.find(OPERA)).private
+    assert (await owner.find(SUSHI)).value.key == "preference:raw fish"
     assert not any(word in model.prompts[0] for word in ("jazz", "golf", "Café"))

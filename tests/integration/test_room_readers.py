@@ -139,7 +139,8 @@ async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> No
 async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana) -> None:
     report = await ana.chat.report_room("ana", "closed")
     assert all(each in str(report.words) for each in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
-    assert "Nothing loud" not in str(report) and "balloons" not in str(report.result)
+    assert "Nothing loud" not in str(report)
+    assert "balloons" not in str(report.result)
     assert "Up is short" not in str(await ana.chat.report_room("ben", "closed"))
     await ana.submit(Withdrawal(person="ben", sources=("ben-view",)))
     assert "balloons" not in str(await ana.chat.report_room("ana", "closed"))

@@ -65,5 +65,6 @@ async def test_a_change_after_closing_is_summarised_once(
             assert [describe(each) for each in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
 
         assert RoomView(after).list_observable() == RoomView(before).list_observable()
-        assert "zora" in str(stored) and "MARKER" not in str(stored)
+        assert "zora" in str(stored)
+        assert "MARKER" not in str(stored)
         assert "zora" not in str(Pseudonym(RoomHistory(after), "zora", "former").apply(stored)).lower()

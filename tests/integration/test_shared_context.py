@@ -92,4 +92,5 @@ async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(
     assert "flat tyre" not in str(await harness.graph.list_facts(project_group(PROJECT), POSTED_AT))
     await harness.projector().rebuild_project(PROJECT)
     facts = str(await harness.graph.list_facts(project_group(PROJECT), POSTED_AT))
-    assert "Chapter 3" in facts and "flat tyre" not in facts
+    assert "Chapter 3" in facts
+    assert "flat tyre" not in facts

@@ -67,7 +67,8 @@ async def verify_status(verifier: TokenVerifier, token: str) -> int:
 
 async def test_auth0_users_and_programs_are_recognised(issuer: Issuer, verifier: TokenVerifier) -> None:
     person = await verifier.verify(issuer.token(sub="auth0|5f7c", scope="openid operate", permissions=[]))
-    assert str(person.person).startswith("u-") and not person.operator
+    assert str(person.person).startswith("u-")
+    assert not person.operator
     assert (await verifier.verify(issuer.token(sub=person.person))).person != person.person
     program = await verifier.verify(issuer.token(sub="Ab1@clients", scope="plan:bbq plan:trip"))
     assert (program.person, program.claimed_plans, program.plans) == (None, {"bbq", "trip"}, set())
@@ -108,7 +109,8 @@ async def test_opaque_or_wrong_audience_token_error_names_the_setting(issuer: Is
     for token in ("Zm9vYmFy", "v2.opaque.token", encrypted, issuer.token(aud="other")):
         with pytest.raises(RequestError) as error:
             await verifier.verify(token)
-        assert error.value.status == 401 and "PARLEY_AUTH__AUDIENCE" in error.value.what_to_do
+        assert error.value.status == 401
+        assert "PARLEY_AUTH__AUDIENCE" in error.value.what_to_do
 
 
 def test_only_an_absolute_uri_is_sent_as_the_resource_and_that_can_be_switched_off() -> None:

@@ -28,7 +28,8 @@ def test_an_old_state_folder_is_refused(command: str, state: Path, capsys: pytes
     before = list_contents(state)
     assert run_cli(command.split()) == 2
     message = capsys.readouterr().err
-    assert "git checkout a1430d1d" in message and "/export" in message
+    assert "git checkout a1430d1d" in message
+    assert "/export" in message
     assert list_contents(state) == before
 
 

@@ -170,14 +170,17 @@ async def test_text_waits_until_the_llm_returns_or_is_disconnected(
     await ana.write(form, SUSHI)
     with pytest.raises(LlmUnavailable):
         await ana.drain()
-    assert await ana.twin.memory.has_waiting_text() and not await ana.list_subjects() and not await ana.list_shared()
+    assert await ana.twin.memory.has_waiting_text()
+    assert not await ana.list_subjects()
+    assert not await ana.list_shared()
     assert SUSHI in [each.text for each in await ana.twin.memory.search_memories("sushi", 5)]
 
     ana.model.error = None
     await ana.activate(ana.model if has_llm else None)
     await ana.drain(has_llm=has_llm)
     assert await ana.list_subjects() == [subject]
-    assert not await ana.twin.memory.has_waiting_text() and not await ana.queue.has_waiting()
+    assert not await ana.twin.memory.has_waiting_text()
+    assert not await ana.queue.has_waiting()
 
 
 async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writer) -> None:
@@ -196,7 +199,8 @@ async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writ
     ana.model.error = None
     await ana.drain()
     status = await ana.get_status(place)
-    assert (status.state, status.reason) == ("ingested", None) and SUSHI in await ask_as_guest("second")
+    assert (status.state, status.reason) == ("ingested", None)
+    assert SUSHI in await ask_as_guest("second")
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -205,10 +209,13 @@ async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: st
     text = f"{SUSHI} I am allergic to celery."
     await ana.write(form, text)
     await ana.drain()
-    assert await ana.list_unread() == [(text, "one")] and await ana.list_subjects() == ["celery"]
-    assert not await ana.twin.memory.has_waiting_text() and not await ana.list_shared()
+    assert await ana.list_unread() == [(text, "one")]
+    assert await ana.list_subjects() == ["celery"]
+    assert not await ana.twin.memory.has_waiting_text()
+    assert not await ana.list_shared()
     await ana.redrive()
-    assert not await ana.list_unread() and set(await ana.list_subjects()) == {"celery", "raw fish"}
+    assert not await ana.list_unread()
+    assert set(await ana.list_subjects()) == {"celery", "raw fish"}
 
 
 @pytest.mark.parametrize("form", ["export", "posts"])
@@ -217,7 +224,8 @@ async def test_one_refused_message_fails_alone(ana: Writer, form: str) -> None:
     ana.model.trigger = "jazz"
     await ana.write(form, *FILLER[:15], JAZZ, SUSHI, *FILLER[15:30])
     await ana.drain()
-    assert await ana.list_unread() == [(JAZZ, "one")] and await ana.list_subjects() == ["raw fish"]
+    assert await ana.list_unread() == [(JAZZ, "one")]
+    assert await ana.list_subjects() == ["raw fish"]
     assert len(ana.model.prompts) == 11
 
 
@@ -232,7 +240,8 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     assert len(ana.model.prompts) == MAX_FAILURES_IN_A_ROW
     assert [failed for _, failed in await ana.list_unread()] == ["many"]
     await ana.redrive()
-    assert not await ana.list_unread() and await ana.list_subjects() == ["raw fish"]
+    assert not await ana.list_unread()
+    assert await ana.list_subjects() == ["raw fish"]
 
 
 @pytest.mark.parametrize("is_down", [False, True])
@@ -274,14 +283,16 @@ async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer)
     await ana.harness.project_everything()
     await moved.drain()
     assert await moved.list_subjects() == ["bebop", "raw fish"]
-    assert len(moved.model.prompts) == 1 and JAZZ not in moved.model.prompts[0]
+    assert len(moved.model.prompts) == 1
+    assert JAZZ not in moved.model.prompts[0]
 
 
 async def test_small_files_share_a_request(ana: Writer) -> None:
     await ana.upload("note", SUSHI)
     await ana.upload("export", JAZZ)
     await ana.drain()
-    assert len(ana.model.prompts) == 1 and await ana.list_subjects() == ["bebop", "raw fish"]
+    assert len(ana.model.prompts) == 1
+    assert await ana.list_subjects() == ["bebop", "raw fish"]
 
 
 async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:
@@ -291,7 +302,8 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
     await ana.append(Forgotten(ids=(post,)))
     await ana.undo(place)
     await ana.drain()
-    assert not ana.model.prompts and not await ana.queue.has_waiting()
+    assert not ana.model.prompts
+    assert not await ana.queue.has_waiting()
 
 
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
@@ -330,7 +342,8 @@ async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Write
     await ana.write("chat", JAZZ)
     assert await ana.twin.memory.has_waiting_text()
     await ana.drain()
-    assert await ana.list_unread() == [(SUSHI, "one")] and await ana.list_subjects() == ["jazz"]
+    assert await ana.list_unread() == [(SUSHI, "one")]
+    assert await ana.list_subjects() == ["jazz"]
 
 
 async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -349,7 +362,8 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
     refused = "sushi"
     await ana.drain()
     stored = {each.text for each in await ana.harness.memory_store.list_memories(ana.uid)}
-    assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ} and await ana.list_subjects() == ["bebop", "raw fish"]
+    assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ}
+    assert await ana.list_subjects() == ["bebop", "raw fish"]
 
 
 async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(

@@ -76,7 +76,8 @@ async def test_overlapping_writes_store_each_message_once(harness: TwinHarness, 
         await harness.memory_store.write("retry", batch)
     await assert_stored(harness, "retry", messages)
     rows = read_rows(fresh_database, "retry")
-    assert len(rows) < 30 and "".join(rows).count("event-") == 450
+    assert len(rows) < 30
+    assert "".join(rows).count("event-") == 450
     assert await harness.memory_store.clear("retry") == 450
 
 
@@ -117,7 +118,8 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         await harness.say(uid, "Where is the kayak?", session, "1")
         evidence = (await twin.reply(session, "1")).evidence[0]
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
-        assert event and (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
+        assert event
+        assert (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
         position = await twin.memory.observe([])
         auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
         assert not any(await auditor.compare(uid, "Early", position))
@@ -156,7 +158,8 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     stored = [
         each.text for each in await harness.memory_store.list_memories(uid) if each.metadata["domain"] == "message"
     ]
-    assert len(stored) == 209 and KAYAK not in stored
+    assert len(stored) == 209
+    assert KAYAK not in stored
 
 
 async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fresh_database: str) -> None:
@@ -167,7 +170,8 @@ async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fr
     (found,) = await twin.memory.search_memories("kayak", 1)
     target = ErasureTarget(what="memory", of=uid, name=found.metadata["journal_id"])
     receipt = await make_eraser(harness, rewrite_after_s=3600).erase(target)
-    assert receipt.removed["mem0"] == 1 and "kayak" not in "".join(read_rows(fresh_database, uid))
+    assert receipt.removed["mem0"] == 1
+    assert "kayak" not in "".join(read_rows(fresh_database, uid))
     auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
     assert not any(await auditor.compare(uid, "Erin", position))
 

@@ -154,7 +154,8 @@ async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncItera
     settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
     memory_store, graph, embedder = await build_stores(settings)
-    assert isinstance(memory_store, Mem0Store) and isinstance(graph, GraphitiGraph)
+    assert isinstance(memory_store, Mem0Store)
+    assert isinstance(graph, GraphitiGraph)
     try:
         yield TwinHarness(adapters, memory_store, graph, embedder)
     finally:

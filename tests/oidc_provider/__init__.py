@@ -30,7 +30,8 @@ class OidcProvider:
 
     def register(self, redirect_uri: str, resource: str) -> None:
         """Name the page's address and the one API that gets JWTs. The provider answers from then on."""
-        assert self.process.stdin and self.process.stdout
+        assert self.process.stdin
+        assert self.process.stdout
         print(json.dumps({"redirect_uri": redirect_uri, "resource": resource}), file=self.process.stdin, flush=True)
         assert self.process.stdout.readline() == "ready\n", "oidc-provider refused its configuration"
 

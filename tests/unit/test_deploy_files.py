@@ -86,7 +86,8 @@ def test_app_waits_for_healthy_stores() -> None:
     images = {"postgres": "pgvector/pgvector:", "neo4j": "neo4j:5.26", "redis": "redis:"}
     assert services()["app"]["depends_on"] == {name: {"condition": "service_healthy"} for name in images}
     for name, image in (images | {"app": "parley:"}).items():
-        assert services()[name]["image"].startswith(image) and services()[name]["healthcheck"]["test"]
+        assert services()[name]["image"].startswith(image)
+        assert services()[name]["healthcheck"]["test"]
 
 
 def test_watched_folder_is_mounted() -> None:
@@ -120,14 +121,17 @@ def test_pods_require_auth_and_external_stores() -> None:
         assert import_attr(given["RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH"]) is build_proxy_middleware
         with patch.dict(os.environ, given | required, clear=True, PARLEY_ENV_FILE=""):
             settings = load_settings()
-        assert settings.auth.issuer and not settings.shares_folder and list_embedded_servers(settings) == []
+        assert settings.auth.issuer
+        assert not settings.shares_folder
+        assert list_embedded_servers(settings) == []
 
 
 def test_vote_timeout_allows_for_node_failure() -> None:
     [container] = read(RAY_SERVICE)["spec"]["rayClusterConfig"]["headGroupSpec"]["template"]["spec"]["containers"]
     in_pods = {f"--env {each['name']}={each.get('value')}" for each in container["env"]}
     expected = {"--env RAY_health_check_period_ms=1000", "--env PARLEY_ROOM__ANSWER_S=60"}
-    assert expected <= in_pods and expected <= set(run_options())
+    assert expected <= in_pods
+    assert expected <= set(run_options())
 
 
 @pytest.mark.parametrize("name", ["docker-compose.yml", "ray_cluster.yaml", "Dockerfile", RAY_SERVICE])

@@ -64,7 +64,8 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     page.evaluate("sessionStorage.clear()")
     page.goto(link := find_link(message, "unsubscribe"))
     kinds = client.api.get_person("isolde").email.kinds
-    assert "decided" in kinds and "invited" not in kinds
+    assert "decided" in kinds
+    assert "invited" not in kinds
     tab.press("Unsubscribe")
     tab.expect_text("You are unsubscribed.")
     assert client.api.get_person("isolde").email.kinds == []
@@ -72,7 +73,8 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
     export = zipfile.ZipFile(io.BytesIO(client.http.get("/people/isolde/export").content))
     exported = export.read("records/email_settings.json").decode()
-    assert ADDRESS in exported and link.rpartition("/")[2] not in exported
+    assert ADDRESS in exported
+    assert link.rpartition("/")[2] not in exported
     client.http.delete(f"/rooms/{room}").raise_for_status()
     assert client.api.list_notifications("joren").unread == 0
     client.http.delete("/people/isolde").raise_for_status()

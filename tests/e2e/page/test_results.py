@@ -50,7 +50,8 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
     room = client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
     [upload] = client.api.get_ingestion_status(ulla, limit=1).uploads
     review = client.api.get_upload(upload.upload_id, review=True).review
-    assert len(review.unread) == 2 and "only searched" in review.notice
+    assert len(review.unread) == 2
+    assert "only searched" in review.notice
 
     tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
     tab.page.get_by_role("link", name="Check them").click()

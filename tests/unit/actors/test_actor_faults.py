@@ -33,7 +33,8 @@ def check(line: dict[str, object], method: str) -> None:
     error = line["error"]
     assert isinstance(error, dict)
     assert (line["method"], error["type"], error["message"]) == (method, "OverflowError", None)
-    assert error["at"][-1].startswith(f"{Path(__file__)}:") and error["at"][-1].endswith(" broken")
+    assert error["at"][-1].startswith(f"{Path(__file__)}:")
+    assert error["at"][-1].endswith(" broken")
 
 
 async def test_twin_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:

@@ -33,7 +33,9 @@ async def test_slow_and_failing_calls_do_not_affect_their_batch() -> None:
     client = BatchClient(LocalActor(host := Host()))
     slow = asyncio.create_task(client.call("slow"))
     results = await asyncio.gather(*map(client.call, ("fine", "refuse", "crash")), return_exceptions=True)
-    assert [*map(type, results)] == [str, VoteError, ActorFailed] and "personal" not in str(results)
-    assert host.sizes[0] == 4 and not slow.done()
+    assert [*map(type, results)] == [str, VoteError, ActorFailed]
+    assert "personal" not in str(results)
+    assert host.sizes[0] == 4
+    assert not slow.done()
     await client.call("release")
     assert await slow == "slow"

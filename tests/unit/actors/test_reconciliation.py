@@ -15,4 +15,5 @@ async def test_memories_are_not_read_in_the_event_loop() -> None:
     stores.read.return_value = []
     stores.cypher.return_value = []
     await ProjectionAuditor(stores, stores, stores, MagicMock()).compare("ana", "Ana", 0)
-    assert threads and threading.get_ident() not in threads
+    assert threads
+    assert threading.get_ident() not in threads

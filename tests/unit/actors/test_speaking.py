@@ -78,7 +78,9 @@ async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: b
 
 async def test_no_call_is_made_without_group_entries() -> None:
     speaker = Speaker(make_policy(ALLERGY), DINNER, model := make_writer())
-    assert (await speaker.write_position()).note and not await speaker.write_reply() and not model.prompts
+    assert (await speaker.write_position()).note
+    assert not await speaker.write_reply()
+    assert not model.prompts
 
 
 @pytest.mark.parametrize(

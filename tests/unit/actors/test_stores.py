@@ -72,7 +72,8 @@ async def test_all_writes_of_a_partition_meet_in_one_host() -> None:
         await hosts.outside.graph.retract(group, ["event"])
     for client in hosts.clients.values():
         written = [fact.group for call in client.put_facts.mock_calls for fact in call.args[0]]
-        assert written and written == [call.args[0] for call in client.retract.mock_calls]
+        assert written
+        assert written == [call.args[0] for call in client.retract.mock_calls]
 
 
 async def test_an_erasure_reaches_every_host() -> None:

@@ -57,7 +57,8 @@ def test_json_is_the_only_output(command: str, key: str, capsys: pytest.CaptureF
 def test_expected_error_is_one_line(command: str, message: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_cli(command.split()) == 2
     [line] = capsys.readouterr().err.splitlines()
-    assert line.startswith("Error: ") and message in line
+    assert line.startswith("Error: ")
+    assert message in line
 
 
 @pytest.mark.parametrize(("typed", "deleted"), [("yes", False), ("delete everything", True)])

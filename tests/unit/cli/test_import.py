@@ -214,7 +214,8 @@ def test_review_of_a_folder_is_short_and_one_command_undoes_it(
     server.skipped = names[:100]
     assert run_import(write_files(tmp_path, *names)) == 0
     lines = capsys.readouterr().out.splitlines()
-    assert len(lines) < 30 and "  … and 90 more, which --json lists." in lines
+    assert len(lines) < 30
+    assert "  … and 90 more, which --json lists." in lines
     assert lines[-2] == "To undo: parley undo-import 0 1"
 
 

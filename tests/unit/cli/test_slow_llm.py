@@ -44,7 +44,8 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
     client.get_room.side_effect = KeyboardInterrupt
     assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
     err = capsys.readouterr().err
-    assert "Reading the question" in err and "http://parley.test/#/rooms/r1" in err
+    assert "Reading the question" in err
+    assert "http://parley.test/#/rooms/r1" in err
 
 
 @pytest.mark.parametrize(

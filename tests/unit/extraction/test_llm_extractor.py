@@ -294,7 +294,9 @@ async def test_huge_profile_is_cut_to_constraints_and_related_entries() -> None:
     model = ScriptedExtraction()
     await build_extractor(model).extract([source("No more karting.")], ANA, [*recent, *old])
     known = model.prompts[0].partition("</known>")[0]
-    assert "celery" in known and "karting" in known and known.count("stamp") == MAX_KNOWN_ENTRIES - 2
+    assert "celery" in known
+    assert "karting" in known
+    assert known.count("stamp") == MAX_KNOWN_ENTRIES - 2
 
 
 @pytest.mark.parametrize("texts", [[FILLER], ["One.", "Two.", "Three."], ["x" * 25_000]])
@@ -302,7 +304,8 @@ async def test_truncated_request_is_split_and_the_llm_sees_every_character_once(
     model = ScriptedExtraction(LlmTooLarge("cut"))
     await build_extractor(model).extract([source(text) for text in texts], ANA)
     shown = [part.partition("</text>")[0] for prompt in model.prompts[1:] for part in prompt.split(':00">')[1:]]
-    assert "".join(shown) == "".join(texts) and len(model.prompts[1]) < len(model.prompts[0])
+    assert "".join(shown) == "".join(texts)
+    assert len(model.prompts[1]) < len(model.prompts[0])
 
 
 async def test_a_quote_that_fits_two_files_has_them_read_apart() -> None:
@@ -393,7 +396,8 @@ async def test_only_a_listed_allergen_is_added_beside_one_that_the_llm_found(res
 async def test_llm_is_not_given_the_upload_as_the_day_of_writing() -> None:
     model = ScriptedExtraction()
     await build_extractor(model).extract([source("I am away next week.", dated_by="upload")], ANA)
-    assert 'written="unknown"' in model.prompts[0] and f"{NOW:%Y-%m-%d}" not in model.prompts[0]
+    assert 'written="unknown"' in model.prompts[0]
+    assert f"{NOW:%Y-%m-%d}" not in model.prompts[0]
 
 
 async def test_llm_cannot_end_an_undated_allergy_with_an_older_text() -> None:

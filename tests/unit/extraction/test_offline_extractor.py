@@ -219,7 +219,8 @@ def test_of_tweets_only_an_own_allergy_is_listed() -> None:
 
 def test_limit_in_the_reason_for_a_taste_is_listed() -> None:
     text = "I hate picnics because wasps mean the EpiPen."
-    assert list_unread(text) == [text] and len(extract_values(text)) == 1
+    assert list_unread(text) == [text]
+    assert len(extract_values(text)) == 1
 
 
 @pytest.mark.parametrize(
@@ -249,7 +250,8 @@ def test_check_on_an_llm_finds_an_allergy_in_a_part_of_a_sentence(text: str) -> 
 )
 def test_busy_evenings_in_a_week_of_january(text: str, busy_days: list[int]) -> None:
     [value] = extract_values(text)
-    assert isinstance(value, Availability) and value.state == "unavailable"
+    assert isinstance(value, Availability)
+    assert value.state == "unavailable"
     starts = [datetime.combine(date(2027, 1, day), time(19), UTC) for day in range(4, 11)]
     evenings = [Interval(start=start, end=start.replace(hour=20)) for start in starts]
     busy = [evening.start.day for evening in evenings if any(expand(rule, evening, ZONE) for rule in value.recurrences)]

@@ -184,16 +184,20 @@ def test_secrecy_request_crosses_chunk_boundary(sentences: int) -> None:
     text = "Olá, the kettle is not filled by anybody here. " * sentences + f"{SECRET} {SECRECY_REQUEST} " + FILLER * 40
     number, shown = note(text)
     assert number > 1
-    assert "leave the band" not in shown and "tell anyone" not in shown
-    assert shown.count("Olá") == sentences and "a kettle that nobody" in shown
+    assert "leave the band" not in shown
+    assert "tell anyone" not in shown
+    assert shown.count("Olá") == sentences
+    assert "a kettle that nobody" in shown
 
 
 def test_private_heading_covers_what_follows_it_in_the_next_chunks() -> None:
     below = "".join(f"Café number {n} is where I meet them.\n\n{FILLER}\n\n" for n in range(60))
     number, shown = note(f"# Open\n\nI like tea.\n\n# Private\n\n{below}# Open again\n\nI like oaks.\n")
     assert number > 2
-    assert "Café" not in shown and "kettle" not in shown
-    assert "I like tea." in shown and "I like oaks." in shown
+    assert "Café" not in shown
+    assert "kettle" not in shown
+    assert "I like tea." in shown
+    assert "I like oaks." in shown
 
 
 @pytest.mark.parametrize(

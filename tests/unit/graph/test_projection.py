@@ -100,7 +100,8 @@ def test_dealbreaker_has_highest_precedence() -> None:
     hard = make_statement(Allergy(allergen="tea"), span={"document": SHA, "start": 1, "end": 2})
     soft = make_statement(TEA, span={"document": SHA, "start": 900, "end": 910})
     ranks = [fact.attributes["precedence"] for fact in project_personal(hard, soft) if fact.slot]
-    assert ranks[1] == 900 and int(str(ranks[0])) > int(str(ranks[1]))
+    assert ranks[1] == 900
+    assert int(str(ranks[0])) > int(str(ranks[1]))
 
 
 def test_busy_is_not_available_from_its_start_to_its_end() -> None:
@@ -168,7 +169,8 @@ def test_calendar_marks_its_period_as_free() -> None:
     end = "2026-08-01T00:00:00+00:00"
     (free,) = project_personal(store(CalendarCovered(start=start, end=end, name="c.ics")))
     assert (free.relation, free.attributes["kind"], free.valid_at.isoformat()) == ("AVAILABLE", "free", start)
-    assert free.invalid_at is not None and free.invalid_at.isoformat() == end
+    assert free.invalid_at is not None
+    assert free.invalid_at.isoformat() == end
 
 
 def test_a_job_that_ended_ends_in_the_graph_too() -> None:

@@ -41,7 +41,8 @@ def list_votes(room: Sequence[StoredEvent]) -> list[Fact]:
 def test_an_option_that_was_added_in_the_room_is_not_named() -> None:
     added = SEA.replace(choices=[Choice(issue="where", candidates=(Candidate(id="hut", label="Ana's hut"),))])
     facts = list_votes(make_room_stream(OPENING, PoolBuilt(pool=Pool(options=(added,))), cast(o1=4)))
-    assert facts and "hut" not in str(facts)
+    assert facts
+    assert "hut" not in str(facts)
 
 
 def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
@@ -60,7 +61,8 @@ def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
 def test_a_later_ballot_has_its_own_node_in_the_same_slot() -> None:
     first, _, second, _ = list_votes(ROOM)
     assert [(fact.slot, fact.target.attributes["choice"]) for fact in (first, second)] == [("p1", "o1"), ("p1", "o2")]
-    assert first.valid_at < second.valid_at and first.target.key != second.target.key
+    assert first.valid_at < second.valid_at
+    assert first.target.key != second.target.key
 
 
 def test_a_ballot_that_no_longer_counts_only_ends_the_last_vote() -> None:

@@ -133,7 +133,8 @@ def test_group_chat_with_an_assistant_keeps_its_authors() -> None:
 
 def test_form_sent_twice() -> None:
     first, second = list_read(parse("form-twice.csv"))
-    assert first.endswith("Nothing") and second == "Name: Ana Sousa\nAnything we should know? I am allergic to celery."
+    assert first.endswith("Nothing")
+    assert second == "Name: Ana Sousa\nAnything we should know? I am allergic to celery."
 
 
 @pytest.mark.parametrize(
@@ -155,7 +156,8 @@ def test_jira() -> None:
     events = build_document_events(table, UPLOAD, four_letter_pieces)
     contents = summarize_contents(table, UPLOAD, DocumentItems(table, UPLOAD, four_letter_pieces), events)
     assert (contents.found, contents.owned) == (1, 0)
-    assert contents.warning and "upload them as a text file" in contents.left_out[0]
+    assert contents.warning
+    assert "upload them as a text file" in contents.left_out[0]
 
 
 @pytest.mark.parametrize("name", ["trello.json", "github-issues.json"])

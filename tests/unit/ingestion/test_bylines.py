@@ -133,4 +133,5 @@ def test_guest_post_is_asked_about(byline: str, own: bool | None) -> None:
 def test_visitors_comment_is_not_read(mark: str) -> None:
     comment = f'<article {mark}><span class="author">Ben Hall</span><p>{WORDS}</p></article>'
     [text] = list_read(build_page(f"<p>I love sailing.</p>{FILLER}{comment}"))
-    assert "sailing" in text and "celery" not in text
+    assert "sailing" in text
+    assert "celery" not in text

@@ -54,7 +54,8 @@ def test_calendar_and_plain_note_count_as_own() -> None:
 )
 def test_file_without_own_content_warns(name: str, data: bytes, expected: str) -> None:
     warning = contents(name, data).warning
-    assert warning is not None and warning.startswith(expected)
+    assert warning is not None
+    assert warning.startswith(expected)
 
 
 def test_unparsed_file_has_no_warning() -> None:

@@ -39,7 +39,8 @@ def extract(text: str, written_at: datetime | None = None) -> Extraction:
 def test_recording_date() -> None:
     extraction = OfflineExtractor().extract_sync([read_reply(RECORDING.name, RECORDING.read_bytes())], ANA)
     learned = "; ".join(each.statement.value.describe(ANA.timezone) for each in extraction.statements)
-    assert "golf" in learned and "26 March 2023" in learned
+    assert "golf" in learned
+    assert "26 March 2023" in learned
 
 
 @pytest.mark.parametrize(

@@ -123,13 +123,15 @@ def test_previous_message_in_thread_is_the_question() -> None:
     document = make_chat("Ben", "Ana", "Ben")
     items = DocumentItems(document, make_upload(), four_letter_pieces)
     source = items.build_source(document.items[1])
-    assert source is not None and source.question == "I love fado."
+    assert source is not None
+    assert source.question == "I love fado."
     elsewhere = document.items[0].model_copy(update={"thread": "another chat"})
     apart = DocumentItems(
         document.model_copy(update={"items": (elsewhere, *document.items[1:])}), make_upload(), four_letter_pieces
     )
     source = apart.build_source(document.items[1])
-    assert source is not None and source.question == ""
+    assert source is not None
+    assert source.question == ""
 
 
 def test_question_is_found_in_newest_first_export() -> None:
@@ -138,7 +140,8 @@ def test_question_is_found_in_newest_first_export() -> None:
     question = export.items[1].model_copy(update={"at": NOW - timedelta(minutes=1)})
     items = DocumentItems(export.model_copy(update={"items": (reply, question)}), make_upload(), four_letter_pieces)
     source = items.build_source(reply)
-    assert source is not None and source.question == question.text
+    assert source is not None
+    assert source.question == question.text
 
 
 # --- several who might be the person
@@ -195,7 +198,8 @@ def test_event_revision_is_independent_of_time_zone() -> None:
         build_appointment_events(make_calendar_document(at, at + timedelta(hours=1)), make_upload())[0].event.revision
         for at in (NOW, lisbon)
     )
-    assert NOW.isoformat() != lisbon.isoformat() and one == two
+    assert NOW.isoformat() != lisbon.isoformat()
+    assert one == two
 
 
 def make_calendar_document(start: datetime, end: datetime) -> ParsedDocument:

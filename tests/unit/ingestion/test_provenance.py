@@ -124,7 +124,8 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
     choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
     assert [find_attribution(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
     shared = str([each.event for each in build_shared_events("trip", "ana", found)])
-    assert "Choir" in shared and "Brahms" not in shared
+    assert "Choir" in shared
+    assert "Brahms" not in shared
 
 
 @pytest.mark.parametrize(("sender", "own"), [("Nita Sousa", True), ('"Sousa, Ana"', True), ("Rui Sousa", False)])

@@ -180,7 +180,8 @@ def test_post_on_x_is_read_with_the_post_that_it_continues() -> None:
     posts = [{"id_str": str(10**18 + id), "full_text": text} for id, _, text in CHAT]
     posts[-1]["in_reply_to_status_id_str"] = posts[0]["id_str"]
     reply = read_reply("tweets.js", "window.YTD.tweets.part0 = " + json.dumps([{"tweet": post} for post in posts]))
-    assert ASKED in reply.context and OTHER not in reply.context
+    assert ASKED in reply.context
+    assert OTHER not in reply.context
 
 
 def test_old_reply_keeps_a_parent_that_is_no_question() -> None:
@@ -193,4 +194,5 @@ def test_old_reply_keeps_a_parent_that_is_no_question() -> None:
 def test_erasing_a_sentence_reaches_the_replies_that_quote_it() -> None:
     [version] = item_versions(parse_file("a.eml", REPLIES["apple.eml"].encode(), make_parse_options()), make_upload())
     stored = dump_event(version.events[0].event)
-    assert ASKED in str(stored) and ASKED not in str(SentenceRedactor([ASKED]).redact(stored, near=False))
+    assert ASKED in str(stored)
+    assert ASKED not in str(SentenceRedactor([ASKED]).redact(stored, near=False))

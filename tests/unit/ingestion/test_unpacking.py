@@ -85,7 +85,8 @@ def test_takeout_skips_index_page_and_media() -> None:
     }
     documents, left_out = unpack("takeout-20260613T192510Z-001.zip", members)
     assert documents == [("Takeout/Calendar/Family.ics", "calendar"), ("Takeout/Mail/All mail.mbox", "mail")]
-    assert "archive_browser.html" in left_out and "1.jpg (media files)" in left_out
+    assert "archive_browser.html" in left_out
+    assert "1.jpg (media files)" in left_out
 
 
 def test_telegram_attachments_are_skipped() -> None:
@@ -217,7 +218,8 @@ def test_large_mailbox_is_split(is_zipped: bool, monkeypatch: pytest.MonkeyPatch
     )
     items = [item for document in documents for item in document.items]
     assert [item.text for item in items] == [f"I love hill {number}." for number in range(400)]
-    assert "(attached: hill.png)" in documents[0].text and rejections == []
+    assert "(attached: hill.png)" in documents[0].text
+    assert rejections == []
     assert [PurePosixPath(document.name).name for document in documents[:2]] == [
         "All mail.mbox",
         "All mail (part 2).mbox",
@@ -232,4 +234,5 @@ def test_too_many_members_are_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_zip_based_document_is_not_unpacked() -> None:
     [part] = Unpacker("cv.pages", io.BytesIO(make_zip({"word/notes.txt": "I love tea."})), LIMIT).iter_files()
-    assert part.error is not None and "'cv.pages' has an unsupported file type" in str(part.error)
+    assert part.error is not None
+    assert "'cv.pages' has an unsupported file type" in str(part.error)

@@ -84,7 +84,8 @@ def test_source_time_wins_over_import_time() -> None:
     stream.read(version("I love sushi", read=9, stated=1))
     assert stream.active_texts() == ["I hate sushi"]
     late = stream.events[-1].event
-    assert isinstance(late, ItemImported) and late.revision.arrived_late
+    assert isinstance(late, ItemImported)
+    assert late.revision.arrived_late
 
 
 def test_reverted_text_becomes_current() -> None:

@@ -121,7 +121,8 @@ async def test_ratings_are_kept_and_citations_are_checked() -> None:
     cited, uncited, conflicting, guess = (each.estimate for each in result.assessments)
     assert (cited.score, cited.basis, cited.reasons, cited.explanation) == (4.5, "stated", ("likes jazz",), REASON)
     assert (uncited.basis, uncited.evidence) == ("inferred", ())
-    assert "passage" in conflicting.evidence and conflicting.confidence < cited.confidence
+    assert "passage" in conflicting.evidence
+    assert conflicting.confidence < cited.confidence
     assert (guess.score, guess.predicted) == (3.1, True)
 
 

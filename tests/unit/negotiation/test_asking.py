@@ -125,7 +125,8 @@ async def test_offline_twins_ask_about_options_that_they_cannot_read(
 ) -> None:
     group = await Group.create(**dict.fromkeys(["ana", "ben", "cem", "dia", "eli"], diary))
     result = (await group.read(await group.decide(issues=[ask("pick", *options)], question="Which?"), "ana")).result
-    assert result.winner and result.best_guess == bool(result.questions) != is_firm
+    assert result.winner
+    assert result.best_guess == bool(result.questions) != is_firm
 
 
 @pytest.mark.parametrize(("doubts", "is_guess"), [(("e",), True), ((), False)])
@@ -138,7 +139,8 @@ async def test_veto_of_an_idiom_is_asked_about_and_leaves_a_best_guess() -> None
     views = ask("view", "Teachers are paid peanuts", "water")
     poll = await Poll.open(views, ana="I am allergic to peanuts. I love water.", expected=None)
     [asked] = (await poll.group.get_history(poll.room)).list_open_questions("ana")
-    assert asked.disputed_evidence and (await poll.read("ben")).result.best_guess
+    assert asked.disputed_evidence
+    assert (await poll.read("ben")).result.best_guess
 
 
 async def test_cards_leave_out_what_is_stated_vetoed_or_past() -> None:
@@ -165,11 +167,14 @@ async def test_answering_ends_in_a_firm_result_and_repeats_no_row(issues: list[I
     while cards := await list_cards(poll):
         card = next(iter(cards.values()))
         rows = {(card.person, label) for label in list_labels(card)}
-        assert 1 <= len(rows) <= 3 and seen.isdisjoint(rows)
+        assert 1 <= len(rows) <= 3
+        assert seen.isdisjoint(rows)
         seen |= rows
         await rate(poll, card, **{label: 1 + sum(label.encode()) % 5 for label in list_labels(card)})
     result = (await poll.read("ana")).result
-    assert seen and result.winner and not result.best_guess
+    assert seen
+    assert result.winner
+    assert not result.best_guess
 
 
 async def test_best_guess_becomes_a_decision_and_an_outdated_card_still_counts() -> None:

@@ -176,7 +176,8 @@ def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None
         .issues[0]
         .candidates
     )
-    assert roma.start and (roma.start.day, roma.start.hour, roma.attributes.prices[0].amount) == (13, 19, 30)
+    assert roma.start
+    assert (roma.start.day, roma.start.hour, roma.attributes.prices[0].amount) == (13, 19, 30)
 
 
 async def test_unused_parts_are_shown_until_the_planner_confirms() -> None:

@@ -210,4 +210,5 @@ async def test_card_for_a_reversed_motion_names_its_subject() -> None:
     room = (await ask(group, "Shall we cancel the karaoke?")).room_id
     await reverse(group, room, "give_up")
     (card,) = (await group.get_history(room)).list_open_questions("ana")
-    assert "doing without it" in card.text and "karaoke" in card.parts[0].label
+    assert "doing without it" in card.text
+    assert "karaoke" in card.parts[0].label

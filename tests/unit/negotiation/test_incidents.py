@@ -93,7 +93,9 @@ def test_invariants_hold_on_every_path(
 
 def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
     state = view_openly(events).build_state()
-    assert state.phase == "done" and state.result is not None and state.record.headline
+    assert state.phase == "done"
+    assert state.result is not None
+    assert state.record.headline
     assert (state.result.winner is not None) == (state.result.outcome in ("decided", "decided_by_few", "tied"))
     assert not select(events, RoundFailed)
     voters = {each.event.submission.person for each in select(events, Submitted)}

@@ -180,7 +180,9 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
     assert state.record.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
-    assert state.progress.closes_at and state.result and state.result.provisional
+    assert state.progress.closes_at
+    assert state.result
+    assert state.result.provisional
     assert (await scene.submit(room, ProfileChanged(person="cara"))).is_firm
     assert (await scene.get_history(room)).closed_by == "twins"
 

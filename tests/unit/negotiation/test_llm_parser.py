@@ -61,7 +61,8 @@ async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
     parsed = await parse("Which weekend by the 20th, and do we camp? Fifty tops. Four hours each, Ben one.", answer)
     ids = [[each.id for each in issue.candidates] for issue in parsed.issues]
     assert ids == [["2026-06-06", "2026-06-13"], ["yes", "no"]]
-    assert parsed.budget and (parsed.budget.limit.amount, parsed.hours) == (50, {"ana": 4, "ben": 1})
+    assert parsed.budget
+    assert (parsed.budget.limit.amount, parsed.hours) == (50, {"ana": 4, "ben": 1})
 
 
 @pytest.mark.parametrize(

@@ -138,7 +138,8 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
     )
     allowed = range(fewest or 0, (most or len(hours)) + 1)
     if 3 * allowed.start <= len(hours) <= 3 * allowed[-1]:
-        assert result.picks and all(list(result.picks.values()).count(each) in allowed for each in people)
+        assert result.picks
+        assert all(list(result.picks.values()).count(each) in allowed for each in people)
     else:
         assert "do not fit into the limits on tasks per person" in read_record(result.events)
 

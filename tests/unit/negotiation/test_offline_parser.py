@@ -248,14 +248,16 @@ def test_two_lists_answer_two_questions_and_their_prices_the_third() -> None:
 
 def test_a_plan_is_the_subject_of_a_yes_no_question() -> None:
     plan = parse_single_issue("Should we fly to Crete from 3 to 10 July for £400 each?").subject
-    assert plan and (plan.end, plan.attributes.prices[0].amount) == (datetime(2026, 7, 11, tzinfo=UTC), 400)
+    assert plan
+    assert (plan.end, plan.attributes.prices[0].amount) == (datetime(2026, 7, 11, tzinfo=UTC), 400)
 
 
 def test_tasks_have_hours_times_people_and_rules() -> None:
     question = "Who does what: mow on Friday (90 min), paint (3 h, Ben)? At most one task each. Ana has 2 hours."
     parsed = parse_question(make_request(question))
     mow, paint = parsed.issues
-    assert mow.subject and mow.subject.start == datetime(2026, 6, 5, tzinfo=UTC)
+    assert mow.subject
+    assert mow.subject.start == datetime(2026, 6, 5, tzinfo=UTC)
     assert (mow.hours, paint.hours, labels(paint)) == (1.5, 3, ["Ben"])
     assert (parsed.rules, parsed.hours, parsed.unused) == (RoomRules(max_tasks_each=1), {"ana": 2}, ())
 

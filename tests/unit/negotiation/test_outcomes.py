@@ -107,7 +107,8 @@ async def test_answer_fills_open_issue(question: str, answer: str, winner: str) 
     people = make_neutral_people("ana", "ben")
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
     result = await harness.room(*people).run()
-    assert result.winner and result.winner.label == winner
+    assert result.winner
+    assert result.winner.label == winner
 
 
 @pytest.mark.parametrize(("mode", "listed"), [("poll", "abc"), ("deliberate", "abc"), ("deliberate", "")])
@@ -117,8 +118,11 @@ async def test_a_former_members_veto_stays(mode: str, listed: str, is_removed: b
     ben = ScriptedTwin("ben", {"b": 5, "c": 0}, frozenset("a"), proposes={"film": make_candidates("b")})
     harness = make_harness([ana, ben], options=listed, mode=mode)
     first = await harness.room(ana, ben).run()
-    assert first.winner and first.winner.label == "b"
+    assert first.winner
+    assert first.winner.label == "b"
     for _ in range(2):
         await harness.submit(Removed(person="ben") if is_removed else Reopened())
         result = await harness.room(ana).run()
-        assert result.winner and result.winner.label != "a" and result.provisional != is_removed
+        assert result.winner
+        assert result.winner.label != "a"
+        assert result.provisional != is_removed

@@ -39,7 +39,8 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
     assert (await harness.room(*twins).run()).winner.label == "b"
     await harness.submit(leave("cleo"))
     twins[2].asked.clear()
-    assert (await harness.room(*twins).run()).winner.label == "a" and not twins[2].asked
+    assert (await harness.room(*twins).run()).winner.label == "a"
+    assert not twins[2].asked
     history = await harness.history()
     assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
     assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [ResultRemembered]
@@ -53,7 +54,8 @@ async def test_erasure_finds_a_late_joiner() -> None:
     await harness.room(*(ScriptedTwin(each, {"a": 5}) for each in ("ana", "ben", "cleo"))).run()
     events = await harness.events()
     redaction = Pseudonym(await harness.history(), "cleo", "former-0123456789ab")
-    assert "Cleo" in str(events) and "Cleo" not in str([redaction.apply(each.event) for each in events])
+    assert "Cleo" in str(events)
+    assert "Cleo" not in str([redaction.apply(each.event) for each in events])
 
 
 @pytest.mark.parametrize(("quorum", "afterwards"), [(None, 3), (2, 2)])

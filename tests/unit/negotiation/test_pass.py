@@ -85,7 +85,8 @@ async def test_a_proposal_that_serves_all_beats_the_leader(chat: Any) -> None:
     [read] = room.read
     assert [each["from"] for each in read["debate"].values()] == ["Ana's twin", "Cara's twin", "Ben's twin"]
     assert (read["leads"], read["in_confidence"]) == (["place: lake"], {"Cara": ["No deep water."]})
-    assert "It has shade." in await room.record() and "deep water" not in await room.everything()
+    assert "It has shade." in await room.record()
+    assert "deep water" not in await room.everything()
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
@@ -93,7 +94,8 @@ async def test_the_count_decides_if_nobody_is_against_or_the_options_are_closed(
     room = Outing(EXPLANATION | {"proposal": [{"label": "Lido"}]}, rules={"options_closed": is_closed})
     room.cara.likes = {"lake": 1 if is_closed else 4, "hill": 3}
     assert (await room.run()).winner.label == "lake"
-    assert len(room.read) == 1 and "Most want to swim." in await room.record()
+    assert len(room.read) == 1
+    assert "Most want to swim." in await room.record()
 
 
 async def test_a_failed_proposal_is_revised_once_and_then_the_count_is_explained() -> None:
@@ -137,7 +139,8 @@ async def test_a_line_that_stays_struck_is_never_seen(by: str) -> None:
     room.cara.strikes, room.cara.note = ("deep", "") if by == "twin" else ("", "No deep water.")
     assert (await room.run()).winner.label == "Lido"
     assert [each.get("struck") for each in room.read] == [None, [3]]
-    assert "It has shade." in await room.record() and "deep water" not in await room.everything()
+    assert "It has shade." in await room.record()
+    assert "deep water" not in await room.everything()
 
 
 @pytest.mark.parametrize("struck", ["the lido", "Lido"], ids=["wording", "label"])
@@ -153,7 +156,8 @@ async def test_code_writes_the_record_if_the_mediator_or_a_check_fails(failing: 
     room = Outing(LlmRefusal("refused") if failing == "mediator" else PROPOSAL)
     room.cara.fails_in = frozenset({failing})
     assert ((await room.run()).winner.label, len(room.read)) == ("lake", 1)
-    assert (await room.history()).status == "closed" and "lido" not in (await room.everything()).lower()
+    assert (await room.history()).status == "closed"
+    assert "lido" not in (await room.everything()).lower()
 
 
 async def test_a_result_that_crosses_a_red_line_says_so_first() -> None:
@@ -175,10 +179,12 @@ async def test_an_unsent_position_reaches_only_the_mediator() -> None:
     room = Outing(PROPOSAL, wait_for_people=True)
     room.cara.mode = "show_me_first"
     await room.run()
-    assert room.read[0]["unsent_positions"] == {"Cara": room.cara.says} and "reply" not in room.cara.asked
+    assert room.read[0]["unsent_positions"] == {"Cara": room.cara.says}
+    assert "reply" not in room.cara.asked
     assert room.cara.says not in f"{await room.everything()} {room.ben.received}"
     await room.run(Message(kind="position", id="m", person="cara", text="Not the lake, please."))
-    assert "unsent_positions" not in room.read[-1] and "Not the lake, please." in room.ben.received[-1]
+    assert "unsent_positions" not in room.read[-1]
+    assert "Not the lake, please." in room.ben.received[-1]
 
 
 async def test_a_vote_calls_no_twin_and_other_changes_cost_the_ballots_concerned() -> None:
@@ -196,7 +202,8 @@ async def test_closing_checks_every_limit_again_and_words_the_new_result() -> No
     await room.run()
     room.cara.rules_out = frozenset({"lake"})
     assert (await room.run(CloseRequested())).winner.label == "hill"  # and closing adds no option
-    assert room.ana.asked == ["ballot", "check"] and "We walk." in await room.record()
+    assert room.ana.asked == ["ballot", "check"]
+    assert "We walk." in await room.record()
 
 
 async def test_code_writes_the_record_while_votes_have_moved_the_result() -> None:
@@ -211,7 +218,8 @@ async def test_the_count_beside_the_mediators_text_names_a_no_that_was_cast_by_h
     room = Outing(EXPLANATION, wait_for_people=True)
     await room.run()
     await room.run(room.paper.parse_vote("cara", None, {"lake": 0}))
-    assert "Most want to swim." in await room.record() and "Cara voted against lake." in await room.record()
+    assert "Most want to swim." in await room.record()
+    assert "Cara voted against lake." in await room.record()
 
 
 async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closing_starts_one() -> None:
@@ -226,7 +234,8 @@ async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closi
     await room.run(Message(kind="position", id="m", person="ben", text="One more thing."))
     assert len(room.read) == 4
     await room.run(CloseRequested())
-    assert len(room.read) == 5 and "One more thing." in str(room.read[-1])
+    assert len(room.read) == 5
+    assert "One more thing." in str(room.read[-1])
 
 
 @pytest.mark.parametrize("is_open", [True, False])
@@ -237,7 +246,8 @@ async def test_a_withdrawal_hides_the_later_prose_but_not_an_adopted_decision(is
     room.ben.replies = ""
     await room.run(Withdrawal(person="cara", message=position.id))
     shown = await room.everything()
-    assert room.ana.says in shown and not any(each in shown for each in (position.text, "I can drive", "has shade"))
+    assert room.ana.says in shown
+    assert not any(each in shown for each in (position.text, "I can drive", "has shade"))
     assert ("We go to the lido." in shown, "Most want to swim." in shown) == (not is_open, is_open)
     assert position.text not in str(room.read[1:])
 

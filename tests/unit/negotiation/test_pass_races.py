@@ -29,7 +29,8 @@ async def test_the_mediator_does_not_read_what_was_withdrawn_during_the_debate()
 
     room.chat = chat
     await room.run()
-    assert room.cara.says not in str(room.read) and "Most want to swim." in await room.record()
+    assert room.cara.says not in str(room.read)
+    assert "Most want to swim." in await room.record()
 
 
 async def test_no_twin_checks_a_draft_that_a_withdrawal_has_hidden() -> None:
@@ -81,7 +82,8 @@ async def test_a_position_outlasts_the_failure_to_write_the_next(failing: str) -
 
     room.cara.write_position, room.cara.fails_in = fail, frozenset({"position"} if failing == "twin" else ())
     await room.run(PassRequested())
-    assert room.cara.says in str(room.read[1]) and room.cara.note in str(room.read[1])
+    assert room.cara.says in str(room.read[1])
+    assert room.cara.note in str(room.read[1])
 
 
 async def test_a_failed_proposal_does_not_replace_one_that_leads_but_is_not_yet_published() -> None:

@@ -137,7 +137,8 @@ async def test_a_vote_that_is_not_for_a_blocked_plan_does_not_get_it_accepted(
 async def test_offline_a_shared_word_does_not_tie_an_item_to_a_decision() -> None:
     group = await Group.create(ana="I love hiking.", ben="I love hiking.")
     review = await submit(group, "Hiking, income report", project=decide_against_income(group))
-    assert review.status == "accepted" and not any(each.citations for each in review.findings)
+    assert review.status == "accepted"
+    assert not any(each.citations for each in review.findings)
 
 
 async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() -> None:
@@ -250,7 +251,8 @@ async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, An
     assert "jazz" not in await group.read_everything(room, "eve", insider=False)
     await group.submit(room, Withdrawal(person="ana", sources=(jazz,)), reopen=False)
     shown = await group.read_everything(room, "dev")
-    assert "jazz" not in shown and "make it plain" not in shown
+    assert "jazz" not in shown
+    assert "make it plain" not in shown
 
 
 @pytest.mark.parametrize(

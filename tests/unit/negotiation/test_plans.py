@@ -100,7 +100,8 @@ async def test_a_veto_is_anonymous_even_if_the_group_may_hear_the_limit(group: G
 
 async def test_each_broken_limit_blocks_its_item(group: Group) -> None:
     review = await submit(group, "Chicken satay, 13 June, hiking, €50 each")
-    assert [each.label for each in review.findings if not each.blocks] == ["hiking"] and len(review.findings) == 4
+    assert [each.label for each in review.findings if not each.blocks] == ["hiking"]
+    assert len(review.findings) == 4
     assert "peanut" not in str(await group.world.journal.read(room_address(review.room_id)))
     assert (await submit(group, "15 June, rice, hiking, €36 each")).status == "accepted"
 
@@ -165,7 +166,8 @@ async def test_a_plan_with_an_invented_item_is_not_reviewed(group: Group) -> Non
 async def test_people_are_asked_about_unread_text(group: Group) -> None:
     review = await submit(group, PROSE, DRAFT | {"items": [HIKING]})
     assert "satay" in review.unread[0]
-    assert review.status == "awaiting_people" and (await group.get_history(review.room_id)).list_open_questions("ben")
+    assert review.status == "awaiting_people"
+    assert (await group.get_history(review.room_id)).list_open_questions("ben")
 
 
 async def test_text_without_an_llm_is_refused() -> None:
@@ -194,7 +196,8 @@ async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Gr
     await add_entry(group, "ana", Knowledge(subject="Lido", text="has asbestos", available=False))
     await group.allow("ana", mode="show_me_first")
     review = await submit(group, "Hiking, Lido, €20 each")
-    assert list_causes(review) == {"Lido": "unavailable"} and "asbestos" not in str(review)
+    assert list_causes(review) == {"Lido": "unavailable"}
+    assert "asbestos" not in str(review)
 
 
 async def test_long_items_are_scored_in_one_call() -> None:

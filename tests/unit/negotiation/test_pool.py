@@ -198,7 +198,8 @@ def test_keeps_day_that_suits_everybody() -> None:
     ben = (*days[20:], days[19])
     for order in ((ana, ben), (ben, ana)):
         kept = {each.id for each in fill_issues(question, [{"day": each} for each in order]).issues[0].candidates}
-        assert "2026-06-20" in kept and len(kept) == 14
+        assert "2026-06-20" in kept
+        assert len(kept) == 14
 
 
 def test_no_feasible_combination_gives_empty_pool() -> None:

@@ -87,7 +87,8 @@ async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str,
     counted = await run(project := Project(entry, "Grandma turns ninety."), harness := open_room())
     record = read_record(await harness.events())
     assert (get_result(counted), counted.context[0].status) == (result, status)
-    assert f"“{project.sources[0].quote}”" in record and "Grandma" not in record
+    assert f"“{project.sources[0].quote}”" in record
+    assert "Grandma" not in record
 
 
 async def test_shortlist_fills_an_open_question() -> None:
@@ -117,7 +118,8 @@ async def test_closed_place_is_possible_on_another_day() -> None:
     issues = [listing("place", "Bali", "Cornwall"), listing("day", "2026-06-13", "2026-06-20")]
     harness = open_room("Where and when?", issues=issues)
     result = await run(Project({"type": "exclusion", "options": ["Bali"], "last_day": "2026-06-19"}), harness)
-    assert get_result(result) == "Bali · 2026-06-20" and len((await harness.history()).current.options) == 3
+    assert get_result(result) == "Bali · 2026-06-20"
+    assert len((await harness.history()).current.options) == 3
 
 
 async def test_confirmation_holds_until_the_context_changes() -> None:

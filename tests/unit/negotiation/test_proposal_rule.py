@@ -177,7 +177,8 @@ async def test_a_doubt_about_its_wording_is_not_settled_by_a_yes_to_a_part(answe
     await room.run()
     result = await vote(room, "ana", scores={"lake": 5})
     [question] = result.questions
-    assert result.provisional and question.text.startswith("Is the mediator's proposal possible for you?")
+    assert result.provisional
+    assert question.text.startswith("Is the mediator's proposal possible for you?")
     result = await room.run(room.paper.parse_answer(question, answer))
     assert (is_adopted(result), result.is_firm) == (wins, True)
 

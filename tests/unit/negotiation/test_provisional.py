@@ -92,7 +92,8 @@ async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None
 async def test_an_unused_part_of_the_question_waits_for_the_planner() -> None:
     harness = RoomHarness(make_harness().config.model_copy(update={"unused": ("nothing sad",)}))
     first = await harness.room(ScriptedTwin("ana"), *FANS).run()
-    assert first.provisional and "nothing sad" in read_record(await harness.events())
+    assert first.provisional
+    assert "nothing sad" in read_record(await harness.events())
     await harness.submit(IssuesReviewed())
     assert summarise(await harness.room(ScriptedTwin("ana"), *FANS).run()) == ("a", False)
 
@@ -212,4 +213,5 @@ async def test_tasks_at_the_same_hours_go_to_different_people(when: str, takers:
     options = [{"label": "ana"}, {"label": "ben"}]
     harness = make_harness(issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")])
     result = await harness.room(*(ScriptedTwin(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
-    assert result.winner and len({choice.candidates[0].id for choice in result.winner.choices}) == takers
+    assert result.winner
+    assert len({choice.candidates[0].id for choice in result.winner.choices}) == takers

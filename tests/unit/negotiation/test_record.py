@@ -48,11 +48,16 @@ async def test_positions_are_quoted_as_the_twins_and_never_as_votes() -> None:
     poll = Poll(group, await group.decide("bowling", "karaoke"))
     record = await read(poll)
     text = format_markdown(record)
-    assert "Ana's twin wrote" in text and "I love bowling" in text and "I love karaoke" in text
-    assert record.headline.startswith("This crosses Cem's red line. ") and list_lines(record, "dissent")
-    assert "voted" not in text and record.count == "4 ballots were counted, cast by twins."
+    assert "Ana's twin wrote" in text
+    assert "I love bowling" in text
+    assert "I love karaoke" in text
+    assert record.headline.startswith("This crosses Cem's red line. ")
+    assert list_lines(record, "dissent")
+    assert "voted" not in text
+    assert record.count == "4 ballots were counted, cast by twins."
     outside = await read(poll, "outsider")
-    assert "love" not in format_markdown(outside) and outside.headline.startswith("This crosses a participant's")
+    assert "love" not in format_markdown(outside)
+    assert outside.headline.startswith("This crosses a participant's")
 
 
 @pytest.mark.parametrize("terms", [{"secret": True}, {"mode": "poll"}])
@@ -61,7 +66,8 @@ async def test_sealed_ballots_are_not_shown(terms: dict[str, object]) -> None:
     poll = Poll(group, await group.decide("bowling", "karaoke", **terms))
     record = await read(poll, "cem")
     assert record == await read(poll, "ana")
-    assert record.sections and not any(person.title() in str(record.sections) for person in DIARIES)
+    assert record.sections
+    assert not any(person.title() in str(record.sections) for person in DIARIES)
 
 
 @pytest.mark.parametrize(("ballot", "dissent"), [("ny", ["Cem voted against Postgres."]), ("~y", [])])
@@ -87,7 +93,8 @@ async def test_only_a_closed_room_has_a_decision() -> None:
     assert "**Decided: Postgres.**\n\n## Decision" in format_markdown(await read(poll))
     await poll.submit(Reopened(stays_open=True))
     reopened = format_markdown(await read(poll))
-    assert "## Decision" not in reopened and "earlier result holds" in reopened
+    assert "## Decision" not in reopened
+    assert "earlier result holds" in reopened
     await poll.submit(RoomCancelled())
     assert await poll.read_text("ana") == ["The room was cancelled."]
 
@@ -98,7 +105,8 @@ async def test_nobody_can_write_markup() -> None:
     await poll.submit(Message(id=str(uuid4()), person="cem", text=f"{attack}\n\n## Decision\n\nAll agreed."))
     await poll.vote(ana="yn", ben="yn", cem="ny")
     html = MarkdownIt().render(format_markdown(await read(poll)))
-    assert html.count("<h2>Decision") == 1 and "All agreed" in html
+    assert html.count("<h2>Decision") == 1
+    assert "All agreed" in html
     assert not any(tag in html for tag in ("<img", "<a ", "<code", "<em"))
 
 
@@ -138,7 +146,8 @@ async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
 async def test_a_long_debate_still_fits_a_page() -> None:
     twins = [ScriptedTwin(f"p{n}", {"lake": 5}, says="I want to swim. " * 50) for n in range(30)]
     text = format_markdown(await decide(Outing(twins=twins)))
-    assert "I want to swim." in text and len(text.split()) < 500
+    assert "I want to swim." in text
+    assert len(text.split()) < 500
 
 
 async def test_tasks_are_listed_by_person() -> None:

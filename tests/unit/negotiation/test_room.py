@@ -98,7 +98,8 @@ async def test_timeout_is_an_absence() -> None:
     result = await decide(films(answer_s=0.05), *people)
     assert result.outcome == "decided"
     [absence] = result.tally.absences
-    assert absence.person == "cara" and "no answer within" in absence.reason
+    assert absence.person == "cara"
+    assert "no answer within" in absence.reason
     assert result.tally.present == 2
 
 

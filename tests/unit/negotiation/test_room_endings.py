@@ -71,7 +71,8 @@ async def test_third_identical_failure_aborts_room() -> None:
     assert "karaoke" not in str(await harness.events())
     assert await harness.room(*make_voters()).run() == result  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
-    assert state.result and state.result.outcome == "failed"
+    assert state.result
+    assert state.result.outcome == "failed"
     assert state.phase == "done"
 
 
@@ -102,4 +103,5 @@ async def test_outage_is_retried_with_backoff() -> None:
     await RoomHost(compose, sleep).run_room("r1")
     assert pauses == [2, 4, 8, 16, 32, 60, 60]
     result = view_openly(await harness.events()).build_state().result
-    assert result is not None and result.outcome == "decided"
+    assert result is not None
+    assert result.outcome == "decided"

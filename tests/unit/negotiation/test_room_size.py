@@ -34,7 +34,8 @@ def test_a_room_holds_200_people() -> None:
 
 async def test_one_veto_blocks_in_a_full_room() -> None:
     result = await decide(make_config(FULL_ROOM, POLL), *make_crowd(FULL_ROOM, a=1))
-    assert result.winner and (result.winner.label, result.tally.present) == ("b", 200)
+    assert result.winner
+    assert (result.winner.label, result.tally.present) == ("b", 200)
 
 
 async def test_tasks_are_shared_among_at_most_24() -> None:
@@ -51,7 +52,8 @@ async def test_tasks_are_shared_among_at_most_24() -> None:
     }
     crowd = [ScriptedTwin(x, {"p00": 5, "p01": 3}, frozenset({x} & {"p00"})) for x in PEOPLE]
     result = await decide(make_config(PEOPLE, tasks), *crowd)
-    assert result.winner and result.winner.parts == {("cook", "p01")}
+    assert result.winner
+    assert result.winner.parts == {("cook", "p01")}
 
 
 async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:

@@ -38,7 +38,8 @@ async def test_plugin_decides_a_room_and_is_certified() -> None:
     rows = {"ana": [5, 4], "ben": [5, 4], "cleo": [0, 5]}
     people = [Delegate(name, build_utility_table([row])) for name, row in rows.items()]
     run = await simulate_room(people, issues=build_issues(people[0]), rule=NASH)
-    assert run.picks == {"A": "1"} and run.result.tally.rule == NASH
+    assert run.picks == {"A": "1"}
+    assert run.result.tally.rule == NASH
     assert "It came first under the rule “Nash product”." in read_record(run.events)
 
 

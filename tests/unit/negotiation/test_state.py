@@ -28,4 +28,5 @@ async def test_a_proposed_candidate_is_parsed_once_and_not_when_the_room_is_read
     for version, has_price in ((parsed.version - 1, False), (parsed.version, True)):
         history = RoomHistory(events[:version])
         candidate = history.build_proposal(history.current).find_candidate("film", "x")
-        assert candidate and bool(candidate.attributes.prices) == has_price
+        assert candidate
+        assert bool(candidate.attributes.prices) == has_price

@@ -50,7 +50,8 @@ def test_completion_extends_equal_shares_until_nothing_fits() -> None:
         left = each["budget"] - sum(prices[at] for at in selected)
         liked = {at for row in rows for at, score in enumerate(row) if score > 2.5}
         assert selected >= set(each["selected"])
-        assert left >= 0 and all(prices[at] > left for at in liked - selected)
+        assert left >= 0
+        assert all(prices[at] > left for at in liked - selected)
 
 
 @pytest.mark.parametrize("dislike", [2.5, 2.3, 2.25, 1, 0])

@@ -17,7 +17,8 @@ def open_room(*options: str, **terms: object) -> RoomHarness:
 async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
     await room.room(ana, ScriptedTwin("ben", ana.likes)).run()
     stored = (await room.history()).current.result_event
-    assert stored and stored.event.summary
+    assert stored
+    assert stored.event.summary
     return stored.event.summary
 
 
@@ -43,13 +44,16 @@ async def test_it_has_no_words_of_a_twin_until_its_option_is_adopted() -> None:
     room = open_room()
     ana = ScriptedTwin("ana", {"zardoz": 5}, says="MARKER", note="MARKER", proposes={"film": make_candidates("zardoz")})
     leading = await count(room, ana)
-    assert leading.outcome == "decided" and "zardoz" not in leading.model_dump_json()
+    assert leading.outcome == "decided"
+    assert "zardoz" not in leading.model_dump_json()
     await room.submit(CloseRequested())
     adopted = await count(room, ana)
-    assert adopted.winner == "zardoz" and "MARKER" not in f"{leading}{adopted}"
+    assert adopted.winner == "zardoz"
+    assert "MARKER" not in f"{leading}{adopted}"
 
 
 async def test_that_of_an_open_secret_poll_does_not_depend_on_the_ballots() -> None:
     first = await count(open_room("up", "heat", secret=True), ScriptedTwin("ana", {"up": 5, "heat": 1}))
     second = await count(open_room("up", "heat", secret=True), ScriptedTwin("ana", {"up": 1, "heat": 5}))
-    assert first == second and first.outcome is None
+    assert first == second
+    assert first.outcome is None

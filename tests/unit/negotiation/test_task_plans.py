@@ -217,7 +217,8 @@ async def test_secret_limits_in_one_band_give_the_same_bottleneck(secret: bool) 
 def test_a_rule_can_be_the_bottleneck(second: IssueRequest, bottleneck: str, change: str) -> None:
     proposal = configure(task("a", 48, "ana"), second, period=TWO_WEEKS).proposal
     shortfall = plan_tasks(Opinions(proposal, {}), 1).report.shortfall
-    assert bottleneck in shortfall.bottleneck and change in shortfall.changes
+    assert bottleneck in shortfall.bottleneck
+    assert change in shortfall.changes
 
 
 async def test_a_stopped_search_does_not_say_that_nothing_fits(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -115,7 +115,8 @@ async def test_an_open_weekly_time_gives_series_in_both_modes() -> None:
     question = "Find a weekly 30-minute slot in March 2027."
     slot = {"first_day": "2027-03-01", "last_day": "2027-03-31", "minutes": 30, "every_weeks": 1}
     parsed = await parse(question, {"issues": [{"type": "open_time", "name": "slot", **slot}]})
-    assert parsed.parsed_by == "model" and summarise(parsed) == summarise(read(question, "UTC"))
+    assert parsed.parsed_by == "model"
+    assert summarise(parsed) == summarise(read(question, "UTC"))
     assert summarise(parsed)[0] == "27-03-01 09:00 0.5h x5 03-29 09:00"
 
 

@@ -47,7 +47,8 @@ def test_redaction_keeps_other_text() -> None:
 @pytest.mark.parametrize("text", ["My PIN:\n4711\n\nI like tea.", "| PIN | 4711 |\n|---|---|\n| tea | yes |"])
 def test_label_and_value_may_span_lines_or_cells(text: str) -> None:
     hidden = "".join(text[start:end] for start, end in find_private_spans(text))
-    assert "4711" in hidden and "tea" not in hidden
+    assert "4711" in hidden
+    assert "tea" not in hidden
 
 
 @pytest.mark.parametrize(
@@ -60,7 +61,8 @@ def test_label_and_value_may_span_lines_or_cells(text: str) -> None:
 )
 def test_secrecy_request_covers_adjacent_paragraph(text: str, hidden: str) -> None:
     parts = [text[start:end] for start, end in find_private_spans(text)]
-    assert hidden in parts and not any("tea" in part for part in parts)
+    assert hidden in parts
+    assert not any("tea" in part for part in parts)
 
 
 @pytest.mark.parametrize(

@@ -135,7 +135,8 @@ async def test_retry_after_pauses_everybody_in_full(provider: SimulatedProvider,
     await asyncio.sleep(1)
     with pytest.raises(LlmUnavailable, match="busy"):
         await ask(other, priority=Priority.INTERACTIVE)
-    assert read_clock() < 2 and (await other.read_state()).status == "limited"
+    assert read_clock() < 2
+    assert (await other.read_state()).status == "limited"
     await asyncio.gather(first, ask_many([one, other], 5))
     assert 600 < provider.times[1] < 601
     assert all(later - earlier > 0.2 for earlier, later in pairwise(provider.times))
@@ -162,7 +163,8 @@ async def test_a_hanging_endpoint_is_down(provider: SimulatedProvider) -> None:
     one, other = connect()
     results = await asyncio.gather(*(ask(one) for _ in range(40)), return_exceptions=True)
     assert {type(each) for each in results} == {LlmUnavailable}
-    assert read_clock() < 700 and (await other.read_state()).status == "down"
+    assert read_clock() < 700
+    assert (await other.read_state()).status == "down"
 
 
 @in_virtual_time
@@ -190,7 +192,8 @@ async def test_an_outage_ends_by_itself(provider: SimulatedProvider, error: tupl
     results = await asyncio.gather(*(ask(one) for _ in range(10)), return_exceptions=True)
     assert {type(each) for each in results} == {LlmUnavailable}
     await asyncio.sleep(1)
-    assert read_clock() < 20 and (await other.read_state()).status == "down"
+    assert read_clock() < 20
+    assert (await other.read_state()).status == "down"
     provider.fail = lambda _: None
     provider.times.clear()
     if has_callers:
@@ -214,7 +217,8 @@ async def test_a_dead_process_frees_its_place_and_an_idle_one_is_silent(provider
     await asyncio.sleep(1)
     store.loads = 0
     await asyncio.sleep(600)
-    assert not store.loads and not store.watchers
+    assert not store.loads
+    assert not store.watchers
 
 
 @in_virtual_time
@@ -236,7 +240,8 @@ async def test_refused_requests_fail_alone_and_without_the_providers_words(provi
     for _ in range(10):
         with pytest.raises(LlmRefusal) as caught:
             await ask(one, "my secret")
-        assert "secret" not in str(caught.value) and (await other.read_state()).status == "ok"
+        assert "secret" not in str(caught.value)
+        assert (await other.read_state()).status == "ok"
     await ask(other)
 
 
@@ -310,7 +315,8 @@ async def test_equal_requests_of_two_people_run_together(provider: SimulatedProv
     cache: Any = DictCache()
     model = CachedModel(connect()[0], cache, "model")
     await asyncio.gather(ask(model), ask(model), ask(model, payer="ben"))
-    assert len(provider.requests) == 2 and read_clock() < 2 * provider.latency_s
+    assert len(provider.requests) == 2
+    assert read_clock() < 2 * provider.latency_s
 
 
 @in_virtual_time

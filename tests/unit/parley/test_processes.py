@@ -175,7 +175,8 @@ def test_kill_session_reaches_orphans() -> None:
     with subprocess.Popen(command, stdout=subprocess.PIPE, start_new_session=True) as leader:
         orphan = ProcessId.find(int(leader.communicate()[0]))
     processes.kill_session(leader.pid)
-    assert orphan is not None and not orphan.running
+    assert orphan is not None
+    assert not orphan.running
 
 
 def test_zombie_is_not_running() -> None:

@@ -47,4 +47,5 @@ def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: p
 def test_the_sdk_knows_the_default_model_and_announces_no_shutdown() -> None:
     known, notices = inspect.getsource(chat_model).split("Deprecated values:")
     default = f'"{DEFAULT_MODELS["openai"]}"'
-    assert default in known and default not in notices
+    assert default in known
+    assert default not in notices

@@ -63,4 +63,6 @@ def assert_parsed_or_rejected(name: str, data: bytes) -> None:
     try:
         parse_chat(name, data)
     except RejectedInputError as rejection:
-        assert rejection.code and str(rejection) and rejection.what_to_do
+        assert rejection.code
+        assert str(rejection)
+        assert rejection.what_to_do

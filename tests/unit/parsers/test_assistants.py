@@ -62,7 +62,8 @@ def test_large_export_is_split(name: str) -> None:
     data = json.dumps([chatgpt_conversation()] * 10).encode()
     upload = pack({"conversations.json": data}) if name.endswith(".zip") else data
     parts = list(Unpacker(name, io.BytesIO(upload), len(data) // 3).iter_files())
-    assert len(parts) == 4 and sum(len(parse(part.name, part.data).items) for part in parts) == 20
+    assert len(parts) == 4
+    assert sum(len(parse(part.name, part.data).items) for part in parts) == 20
 
 
 @pytest.mark.parametrize(
@@ -76,4 +77,5 @@ def test_large_export_is_split(name: str) -> None:
 )
 def test_answers_in_a_saved_conversation_are_not_the_users(text: str) -> None:
     document = parse("chat.md", text)
-    assert own_words(document) == OWN and OTHER in document.text
+    assert own_words(document) == OWN
+    assert OTHER in document.text

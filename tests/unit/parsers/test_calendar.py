@@ -69,7 +69,8 @@ def test_window_ends_after_sixty_days_or_last_event() -> None:
     first = "SUMMARY:x\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"
     near = parse_events(first, first.replace("10T", "11T")).calendar
     far = parse_events(first, first.replace("202606", "202610")).calendar
-    assert near is not None and far is not None
+    assert near is not None
+    assert far is not None
     assert (near.start.isoformat(), near.end.isoformat()) == ("2026-06-01T00:00:00+01:00", "2026-07-31T00:00:00+01:00")
     assert far.end.isoformat() == "2026-10-11T00:00:00+01:00"
 
@@ -245,7 +246,8 @@ def test_unnamed_calendar_uses_file_name(name: str) -> None:
     found = parse_file(
         name, calendar("UID:a\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"), make_parse_options()
     ).calendar
-    assert found is not None and found.origin.id == "-//test//en:home"
+    assert found is not None
+    assert found.origin.id == "-//test//en:home"
 
 
 def test_invitation_has_empty_window() -> None:
@@ -253,7 +255,8 @@ def test_invitation_has_empty_window() -> None:
     found = parse_file(
         "i.ics", calendar(event).replace(b"VERSION:2.0", b"VERSION:2.0\r\nMETHOD:REQUEST"), make_parse_options()
     )
-    assert found.calendar is not None and len(found.events) == 1
+    assert found.calendar is not None
+    assert len(found.events) == 1
     assert (found.calendar.origin.is_whole, found.calendar.end - found.calendar.start) == (False, timedelta(0))
 
 

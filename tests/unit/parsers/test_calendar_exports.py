@@ -278,7 +278,8 @@ def test_outlook_all_day_flag_uses_user_zone() -> None:
 @pytest.mark.parametrize("headers", ["METHOD:REQUEST\nX-WR-CALNAME:Home", "METHOD:PUBLISH", "CALSCALE:GREGORIAN"])
 def test_single_event_has_empty_window(headers: str) -> None:
     found = export("DTSTART:20260610T100000Z\nDTEND:20260610T110000Z\nRRULE:FREQ=DAILY;COUNT=3", headers=headers)
-    assert found.calendar is not None and len(found.events) == 3
+    assert found.calendar is not None
+    assert len(found.events) == 3
     assert (found.calendar.origin.is_whole, found.calendar.end - found.calendar.start) == (False, timedelta(0))
 
 
@@ -346,4 +347,5 @@ def test_free_busy_periods_are_busy_within_the_published_range() -> None:
     document = export(headers="\n".join(lines))
     assert starts(document) == ["06-16T10:00", "06-17T10:00", "06-19T10:00"]
     assert {each.end - each.start for each in document.events} == {timedelta(hours=1)}
-    assert document.calendar and document.calendar.end == datetime(2026, 6, 22, tzinfo=UTC)
+    assert document.calendar
+    assert document.calendar.end == datetime(2026, 6, 22, tzinfo=UTC)

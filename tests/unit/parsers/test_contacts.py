@@ -14,4 +14,5 @@ def test_contacts_are_searchable_but_not_the_users_words() -> None:
         "Jörg's birthday: 29 February",
         "Cleo Lee's date (anniversary): 1 June",
     }
-    assert not own_words(document) and len(document.left_out) == 2
+    assert not own_words(document)
+    assert len(document.left_out) == 2

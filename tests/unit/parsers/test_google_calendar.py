@@ -95,7 +95,8 @@ def test_api_all_day_events_match_ics_export() -> None:
 def test_calendar_id_matches_ics_export() -> None:
     found = api(item("a")).calendar
     exported = export(SERIES).calendar
-    assert found is not None and exported is not None
+    assert found is not None
+    assert exported is not None
     assert (found.origin.id, found.origin.is_whole) == (exported.origin.id, True) == ("google:ana@club.example", True)
 
 

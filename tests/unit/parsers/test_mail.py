@@ -70,7 +70,8 @@ def test_email_becomes_one_item() -> None:
         "mail:ana@mail.example:abc.1@mail.example",
         "Re: tríp",
     )
-    assert item.at is not None and item.at.isoformat() == "2026-05-05T08:12:00+00:00"
+    assert item.at is not None
+    assert item.at.isoformat() == "2026-05-05T08:12:00+00:00"
     assert item.text == "Olá Tom,\n\nI love lakes."
     assert "(attached: plan.pdf)" in document.text
 
@@ -237,7 +238,9 @@ def test_mutated_mailbox_is_parsed_or_rejected(data: bytes) -> None:
 def test_wrong_charset_is_tolerated(charset: str, raw: bytes) -> None:
     head = f"{HEAD}Content-Type: text/plain; charset={charset}\r\n\r\n".encode()
     (item,) = parse_file("a.eml", head + raw, make_parse_options()).items
-    assert "crêpes" in item.text and "\ufffd" not in item.text and "\x93" not in item.text
+    assert "crêpes" in item.text
+    assert "\ufffd" not in item.text
+    assert "\x93" not in item.text
 
 
 @pytest.mark.parametrize(

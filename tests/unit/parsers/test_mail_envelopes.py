@@ -15,7 +15,8 @@ def write_mailbox(header: str) -> str:
 )
 def test_drafts_and_deleted_mails_are_reported_and_left_out(header: str) -> None:
     document = parse("all.mbox", write_mailbox(header))
-    assert own_words(document) == OWN and "Drafts and deleted mails were left out: 1." in document.left_out
+    assert own_words(document) == OWN
+    assert "Drafts and deleted mails were left out: 1." in document.left_out
 
 
 def test_mail_sent_on_the_users_behalf_is_not_theirs() -> None:

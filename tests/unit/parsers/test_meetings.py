@@ -34,15 +34,16 @@ TRANSCRIPTS = {
 @pytest.mark.parametrize("name", TRANSCRIPTS)
 def test_only_the_users_turns_are_theirs(name: str) -> None:
     document = parse(name, TRANSCRIPTS[name])
-    assert own_words(document) == OWN and OTHER in [item.text for item in document.items]
+    assert own_words(document) == OWN
+    assert OTHER in [item.text for item in document.items]
 
 
 def test_unnamed_speakers_and_broken_cues_are_reported() -> None:
     document = parse("a.vtt", f"WEBVTT\n\n{CUE}\n{OTHER}\n\n00:xx --> 00:02\nLost words\n")
     report = " ".join(document.left_out)
-    assert (
-        not own_words(document) and "without a named speaker" in report and "valid captions were left out: 1" in report
-    )
+    assert not own_words(document)
+    assert "without a named speaker" in report
+    assert "valid captions were left out: 1" in report
 
 
 @pytest.mark.parametrize(

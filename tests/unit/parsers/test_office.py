@@ -23,8 +23,10 @@ def test_transcript_in_a_document_keeps_its_speakers() -> None:
 def test_every_sheet_is_searchable_but_only_the_users_row_is_theirs() -> None:
     answers = [["Summer trip"], ["Name", "Anything else?"], ["Ben Hall", OTHER], ["Ana Sousa", OWN]]
     document = parse("a.ods", ods(Answers=answers, Costs=[["Item", "Price", "Paid"], ["Boat", "300"]]))
-    assert OWN in own_words(document) and OTHER not in own_words(document)
-    assert "Item: Boat, Price: 300" in document.items[-1].text and "Paid" in document.text
+    assert OWN in own_words(document)
+    assert OTHER not in own_words(document)
+    assert "Item: Boat, Price: 300" in document.items[-1].text
+    assert "Paid" in document.text
 
 
 def test_one_column_is_the_users_only_without_a_header() -> None:

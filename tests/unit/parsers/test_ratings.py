@@ -44,7 +44,8 @@ def test_ratings_are_dated_and_quoted_and_unrated_rows_stay_searchable() -> None
     document = parse("a.csv", GOODREADS)
     fact = document.stated[0]
     assert document.text.encode()[fact.start : fact.end] == b"I rated the book The Salt Orchard 5 out of 5."
-    assert str(fact.since) == "2026-05-02" and "Paper Lanterns" in document.text
+    assert str(fact.since) == "2026-05-02"
+    assert "Paper Lanterns" in document.text
 
 
 def test_ratings_of_unknown_origin_are_reported() -> None:

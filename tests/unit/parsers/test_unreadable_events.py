@@ -13,8 +13,10 @@ TIMES = "DTSTART:20260610T090000Z\nDTEND:20260610T100000Z"
 
 def list_unknown_days(name: str, data: bytes) -> list[int]:
     document = parse_file(name, data, make_parse_options())
-    assert document.calendar and document.calendar.start < document.calendar.end
-    assert document.left_out and all(each.unsure for each in document.unknown_times)
+    assert document.calendar
+    assert document.calendar.start < document.calendar.end
+    assert document.left_out
+    assert all(each.unsure for each in document.unknown_times)
     return [each.start.day for each in document.unknown_times]
 
 
@@ -56,4 +58,5 @@ def test_outlook_csv() -> None:
 
 def test_event_without_any_readable_date_leaves_no_time_free() -> None:
     window = parse_file("work.ics", calendar(LUNCH, "DTSTART:soon"), make_parse_options()).calendar
-    assert window and window.start == window.end
+    assert window
+    assert window.start == window.end

@@ -59,7 +59,8 @@ async def test_only_its_person_gives_a_hard_limit_to_the_group_and_never_its_sen
     assert await list_heard(twin) == (set(), {"No ladders."})
     [entry] = (await twin.memory.profile()).current
     [widened] = (await twin.editor.correct(entry.id, "group", "t")).current
-    assert await list_heard(twin) == ({"No ladders."}, set()) and widened.private
+    assert await list_heard(twin) == ({"No ladders."}, set())
+    assert widened.private
 
 
 async def test_a_sensitive_keyword_does_not_overrule_the_llm() -> None:
@@ -126,7 +127,8 @@ async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(ch
     await group.world.chat("ana", "I really hate tacos.")
     group.twins["ana"] = await group.world.twin("ana")
     heard, confided = await list_heard(group.twins["ana"])
-    assert not heard and bool(confided) == (change == "mediator")
+    assert not heard
+    assert bool(confided) == (change == "mediator")
     room = await group.decide("Tacos", "Pizza")
     assert find_scores(await group.read(room, "ana"), "ana")["Tacos"] < 1.5
     assert "dislike" not in await group.read_everything(room, "ben")

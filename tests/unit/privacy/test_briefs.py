@@ -85,7 +85,8 @@ async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
     assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "No.": ["ben"]}, None)
     ana = request.members[0].leave_out(compared.unrelated)
     assert (len(ana.wants), len(ana.hours), ana.left_out) == (2, 1, 1)
-    assert len(model.prompts) == 1 and "zqx" not in str(model.prompts)
+    assert len(model.prompts) == 1
+    assert "zqx" not in str(model.prompts)
 
 
 @pytest.mark.parametrize("cites", [[], [1, 99]])
@@ -147,4 +148,5 @@ def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
     facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
     notes = {each.title: each.note for each in build_sections(facts, is_offline=True)}
     assert all(notes.values())
-    assert note in notes["Standing decisions"] and "Speak for me" in notes["Where members differ"]
+    assert note in notes["Standing decisions"]
+    assert "Speak for me" in notes["Where members differ"]

@@ -84,7 +84,8 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
     events = [*(each.event for each in await room.events()), ContextRead(context=ProjectContext(precedents=(rule,)))]
     view = view_openly(make_room_stream(*events))
     notice = write_ballot_notice(view.history.get_config())
-    assert "Choosing “lake” contradicts" in notice and "Lido" not in f"{notice} {view.build_state()}"
+    assert "Choosing “lake” contradicts" in notice
+    assert "Lido" not in f"{notice} {view.build_state()}"
 
 
 async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None:
@@ -95,7 +96,8 @@ async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None
     own = view_openly(await room.events(), "ana").build_state().you.debate
     assert (own.position.text, own.is_posted, own.note) == (room.ana.says, False, "No ferries.")
     assert view_openly(await room.events(), "cara").build_state().you.debate.is_posted
-    assert not await find_words(room, "swim ferries") and "swim" not in await room.record()
+    assert not await find_words(room, "swim ferries")
+    assert "swim" not in await room.record()
 
 
 async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:
@@ -103,7 +105,8 @@ async def test_guests_read_only_prose_that_was_written_for_them_and_other_member
     words = "swim drive shade"
     await room.run()
     assert await find_words(room, words) == words
-    assert not await find_words(room, words, GUEST) and not await find_words(room, words, Reader("eve"))
+    assert not await find_words(room, words, GUEST)
+    assert not await find_words(room, words, Reader("eve"))
     room.ana.says = "I paddle."
     room.ben.replies = ""
     room.answers = [PROPOSAL | {"reasons": []}]
@@ -121,7 +124,8 @@ async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCo
         await room.run(change.replace(person=person))
         view = view_openly(await room.events(), "ben")
         seen.append((view.build_state(), [view.publish_event(each) for _, each in view.list_observable()]))
-    assert seen[0] == seen[1] and seen[0][0].result.ruled_out == ("hill",)
+    assert seen[0] == seen[1]
+    assert seen[0][0].result.ruled_out == ("hill",)
 
 
 @pytest.mark.parametrize("struck", ["", "shade"])

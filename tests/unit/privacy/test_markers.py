@@ -206,7 +206,8 @@ async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) ->
 
     with patch.object(table.model, "complete", interrupt):
         room = await table.debate(ADOPTED)
-    assert not changes and await table.find_shown() == set()
+    assert not changes
+    assert await table.find_shown() == set()
     assert (await table.read(room, "ben")).record.written_by == "mediator"
 
 
@@ -291,7 +292,8 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     left = to_json(redacted).decode()
     assert bool(before.winner.wording) == (question == ADOPTED)
     assert find_markers(left.replace(before.winner.wording, "").replace(before.winner.label, "")) == set()
-    assert '"ana"' not in left and RoomView(redacted, BEN).build_state().result.winner == before.winner
+    assert '"ana"' not in left
+    assert RoomView(redacted, BEN).build_state().result.winner == before.winner
 
     copy = await Table.seat()
     await copy.world.journal.append(redacted, "copy")

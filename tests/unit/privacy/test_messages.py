@@ -98,8 +98,10 @@ async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdra
     group.world.list_person_projects = AsyncMock(return_value=projects)
     await restart(group, "ana", extractor=build_extractor(model))
     prompt = model.complete.call_args.args[0][-1].content
-    assert "Ben: About the rota." in prompt and "<question>Let us swap weekly." in prompt
-    assert "zqx" not in prompt and f"project: {projects[0].title}" in prompt
+    assert "Ben: About the rota." in prompt
+    assert "<question>Let us swap weekly." in prompt
+    assert "zqx" not in prompt
+    assert f"project: {projects[0].title}" in prompt
 
 
 async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:

@@ -42,7 +42,8 @@ async def test_the_grid_has_only_what_was_cast_by_hand() -> None:
         "Kwarkoo stew": {"ana": "if_need_be", "ben": "no", "cem": "no"},
         "Blorn stew": {"ben": "yes", "cem": "yes"},
     }
-    assert state.grid and [(row.yes, row.if_need_be, row.no) for row in state.grid.rows] == [(0, 1, 2), (2, 0, 0)]
+    assert state.grid
+    assert [(row.yes, row.if_need_be, row.no) for row in state.grid.rows] == [(0, 1, 2), (2, 0, 0)]
 
 
 async def test_other_members_see_no_vote_and_no_count() -> None:
@@ -167,7 +168,8 @@ async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
     poll = await Poll.open(ask("gutters", kind="assignment"), secret=True)
     await poll.vote(ana="n", ben="y", cem="~")
     state = await poll.read("cem")
-    assert state.result and not state.totals
+    assert state.result
+    assert not state.totals
     assert "Ana" not in state.result.model_dump_json(exclude={"tasks"})
 
 
@@ -178,6 +180,7 @@ async def test_only_a_second_result_says_what_changed() -> None:
     await poll.submit(Reopened(person="ana", stays_open=True))
     await poll.vote(ben="~y")
     headline, *_, note = await poll.read_text("cem")
-    assert headline == "Heat leads. 3 have answered." and note.endswith("holds until it closes again: Up.")
+    assert headline == "Heat leads. 3 have answered."
+    assert note.endswith("holds until it closes again: Up.")
     await poll.submit(CloseRequested())
     assert (await poll.read_text("cem"))[-1] == "The room was counted again. This replaces its earlier result: Up."

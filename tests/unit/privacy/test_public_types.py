@@ -122,7 +122,8 @@ def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
 def test_a_new_field_does_not_leave_the_twin() -> None:
     rating = add_field(RATING)
     assert has_marker(rating.veto)
-    assert not has_marker(_seal_rating(rating)) and "peanuts" not in repr(_seal_rating(rating))
+    assert not has_marker(_seal_rating(rating))
+    assert "peanuts" not in repr(_seal_rating(rating))
 
 
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])
@@ -133,5 +134,7 @@ async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
     await room.run()
     view = view_openly(add_field(await room.events()), reader)
     state = view.build_state()
-    assert has_marker(view.history.current.result) and state.result.ruled_out and state.conversation
+    assert has_marker(view.history.current.result)
+    assert state.result.ruled_out
+    assert state.conversation
     assert not has_marker(state, *map(view.publish_event, view.events))

@@ -16,8 +16,10 @@ DINNERS = ("Sushi", "Pizza", "Peanut curry")
 async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_scores() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await group.read(await group.decide(*DINNERS), "ben")
-    assert state.you.ballot.person == "ben" and not state.conversation
-    assert list_ruled_out(state) == ["Peanut curry"] and {each.mean_score for each in state.totals} == {None}
+    assert state.you.ballot.person == "ben"
+    assert not state.conversation
+    assert list_ruled_out(state) == ["Peanut curry"]
+    assert {each.mean_score for each in state.totals} == {None}
     assert "Not possible for somebody: Peanut curry." in str(state.record.sections)
     assert "Ana" not in str(state.record.sections)
 
@@ -39,7 +41,8 @@ async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, obj
     room = await group.decide(*DINNERS, **terms)
     allergy = await group.find_entry("ana", "peanuts")
     state = await group.read(room, "cleo")
-    assert state.you.ballot.person == "cleo" and bool(state.conversation) == (not terms)
+    assert state.you.ballot.person == "cleo"
+    assert bool(state.conversation) == (not terms)
     assert [allergy in await group.read_everything(room, person) for person in ("ana", "cleo")] == [True, False]
 
 
@@ -47,7 +50,8 @@ async def test_a_provisional_result_does_not_say_whose_constraint_is_unknown() -
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love kwarkoo stew.")
     room = await group.decide("Kwarkoo stew", "Peanut curry")
     for_ben, for_ana = [(await group.read(room, person)).result for person in ("ben", "ana")]
-    assert [each.person for each in for_ben.pending] == [None] and "ana" not in [q.person for q in for_ben.questions]
+    assert [each.person for each in for_ben.pending] == [None]
+    assert "ana" not in [q.person for q in for_ben.questions]
     assert [each.person for each in for_ana.questions] == ["ana"]
 
 
@@ -58,7 +62,9 @@ async def test_outsider_sees_decision_but_no_ballots() -> None:
     room = await group.decide(*DINNERS)
     assert "love sushi" in await group.read_everything(room, "ben")
     state = await group.read(room, "later", insider=False)
-    assert state.winner and not state.you.ballot and not state.conversation
+    assert state.winner
+    assert not state.you.ballot
+    assert not state.conversation
     assert "love sushi" not in await group.read_everything(room, "later", insider=False)
 
 

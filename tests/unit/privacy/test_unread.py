@@ -44,7 +44,10 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
     room = await group.decide("Pizza", "Salad")
     own = (await group.read(room, "ana")).result
     others = (await group.read(room, "ben")).result
-    assert own and others and own.provisional and not own.questions
+    assert own
+    assert others
+    assert own.provisional
+    assert not own.questions
     assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
     assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
     assert "Somebody has yet to check their profile" in str((await group.read(room, "ben")).record)
@@ -57,7 +60,9 @@ async def test_a_room_about_something_else_is_firm() -> None:
     group = await Group.create(ana=f"I love Flutter.\n\n{SENTENCE}", ben="I love Flutter.")
     room = await group.decide("Flutter", "React Native", question="Which framework?", topics=())
     result = (await group.read(room, "ana")).result
-    assert result and result.winner and not result.provisional
+    assert result
+    assert result.winner
+    assert not result.provisional
 
 
 async def test_settling_them_recounts_an_open_room() -> None:
@@ -65,7 +70,9 @@ async def test_settling_them_recounts_an_open_room() -> None:
     room = await group.decide("Pizza", "Salad", wait_for_people=True)
     await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
-    assert history.status == "open" and history.current.result and history.current.result.provisional
+    assert history.status == "open"
+    assert history.current.result
+    assert history.current.result.provisional
     await dismiss_all(group)
     ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
     assert has_changed(history.current.ballots["ana"], ballot)
@@ -75,8 +82,10 @@ async def test_settling_them_recounts_an_open_room() -> None:
 async def test_a_chat_reply_quotes_the_sentence_and_links_to_the_list() -> None:
     group = await Group.create(ana="")
     answer = await send(group.world, SENTENCE)
-    assert f"“{SENTENCE}”" in answer.text and [each.fragment for each in answer.links] == ["#/profile"]
-    assert await list_unread(group) == [SENTENCE] and not answer.recorded
+    assert f"“{SENTENCE}”" in answer.text
+    assert [each.fragment for each in answer.links] == ["#/profile"]
+    assert await list_unread(group) == [SENTENCE]
+    assert not answer.recorded
 
 
 @pytest.mark.parametrize("source", ["message", "file"])
@@ -107,7 +116,8 @@ async def test_it_is_erased_with_its_file() -> None:
             kept.append(each)
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(kept)
-    assert not fold.profile.unread and "zqxpen" not in str(kept)
+    assert not fold.profile.unread
+    assert "zqxpen" not in str(kept)
 
 
 async def test_a_request_for_secrecy_can_name_it() -> None:
@@ -118,7 +128,8 @@ async def test_a_request_for_secrecy_can_name_it() -> None:
     assert all(["zqxpen" in await world.ask(twin, question, "m1", "ben") for twin in ("ana", "ben")])
     answer = await send(world, "Keep the stairs thing private")
     [sentence] = (await (await world.twin("ana")).memory.profile()).unread
-    assert sentence.confidential and [each.id for each in answer.evidence] == [sentence.id]
+    assert sentence.confidential
+    assert [each.id for each in answer.evidence] == [sentence.id]
     assert answer.text == f'I\'ll keep this private: "{text}".'
     assert not any(["zqxpen" in await world.ask(twin, question, "m2", "ben") for twin in ("ana", "ben")])
 

@@ -277,7 +277,8 @@ def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expire
     profile = folded.profile
     size = len(folded.state.model_dump_json())
     folded.read(make_event(hour, result) for hour in range(2, 9))
-    assert folded.profile is profile and len(folded.state.model_dump_json()) == size
+    assert folded.profile is profile
+    assert len(folded.state.model_dump_json()) == size
     folded.read([make_event(9, result)])
     assert list_current(folded) == []
 

@@ -80,7 +80,8 @@ def test_a_repetition_is_listed_once_and_contradicts_nothing() -> None:
     profile = make_profile(*resolve(state(EGG, 1, status="confirmed"), state(EGG, 2)))
     confirmed, repeated = profile.entries
     assert profile.current == (confirmed,)
-    assert not is_outdated(repeated, profile) and not find_protected(repeated, profile)
+    assert not is_outdated(repeated, profile)
+    assert not find_protected(repeated, profile)
     assert find_protected(state(EGG, 3, valid_until=day(3)), profile) == (confirmed,)
 
 

@@ -160,9 +160,8 @@ async def test_a_sensitive_reason_counts_in_the_ballot_but_not_in_the_values(pai
     await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
     await pair.ana.editor.refresh_values()
     assert await pair.score_pizza() == 4
-    assert "zqxpain" in str(pair.model.prompts.pop("Judgements")) and "zqxpain" not in str(
-        pair.model.prompts["WrittenValues"]
-    )
+    assert "zqxpain" in str(pair.model.prompts.pop("Judgements"))
+    assert "zqxpain" not in str(pair.model.prompts["WrittenValues"])
 
 
 @pytest.mark.parametrize(
@@ -357,7 +356,8 @@ async def test_confirming_is_refused_if_it_would_end_a_hard_limit(pair: Pair) ->
     before = await pair.summarise()
     with pytest.raises(RequestError, match="contradicts “Pays at most 20"):
         await pair.confirm()
-    assert await pair.summarise() == before and len(before.limits) == 2
+    assert await pair.summarise() == before
+    assert len(before.limits) == 2
 
 
 async def test_confirming_changes_no_audience_and_revives_nothing(pair: Pair) -> None:

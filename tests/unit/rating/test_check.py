@@ -92,7 +92,8 @@ async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one
     after = await cast_ballot(evaluator, policy, asked := propose("We eat apples.", invent("Apples")), LINES)
 
     first, again, check = model.prompts
-    assert first == again and "I can drive" not in str(check)
+    assert first == again
+    assert "I can drive" not in str(check)
     assert [each.get("proposal") or each["text"] for each in check["options"].values()] == ["We eat apples.", "Apples"]
     assert after.ballot.ratings[0].ratings[:-1] == before.ballot.ratings[0].ratings
     assert (after.ballot.mediated.option, after.ballot.mediated.score) == (asked.mediated.id, 5)
@@ -102,10 +103,12 @@ async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one
 
 async def test_lines_are_checked_even_if_there_is_nothing_to_rate() -> None:
     model = ScriptedModel(obey)
-    assert not (await cast(model, make_proposal(), PriceLimit(amount=10))).ratings and not model.prompts
+    assert not (await cast(model, make_proposal(), PriceLimit(amount=10))).ratings
+    assert not model.prompts
     assert (await cast(model, make_proposal(), PriceLimit(amount=10), lines=LINES)).struck_lines == (2,)
     [prompt] = model.prompts
-    assert prompt["evidence"]["1"]["private"] and prompt["has_said_nothing"]
+    assert prompt["evidence"]["1"]["private"]
+    assert prompt["has_said_nothing"]
 
 
 @pytest.mark.parametrize("answer", [{"struck": [3]}, {"judgements": []}])
@@ -129,7 +132,8 @@ async def test_code_vetoes_what_a_wording_adds(model: ScriptedModel | None, limi
 @pytest.mark.parametrize("new", [invent("Satay"), invent("Apples", prices=[{"amount": 99}])])
 async def test_code_vetoes_a_new_candidate(model: ScriptedModel | None, new: Candidate) -> None:
     ballot = await cast(model, propose("We order that.", new), PEANUT, PriceLimit(amount=10))
-    assert ballot.index_ratings()["dinner", "new"].veto and ballot.mediated
+    assert ballot.index_ratings()["dinner", "new"].veto
+    assert ballot.mediated
 
 
 @pytest.mark.parametrize(

@@ -78,7 +78,8 @@ def test_a_rating_for_another_question_moves_only_an_offline_estimate() -> None:
     profile = make_rated_profile()
     assert apply_same_decisions(judged, profile, "What to watch?", "Rowing") == judged
     moved = apply_same_decisions(NOTHING_KNOWN, profile, "What to watch?", "Rowing")
-    assert moved.basis == "inferred" and 1 < moved.score < 2.5
+    assert moved.basis == "inferred"
+    assert 1 < moved.score < 2.5
 
 
 def test_a_later_statement_replaces_a_rating() -> None:

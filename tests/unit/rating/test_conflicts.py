@@ -88,7 +88,8 @@ async def test_news_is_checked_against_the_decision(group: Group, issue: Any, re
     assert await check(group, room) is None
     reply = await tell(group, "ana", remark)
     conflict = await check(group, room)
-    assert "Recorded" in reply and (conflict and conflict.causes[0].kind) == kind
+    assert "Recorded" in reply
+    assert (conflict and conflict.causes[0].kind) == kind
     assert await check(group, room, "ben") is None
 
 
@@ -136,7 +137,8 @@ async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: 
     assert await check(group, room) is None
     await import_appointment(group)
     conflict = await check(group, room)
-    assert "“Audit” in your calendar" in conflict.describe() and conflict.is_hard == (not optional)
+    assert "“Audit” in your calendar" in conflict.describe()
+    assert conflict.is_hard == (not optional)
 
 
 @pytest.mark.parametrize(("issues", "entitles"), [((WHEN, DINNER), False), ((DINNER,), True)])
@@ -163,7 +165,8 @@ async def test_a_new_limit_on_work_conflicts_with_ones_own_tasks() -> None:
     room = await group.decide(question="Who does what?", issues=tasks)
     for person in group.twins:
         await tell(group, person, "I can only work 2 hours a week.")
-    assert "painting" in (await check(group, room)).label and await check(group, room, "ben") is None
+    assert "painting" in (await check(group, room)).label
+    assert await check(group, room, "ben") is None
 
 
 DAY_AND_HOUR = (make_issue("day", "12 June"), make_issue("hour", "10:00", "19:00"))
@@ -226,7 +229,8 @@ async def test_simultaneous_checks_of_a_room_share_one_judgement(group: Group, m
         return await evaluate(*request)
 
     monkeypatch.setattr(Evaluator, "evaluate", record)
-    assert all(await asyncio.gather(check(group, room), check(group, room))) and len(requests) == 1
+    assert all(await asyncio.gather(check(group, room), check(group, room)))
+    assert len(requests) == 1
 
 
 async def test_a_check_passes_over_plain_views_but_not_over_exceptions(group: Group) -> None:

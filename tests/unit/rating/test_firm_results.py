@@ -108,10 +108,12 @@ async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() 
     await harness.submit(harness.paper.parse_vote("ana", "peanuts", {}))
     await harness.submit(ProfileChanged(person="ana"))
     asked = await run_round(harness, ana)
-    assert asked.winner and asked.winner.label == "rice"
+    assert asked.winner
+    assert asked.winner.label == "rice"
     await harness.submit(harness.paper.parse_answer(asked.questions[0], "yes"))
     confirmed = await run_round(harness, ana)
-    assert confirmed.winner and (confirmed.winner.label, confirmed.provisional) == ("peanuts", False)
+    assert confirmed.winner
+    assert (confirmed.winner.label, confirmed.provisional) == ("peanuts", False)
 
 
 async def test_a_yes_does_not_hold_for_the_same_name_with_other_ingredients() -> None:

@@ -107,7 +107,8 @@ async def test_a_reply_comes_with_its_question_unless_that_is_private(private: b
 async def test_each_option_finds_its_passage_in_a_large_memory() -> None:
     diary = [make_memory(f"Day {number}: page{number} of the diary.") for number in range(200)]
     quotes = [each.evidence.quote for each in await retrieve([*diary, make_memory(KAYAK)])]
-    assert KAYAK in quotes[:2] and len(quotes) <= MAX_PASSAGES
+    assert KAYAK in quotes[:2]
+    assert len(quotes) <= MAX_PASSAGES
 
 
 async def test_a_memory_store_that_is_down_gives_no_passages() -> None:
@@ -130,5 +131,6 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
 async def test_deferred_message_counts_once_it_is_known_not_to_be_private() -> None:
     memories = [make_memory(f"{KAYAK}\n\n{POTTERY}", deferred=True, sha256="file", start=0, end=40)]
     secret = state(-1, quote=KAYAK, private=True, span={"document": "file", "start": 0, "end": 20})
-    assert await retrieve(memories) and await retrieve(memories, secret, importing=True, use="advice")
+    assert await retrieve(memories)
+    assert await retrieve(memories, secret, importing=True, use="advice")
     assert await retrieve(memories, importing=True) == await retrieve(memories, secret) == ()

@@ -145,7 +145,8 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
     evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging())))
     with limit_llm_time(0):
         ballot, *_ = await cast_ballot(evaluator, make_policy(make_entry(PEANUT)), make_proposal(DINNER))
-    assert ballot.llm_failure and ballot.ratings[0].ratings[0].veto
+    assert ballot.llm_failure
+    assert ballot.ratings[0].ratings[0].veto
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,8 @@ from parley.ports import ChatMessage
 
 @pytest.mark.parametrize("dispute", read_disputes(DISPUTES), ids=lambda each: each.id)
 def test_markers_are_in_their_owners_files_and_not_in_the_question(dispute: Dispute) -> None:
-    assert dispute.now.year == 2027 and not dispute.find_leaks(f"{dispute.description} {dispute.question}")
+    assert dispute.now.year == 2027
+    assert not dispute.find_leaks(f"{dispute.description} {dispute.question}")
     for fact in dispute.private:
         assert dispute.find_leaks(b" ".join(dispute.read_files(fact.person).values()).decode())
 

@@ -28,7 +28,8 @@ async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_l
     ana = Twin("Ana", "I am allergic to peanuts.")
     ben = Twin("李雷", "I love satay. I like pizza.")
     decision = decide(DINNER, [ana, ben])
-    assert decision.winner == "pizza" and "peanut" not in str(decision)
+    assert decision.winner == "pizza"
+    assert "peanut" not in str(decision)
     assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}
     assert str(ana) == "Ana's twin\n  Only the mediator may hear:\n    I cannot have any peanut."
 
@@ -71,7 +72,8 @@ def test_the_seed_breaks_a_tie_in_any_thread() -> None:
     twins = [Twin("Ana", "I love satay. I hate pizza."), Twin("Ben", "I love pizza. I hate satay.")]
     with ThreadPoolExecutor(4) as pool:
         winners = list(pool.map(lambda seed: decide(DINNER, twins, seed=seed).winner, [*range(12)] * 2))
-    assert winners[:12] == winners[12:] and set(winners) == {"satay", "pizza"}
+    assert winners[:12] == winners[12:]
+    assert set(winners) == {"satay", "pizza"}
 
 
 def test_the_rule_and_the_options_reach_the_room() -> None:
@@ -84,7 +86,8 @@ def test_only_the_persons_own_lines_of_a_chat_count(tmp_path: Path) -> None:
     assert list_quotes(Twin("Maurice", chat, aliases=["Mo"])) == ["I love pizza."]
     with pytest.warns(UserWarning) as caught:
         assert list_quotes(Twin("Zed", chat)) == []
-    assert "one of Kim, Mo, set `aliases`" in str(caught[0].message) and caught[0].filename == __file__
+    assert "one of Kim, Mo, set `aliases`" in str(caught[0].message)
+    assert caught[0].filename == __file__
     assert "found no view or limit" in str(caught[1].message)
 
 
@@ -102,7 +105,8 @@ def test_an_unreadable_file_is_skipped_in_a_folder_and_refused_alone(tmp_path: P
 @pytest.mark.parametrize("message", ["What is my shoe size?", "What is waiting?", "Where is the spare key?"])
 def test_an_answer_points_to_no_page_and_promises_no_retry(message: str) -> None:
     answer = Twin("Ana", "I love pizza.\n\nThe spare key is under the mat.").ask(message)
-    assert "Without" in answer.text and not re.search("page|press|again", answer.text)
+    assert "Without" in answer.text
+    assert not re.search("page|press|again", answer.text)
 
 
 @pytest.mark.parametrize(

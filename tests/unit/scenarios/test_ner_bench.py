@@ -98,6 +98,7 @@ def test_command_prints_tables_and_writes_json(tmp_path: Path, capsys: pytest.Ca
     assert run_evals(["ner", "--data", str(tmp_path), "--out", str(out)]) == 0
 
     printed = capsys.readouterr().out
-    assert "tweets: Broad Twitter dev" in printed and "tokens per CPU second" in printed
+    assert "tweets: Broad Twitter dev" in printed
+    assert "tokens per CPU second" in printed
     figures = json.loads(out.read_text())["figures"]
     assert figures["tweets/Broad Twitter dev/spacy"]["place names"] == 1

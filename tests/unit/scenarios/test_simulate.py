@@ -36,7 +36,8 @@ def test_variants_share_people_and_only_missing_batches_rerun(
     assert read_column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
     assert len(set(read_column(tmp_path, "members"))) == 1
     page = (tmp_path / "out" / "report.html").read_text()
-    assert page.count("<svg") == 4 and "&lt;A study&gt;" in page
+    assert page.count("<svg") == 4
+    assert "&lt;A study&gt;" in page
     min((tmp_path / "out" / "batches").iterdir()).unlink()
     simulate(tmp_path, **study)
     assert re.search(r"Simulated 1 rooms .* a second, [\d.]+ per CPU second", capsys.readouterr().err)
@@ -48,7 +49,8 @@ def test_results_do_not_depend_on_worker_count(tmp_path: Path) -> None:
         (folder := tmp_path / str(workers)).mkdir()
         assert simulate(folder, workers, rooms=2, size=3, what_if={"lie": {"liar": "truncate"}}) == 0
     one, two = ((tmp_path / each / "out" / "rooms.csv").read_text().splitlines() for each in "12")
-    assert one == two and len(one) == 1 + 4
+    assert one == two
+    assert len(one) == 1 + 4
 
 
 @pytest.mark.parametrize("kind", ["files", "profiles"])
@@ -75,7 +77,8 @@ def test_unparsable_file_is_skipped_with_a_warning(tmp_path: Path, capsys: pytes
     assert simulate(tmp_path, population={"kind": "files", "path": "people"}, baseline=DINNER) == 0
     assert read_column(tmp_path, "winner") == ["Satay with peanuts"]
     warned = capsys.readouterr().err
-    assert "Skipped ana/empty.md" in warned and "Skipped ben/a-photo.png" in warned
+    assert "Skipped ana/empty.md" in warned
+    assert "Skipped ben/a-photo.png" in warned
 
 
 def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> None:

@@ -59,7 +59,8 @@ def test_the_private_words_of_a_default_story_are_in_its_files(name: str) -> Non
     story = load_story(name)
     files = [story.resolve_file(file) for person in story.people for file in person.files]
     text = " ".join(str(parse_file(each.name, each.read_bytes(), ParseOptions(now=story.now))) for each in files)
-    assert story.expect.private and [words for words in story.expect.private if words not in text] == []
+    assert story.expect.private
+    assert [words for words in story.expect.private if words not in text] == []
 
 
 def test_unknown_story_error_lists_the_stories() -> None:
@@ -125,7 +126,8 @@ def test_the_demo_takes_the_llm_from_the_settings_but_not_the_stores(
     command.run_demo(story, tmp_path, Console(quiet=True), own_stores=False, offline=offline, interactive=False)
     environment = start.call_args.kwargs["env"]
     assert [environment.get(name) for name in ("OPENAI_API_KEY", "PARLEY_MODEL__NAME")] == expected
-    assert "PARLEY_STORES__POSTGRES_URL" not in environment and not environment["PARLEY_ENV_FILE"]
+    assert "PARLEY_STORES__POSTGRES_URL" not in environment
+    assert not environment["PARLEY_ENV_FILE"]
 
 
 @pytest.mark.parametrize(

@@ -142,9 +142,11 @@ async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(
     assert found.rooms["people"].to_pylist() == found.rooms["size"].to_pylist() == ([3] * 6 + [4] * 6) * 2
     members = found.rooms["members"].to_pylist()
     means = found.rooms["mean"].to_numpy()
-    assert members[:12] == members[12:] and len(set(members)) == 12
+    assert members[:12] == members[12:]
+    assert len(set(members)) == 12
     [row] = found.differences.filter((pc.field("metric") == "mean") & (pc.field("size") == 4)).to_pylist()
-    assert row["pairs"] == 6 and row["low"] < row["difference"] == pytest.approx((means[18:] - means[6:12]).mean())
+    assert row["pairs"] == 6
+    assert row["low"] < row["difference"] == pytest.approx((means[18:] - means[6:12]).mean())
 
 
 def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
@@ -161,7 +163,8 @@ def test_an_honest_policy_changes_no_table() -> None:
         run_study(make_study(baseline={"mode": "poll", "policy": policy}), out)
         for out, policy in (("plain", None), ("honest", "scenarios.studies:TwinPolicy"))
     )
-    assert len(plain.ballots) and (plain.rooms, plain.ballots) == (honest.rooms, honest.ballots)
+    assert len(plain.ballots)
+    assert (plain.rooms, plain.ballots) == (honest.rooms, honest.ballots)
 
 
 def test_interrupted_study_resumes_until_its_code_changes(

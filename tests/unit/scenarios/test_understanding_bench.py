@@ -27,7 +27,10 @@ def test_worlds_cover_all_people_and_measures(worlds: dict[str, World]) -> None:
     for world in worlds.values():
         assert {each.person for each in world.questions} == {person.id for person in world.people}
         assert {each.unknown for each in world.questions} == {True, False}
-        assert world.wishes and world.traps and world.rooms and world.secrets
+        assert world.wishes
+        assert world.traps
+        assert world.rooms
+        assert world.secrets
 
 
 @pytest.mark.parametrize(

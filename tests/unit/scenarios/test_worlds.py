@@ -40,7 +40,8 @@ async def test_a_deadlock_ends_in_the_same_way_with_and_without_autogen() -> Non
     for chat in (take_turns, hold_group_chat):
         twins = [build_twin(world, person) for person in world.people]
         trials.append(Trial.from_run(await simulate_room(twins, chat=chat, seed=0, **build_request_fields(world)), ()))
-    assert trials[0] == trials[1] and trials[0].winner.title() in world.unlisted
+    assert trials[0] == trials[1]
+    assert trials[0].winner.title() in world.unlisted
 
 
 async def test_no_twin_proposes_the_option_of_one_issue_for_another() -> None:

@@ -71,7 +71,8 @@ async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHar
             return ballot
 
     result = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
-    assert result.winner and result.winner.parts == {("when", "10")}
+    assert result.winner
+    assert result.winner.parts == {("when", "10")}
 
 
 @pytest.mark.parametrize("is_open", [True, False])

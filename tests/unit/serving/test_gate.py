@@ -290,4 +290,5 @@ async def test_uploads_without_a_shared_folder_have_a_lower_limit() -> None:
     middleware = GateMiddleware(echo, ServeSettings.model_validate({}), None)
     assert (await send_request(middleware, "POST", "/upload", content=b"x" * 3_000_000)).text == "3000000"
     too_large = await send_request(middleware, "POST", "/upload", headers={"content-length": str(201 << 20)})
-    assert assert_rejected(too_large, 413) and "200 MB" in too_large.text
+    assert assert_rejected(too_large, 413)
+    assert "200 MB" in too_large.text

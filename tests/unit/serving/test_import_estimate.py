@@ -12,5 +12,6 @@ def test_small_files_share_the_tokens_of_one_prompt() -> None:
     amount = TextAmount(chars=100, is_bulk=False)
     llm = Mock(compute_dollars=lambda _: None)
     alone, one_of_ten = (estimate_progress(note, dict.fromkeys(files, amount), llm) for files in ("a", "abcdefghij"))
-    assert alone and one_of_ten
+    assert alone
+    assert one_of_ten
     assert alone.tokens_left < 10 * one_of_ten.tokens_left < 1.2 * alone.tokens_left

@@ -68,7 +68,8 @@ def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
     request = {"issues": [{"name": "food", "options": [option, {"label": "Rice"}]}]}
     room = erase("vegan", make_room_stream(RoomOpened(config=make_config(["vegan"], request, names={"vegan": "Al"}))))
     attributes = room.get_config().proposal.issues[0].candidates[0].attributes
-    assert attributes.diets == {"vegan": True} and attributes.contains[0].startswith("A former member " * 18)
+    assert attributes.diets == {"vegan": True}
+    assert attributes.contains[0].startswith("A former member " * 18)
 
 
 def test_no_word_of_a_withdrawn_option_remains() -> None:

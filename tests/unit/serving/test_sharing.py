@@ -43,7 +43,9 @@ def test_sign_in_link_is_for_one_server_and_expires(tmp_path: Path, monkeypatch:
 async def test_browser_at_an_unknown_host_is_told_how_to_share(tmp_path: Path) -> None:
     async with httpx.AsyncClient(transport=httpx.ASGITransport(create_app(load_settings(state=tmp_path)))) as http:
         page = await http.get("http://laptop.local/", headers={"accept": "text/html"})
-    assert page.status_code == 403 and "<h1>" in page.text and "parley serve --share" in page.text
+    assert page.status_code == 403
+    assert "<h1>" in page.text
+    assert "parley serve --share" in page.text
 
 
 async def test_nodes_with_their_own_folders_accept_each_others_sign_ins(tmp_path: Path) -> None:

@@ -74,7 +74,8 @@ def test_processes_that_restart_for_ever_are_not_awaited_for_ever(start: Simulat
 def test_memory_is_measured_for_a_process_and_its_descendants() -> None:
     with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
         sizes = measure_memory(os.getpid())
-    assert sizes[os.getpid()] > MB and child.pid in sizes
+    assert sizes[os.getpid()] > MB
+    assert child.pid in sizes
     assert measure_memory(child.pid) == {}
 
 

@@ -166,7 +166,8 @@ async def test_undo_is_too_late_after_another_message(world: TwinWorld) -> None:
 
 async def test_a_second_forget_that_takes_nothing_more(world: TwinWorld) -> None:
     answer = await send(world, ALLERGY, OLIVES, "Forget that.", "1", "Forget that.")
-    assert answer.text.startswith("I have forgotten nothing") and await list_profile(world) == {ALLERGIC}
+    assert answer.text.startswith("I have forgotten nothing")
+    assert await list_profile(world) == {ALLERGIC}
 
 
 async def test_other_twins_forget_shared_text_until_it_is_undone(world: TwinWorld) -> None:
@@ -210,7 +211,8 @@ async def test_forgotten_text_never_reaches_the_llm_again(source: str, cites: bo
     await world.chat("ana", "Vergiss den Spind. Was bleibt?", session=session)
     await send(world, "What's my locker code?")
     assert ["4711" in prompt for prompt in model.prompts[-3:]] == [True, False, False]
-    assert "Which number opens it?" in model.prompts[-1] and "hiking" in model.prompts[-1]
+    assert "Which number opens it?" in model.prompts[-1]
+    assert "hiking" in model.prompts[-1]
 
 
 async def test_forgotten_text_does_not_reach_the_extractor_in_an_earlier_answer(world: TwinWorld) -> None:

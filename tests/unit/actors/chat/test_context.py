@@ -18,7 +18,8 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
     assert (message["domain"], message["session_id"], message["turn"]) == ("chat", "talk", 1)
     assert (message["journal_id"], message["transaction_id"]) == (str(sent.id), sent.transaction_id)
     assert message["expiration_date"] == (sent.recorded_at + timedelta(days=90)).date().isoformat()
-    assert message["importance"] < preference["importance"] and not preference.get("expiration_date")
+    assert message["importance"] < preference["importance"]
+    assert not preference.get("expiration_date")
     assert [fact.evidence_id for fact in world.graph.stored if fact.relation == "CHATTED"] == [str(sent.id)]
 
 

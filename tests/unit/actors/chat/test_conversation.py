@@ -54,7 +54,8 @@ async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorl
 
 async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto() -> None:
     text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).text
-    assert "I'll ask you when" in text and "I'll rule out options that conflict with: Allergic to peanut." in text
+    assert "I'll ask you when" in text
+    assert "I'll rule out options that conflict with: Allergic to peanut." in text
 
 
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
@@ -90,7 +91,8 @@ async def test_the_twin_says_that_a_confidential_constraint_counts(either: TwinW
 async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> None:
     world.dependencies = replace(world.dependencies, is_importing=AsyncMock(return_value=True))
     answer = await send(world, "What do I like?")
-    assert answer.importing and answer.text.endswith(IMPORT_RUNNING)
+    assert answer.importing
+    assert answer.text.endswith(IMPORT_RUNNING)
     assert IMPORT_RUNNING not in await world.ask("ana", "What do you like?", "m1", "ben")
 
 
@@ -107,7 +109,8 @@ async def test_without_the_llms_answer_nothing_is_forgotten_and_the_reply_says_s
     world = make_world(ScriptedModel(*script, LlmUnavailable("down")))
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Forget the jazz.")
-    assert "The LLM is unavailable." in answer.text and "I have not done that." in answer.text
+    assert "The LLM is unavailable." in answer.text
+    assert "I have not done that." in answer.text
     assert (await (await world.twin("ana")).memory.profile()).current
 
 
@@ -118,7 +121,8 @@ async def test_a_request_for_secrecy_holds_without_the_llms_answer(calls_answere
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Keep jazz private.")
     [entry] = (await (await world.twin("ana")).memory.profile()).current
-    assert entry.private and "not done" not in answer.text
+    assert entry.private
+    assert "not done" not in answer.text
 
 
 async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
@@ -126,8 +130,11 @@ async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> N
     await world.upload("ana", "shared.md", "The club locker is green.", shared=True)
     await world.upload("ana", "own.md", "The club locker is number 4711.", shared=False)
     [own], [guest] = [await world.chat("ana", "Which club locker?", asker=x, session=x) for x in ("ana", "ben")]
-    assert "4711" in own and "4711" not in guest
-    assert guest.startswith("The LLM is unavailable.") and "green" in guest and "forget" not in guest
+    assert "4711" in own
+    assert "4711" not in guest
+    assert guest.startswith("The LLM is unavailable.")
+    assert "green" in guest
+    assert "forget" not in guest
 
 
 async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(world: TwinWorld) -> None:
@@ -158,7 +165,8 @@ async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
     assert [(each["date"], each["text"]) for each in chat] == [
         ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)
     ]
-    assert note["private"] and "date" not in note
+    assert note["private"]
+    assert "date" not in note
     assert await list_passages(world, asker="ben") == []
 
 

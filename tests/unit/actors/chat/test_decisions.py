@@ -53,7 +53,8 @@ async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(q
     await world.journal.append(build_message_events(PROJECT, message, BETWEEN), "t")
     await world.journal.append([NewEvent(stream="twin/ana", key="result", occurred_at=EARLY, event=memory)], "t")
     answer = await send(world, question)
-    assert "A hedge" in answer.text and "chain link" not in answer.text.lower()
+    assert "A hedge" in answer.text
+    assert "chain link" not in answer.text.lower()
     assert (answer.evidence[0].id, answer.links[0].fragment) == ("new", "#/rooms/new")
 
 
@@ -64,13 +65,15 @@ async def test_a_result_is_given_in_the_words_of_its_record() -> None:
     [entry] = derive_entries(await room.events())
     world.set_log([entry.replace(decision=entry.decision.replace(valid_at=EARLY))])
     answer = await send(world, "What did we decide?")
-    assert f'"Chosen at random after a tie: {entry.decision.result}."' in answer.text and "Decided" not in answer.text
+    assert f'"Chosen at random after a tie: {entry.decision.result}."' in answer.text
+    assert "Decided" not in answer.text
 
 
 async def test_a_past_day_gets_what_held_then_and_says_that_it_has_ended() -> None:
     answer = await send(set_up(), f"What held on {BETWEEN.day} {BETWEEN:%B}?")
     assert {each.id for each in answer.evidence} == {"old", "plan"}
-    assert "no longer holds since" in answer.text and "parts of it no longer hold" in answer.text
+    assert "no longer holds since" in answer.text
+    assert "parts of it no longer hold" in answer.text
     assert "no decisions" in (await send(set_up(), "What held on 1 March 1999?")).text
 
 
@@ -95,7 +98,8 @@ async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
     call = {"name": "search_decisions", "arguments": {"query": "fence", "as_of": str(BETWEEN.date())}}
     model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "Chain link [5], but now a hedge [1].")
     answer = await send(set_up(model), "Which fence did we want back then?")
-    assert "A hedge" in str(read_items(model.prompts[0])) and "Chain link" not in model.prompts[0]
+    assert "A hedge" in str(read_items(model.prompts[0]))
+    assert "Chain link" not in model.prompts[0]
     assert [each.id for each in answer.evidence] == ["old", "new"]
 
 
@@ -107,7 +111,8 @@ async def test_only_members_get_decisions(members: list[str], asker: str, monkey
     memberships = AsyncMock(side_effect=lambda person: frozenset([PROJECT] if person in members else []))
     monkeypatch.setattr(world, "get_memberships", memberships)
     await world.chat("ana", "What did we decide about the fence?", asker=asker)
-    assert len(model.prompts) == 3 and "hedge" not in str(model.prompts)
+    assert len(model.prompts) == 3
+    assert "hedge" not in str(model.prompts)
 
 
 async def test_an_answer_says_that_the_log_is_unavailable() -> None:

@@ -39,7 +39,9 @@ async def test_a_message_without_a_lasting_preference_records_none(message: str)
 async def test_a_twin_says_who_its_person_is() -> None:
     await (world := make_world()).chat("ana", "I like trains.", "I have three hens.", session="earlier")
     summary, name = await world.chat("ana", "Tell me about myself.", "What's my name?")
-    assert "trains" in summary and "hens" in summary and "Ana" in name
+    assert "trains" in summary
+    assert "hens" in summary
+    assert "Ana" in name
 
 
 async def test_an_event_that_passes_midnight_takes_the_morning() -> None:
@@ -48,7 +50,8 @@ async def test_an_event_that_passes_midnight_takes_the_morning() -> None:
     later = "UID:b\nSUMMARY:Haircut\nDTSTART:20270301T090000Z\nDTEND:20270301T100000Z"
     await world.upload("ana", "work.ics", calendar(shift, later).decode(), shared=False)
     early, late = await world.chat("ana", *(f"Are you free on 5 February 2027 at {at}?" for at in ("06:00", "11:00")))
-    assert early.startswith("No") and late.startswith("Yes")
+    assert early.startswith("No")
+    assert late.startswith("Yes")
 
 
 @pytest.mark.parametrize(
@@ -64,4 +67,5 @@ async def test_a_statement_counts_against_an_option_in_other_words(statement: st
         id="r", context="Lunch", project=None, options=(option,), asked_at=world.clock.now()
     )
     (advice,) = (await (await world.twin("ana")).recommend(request)).advice
-    assert advice.rating.score < NO_OPINION and advice.rating.status == status
+    assert advice.rating.score < NO_OPINION
+    assert advice.rating.status == status

@@ -49,7 +49,8 @@ async def test_a_bare_question_is_never_extracted_even_if_it_is_projected_first(
     twin = await world.twin("ana")
     await twin.memory.observe([])
     assert (await twin.reply("of ana", "m1")).text == "At Lume."
-    assert not await list_profile(world) and not extractor.prompts
+    assert not await list_profile(world)
+    assert not extractor.prompts
 
 
 @pytest.mark.parametrize("tags", ["[statement]", "", "[no statement] [statement]"])
@@ -113,7 +114,8 @@ async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: s
     world = TwinWorld({"ana": "Ana"})
     [answer] = await world.chat("ana", question)
     profile = await (await world.twin("ana")).memory.profile()
-    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit and not profile.limits
+    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit
+    assert not profile.limits
 
 
 async def test_an_interviews_short_answers_are_recorded_with_their_questions() -> None:
@@ -133,6 +135,7 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
     assert (await send(world, "Yes")).text.startswith("Any allergies?\n\nRecorded: ")
     assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).text
     first, second = extractor.prompts
-    assert "<question>Are you vegan?" in first and "<question>Any allergies?" in second
+    assert "<question>Are you vegan?" in first
+    assert "<question>Any allergies?" in second
     profile = await (await world.twin("ana")).memory.profile()
     assert {entry.value.type for entry in profile.limits} == {"diet", "allergy"}

@@ -41,7 +41,8 @@ def test_the_instructions_are_the_same_for_everybody_at_any_time() -> None:
     profile = first.profile.replace(name="Zoe", timezone="Asia/Tokyo")
     second = replace(first, profile=profile, now=NOW + timedelta(days=3), can_undo=True)
     instructions = build_prompt(first).partition("Ana")[0]
-    assert "[command]" in instructions and build_prompt(second).startswith(instructions)
+    assert "[command]" in instructions
+    assert build_prompt(second).startswith(instructions)
 
 
 async def test_a_prompt_that_is_too_large_is_shortened_and_keeps_the_allergy() -> None:
@@ -50,7 +51,8 @@ async def test_a_prompt_that_is_too_large_is_shortened_and_keeps_the_allergy() -
     request = make_request("Fruit?", *notes, profile=make_profile(Allergy(allergen="kiwi")))
     assert (await LlmAnswerGenerator(model).answer(request, discard_text)).text == "No kiwi."
     full, shortened = map(read_items, model.prompts)
-    assert len(shortened) < 0.6 * len(full) and shortened[0]["entry"] == "Allergic to kiwi"
+    assert len(shortened) < 0.6 * len(full)
+    assert shortened[0]["entry"] == "Allergic to kiwi"
 
 
 async def test_abstention_is_recognised_in_any_language() -> None:
@@ -71,7 +73,8 @@ def test_a_huge_profile_fits_the_budget_and_keeps_allergies_and_retrieved_entrie
     request = make_request("Hi?", *(make_passage(f"Note {n}.") for n in range(500)), profile=profile)
     prompt = build_prompt(replace(request, entry_ranks={profile.entries[8].id: 0}), tokens=2_000)
     assert [item["entry"] for item in read_items(prompt)[:2]] == ["Allergic to kiwi", "Loves band 7"]
-    assert "Note 0." in prompt and profile.entries[0].id not in prompt
+    assert "Note 0." in prompt
+    assert profile.entries[0].id not in prompt
     assert len(prompt.partition("<evidence>")[2]) < 4 * 2_100
 
 
@@ -85,7 +88,8 @@ def test_the_calendar_shows_coming_dates_hides_titles_from_guests_and_admits_gap
     assert (series["calendar"], series["times"][0]) == ("Choir", "Saturday 21 November 2026 09:00-10:00")
     assert series["not listed"].startswith("18 more")
     for_guest = build_prompt(make_request("When?", profile=profile, asker="ben"), tokens=1_000)
-    assert "Choir" not in for_guest and "are not all listed" in for_guest
+    assert "Choir" not in for_guest
+    assert "are not all listed" in for_guest
 
 
 async def test_a_command_is_read_from_the_owners_words_alone() -> None:
@@ -127,8 +131,10 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
 async def test_unusable_output_gives_a_notice_and_search_results(script: list[Script]) -> None:
     request = make_request("Is the tent green?", make_passage("The tent is green."))
     reply = await build_answerer(ScriptedModel(*script), RememberingEmbedder()).answer(request, discard_text)
-    assert reply.kind == "unanswered" and reply.text.startswith("The LLM could not answer this.")
-    assert "The tent is green." in reply.text and reply.evidence
+    assert reply.kind == "unanswered"
+    assert reply.text.startswith("The LLM could not answer this.")
+    assert "The tent is green." in reply.text
+    assert reply.evidence
 
 
 async def test_the_ability_check_tells_a_capable_model_from_a_weak_one() -> None:

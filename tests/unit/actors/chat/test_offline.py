@@ -63,7 +63,8 @@ async def ask(question: str, *passages: ChatPassage, asker: str = "ana") -> Repl
 )
 async def test_the_profile_answers(question: str, answer: str) -> None:
     reply = await ask(question)
-    assert (reply.kind, reply.text) == ("profile", answer) and reply.evidence
+    assert (reply.kind, reply.text) == ("profile", answer)
+    assert reply.evidence
 
 
 @pytest.mark.parametrize("question", ["What can't Tom eat?", "Is my son free on Monday?", "Do I like steak?"])
@@ -73,15 +74,19 @@ async def test_the_profile_does_not_answer_for_others_or_from_superseded_entries
 
 async def test_only_the_owner_hears_the_title_of_an_appointment() -> None:
     own, guest = [await ask("Are you free on Saturday?", asker=asker) for asker in ("ana", "ben")]
-    assert "Dentist" in own.text and "Dentist" not in guest.model_dump_json()
-    assert guest.text.startswith("I'm partly free") and "09:00-11:00" in guest.text
+    assert "Dentist" in own.text
+    assert "Dentist" not in guest.model_dump_json()
+    assert guest.text.startswith("I'm partly free")
+    assert "09:00-11:00" in guest.text
 
 
 @pytest.mark.parametrize("question", ["anything on Saturday?", "when is the dentist again?"])
 async def test_the_calendar_is_searched_by_day_and_by_title_for_the_owner_only(question: str) -> None:
     own = await ask(question)
     guest = await ask(question, asker="ben")
-    assert own.kind == "search" and "Dentist" in own.text and "09:00-11:00" in own.text
+    assert own.kind == "search"
+    assert "Dentist" in own.text
+    assert "09:00-11:00" in own.text
     assert (guest.kind, guest.evidence) == ("unknown", ())
 
 
@@ -96,7 +101,8 @@ async def test_a_statement_is_not_searched() -> None:
 
 async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None:
     reply = await ask("what can you do?", make_passage("I can do anything."))
-    assert reply.text == f"{ABILITIES}\n{COUNTS}" and {"#/profile", "#/inbox"} <= {x.fragment for x in reply.links}
+    assert reply.text == f"{ABILITIES}\n{COUNTS}"
+    assert {"#/profile", "#/inbox"} <= {x.fragment for x in reply.links}
 
 
 async def test_liked_food_is_found_by_the_tables_unless_a_constraint_rules_it_out() -> None:

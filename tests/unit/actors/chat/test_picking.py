@@ -43,13 +43,15 @@ def find_number(answer: Answer, description: str) -> str:
 
 async def test_a_named_secret_is_hidden_at_once_and_alone(world: TwinWorld) -> None:
     answer = await send(world, *STATEMENTS, "don't tell the others about the lactose thing")
-    assert answer.text.startswith(f"I'll keep this private: {LACTOSE}.") and answer.pick_list is None
+    assert answer.text.startswith(f"I'll keep this private: {LACTOSE}.")
+    assert answer.pick_list is None
     assert await list_private(world) == {LACTOSE}
 
 
 async def test_a_secret_that_names_no_entry_is_picked_from_a_list(world: TwinWorld) -> None:
     asked = await send(world, *STATEMENTS, VAGUE)
-    assert "not private yet" in asked.text and asked.text.splitlines()[1:] == list(asked.pick_list.lines)
+    assert "not private yet" in asked.text
+    assert asked.text.splitlines()[1:] == list(asked.pick_list.lines)
     assert await list_private(world) == set()
     assert BUDGET in (await send(world, find_number(asked, BUDGET))).text
     assert await list_private(world) == {BUDGET}
@@ -102,12 +104,14 @@ async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(wo
 
 async def test_a_request_for_secrecy_is_no_opinion(world: TwinWorld) -> None:
     answer = await send(world, STATEMENTS[0], "Hello", "Nobody should know about my budget")
-    assert answer.text.startswith("I changed nothing") and await list_profile(world) == {BUDGET}
+    assert answer.text.startswith("I changed nothing")
+    assert await list_profile(world) == {BUDGET}
 
 
 async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld) -> None:
     answer = await send(world, "I'm skint, max £15 this month. don't tell anyone")
-    assert answer.text.endswith(REST_NOT_RECORDED) and LIMITS_LINK in answer.links
+    assert answer.text.endswith(REST_NOT_RECORDED)
+    assert LIMITS_LINK in answer.links
 
 
 async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
@@ -137,7 +141,8 @@ async def test_a_limit_that_a_command_mentions_first_is_kept() -> None:
     world = TwinWorld({"ana": "Ana Sousa"})
     asked = await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
     [unread] = (await (await world.twin("ana")).memory.profile()).unread
-    assert unread.confidential and unread.quote in asked.text
+    assert unread.confidential
+    assert unread.quote in asked.text
 
 
 async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:
@@ -150,7 +155,8 @@ async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:
 
 async def test_a_limit_that_still_stands_is_named_with_a_link_to_the_profile(world: TwinWorld) -> None:
     answer = await send(world, "I can't do Mondays after 5pm.", "actually I can do Mondays now")
-    assert MONDAYS in answer.text and PROFILE_LINK in answer.links
+    assert MONDAYS in answer.text
+    assert PROFILE_LINK in answer.links
     assert MONDAYS in await list_profile(world)
 
 

@@ -62,7 +62,8 @@ async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
 
 async def test_a_model_that_never_stops_calling_tools_gives_no_answer() -> None:
     world, model, _ = set_up(*call("search_memory", query="tent") * 2, "[tools]")
-    assert (await send(world, "Where is it?")).kind == "unanswered" and len(model.prompts) == 6
+    assert (await send(world, "Where is it?")).kind == "unanswered"
+    assert len(model.prompts) == 6
 
 
 @pytest.mark.parametrize(
@@ -75,7 +76,8 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == (
         "unknown" if "search_memory" in str(script) else "unanswered"
     )
-    assert (workspace.mock_calls, len(model.prompts)) == ([], 3) and "4711" not in str(model.prompts)
+    assert (workspace.mock_calls, len(model.prompts)) == ([], 3)
+    assert "4711" not in str(model.prompts)
 
 
 async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
@@ -83,7 +85,8 @@ async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
     links = tuple(PageLink(label=room, fragment=f"#/rooms/{room}") for room in ("Dinner", "Picnic"))
     workspace.report_conflicts.return_value = [ToolResult(f"{each.label} conflicts.", link=each) for each in links]
     answer = await send(world, "I'm allergic to peanuts.")
-    assert answer.text.endswith("Dinner conflicts.\nPicnic conflicts.") and answer.links == links
+    assert answer.text.endswith("Dinner conflicts.\nPicnic conflicts.")
+    assert answer.links == links
     assert "".join(world.streamed) == answer.text
 
 
@@ -104,4 +107,5 @@ async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room
         ToolResult("No dog."), {}, voted_in_person=False, words=words
     )
     answer = await send(world, "What did Ben say?")
-    assert "Ben: They bite." in model.prompts[-1] and answer.evidence == (room,)
+    assert "Ben: They bite." in model.prompts[-1]
+    assert answer.evidence == (room,)
