@@ -6,7 +6,7 @@ from typing import Any, NamedTuple, Protocol
 from uuid import UUID, uuid4
 
 from actors.runtime import Actor, ActorFailed, ActorUnavailable
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.system.concurrency import Batcher
 
 _WAIT_S = 0.5  # for the slowest call of a batch
@@ -65,7 +65,7 @@ class BatchServer:
     async def _run_call(self, call: PendingCall, args: tuple[object, ...]) -> object:
         try:
             return await self._handle(*args)
-        except (TwinError, RequestError) as error:
+        except (ServerError, RequestError) as error:
             return error
         except Exception as error:  # noqa: BLE001  Only the type: the message may quote personal data.
             return ActorFailed(f"call failed: {type(error).__name__}")

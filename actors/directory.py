@@ -15,7 +15,7 @@ from actors.runtime import Actor, ActorFailed, ActorUnavailable, ActorUnresponsi
 from actors.tracing import get_traceparent
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
+from parley.errors import Fenced, RetrievalError, ServerError, SyncError, VoteError
 from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
@@ -97,7 +97,7 @@ class Directory:
         """Call a method of a person's twin, activating the twin if necessary. Its own errors pass through.
 
         Raises:
-            TwinError: The twin is unreachable or crashed. This is a `VoteError` for a voting method, a `SyncError`
+            ServerError: The twin is unreachable or crashed. This is a `VoteError` for a voting method, a `SyncError`
                 for a write, and otherwise a `RetrievalError`.
         """
         error_type = _choose_error_type(method)
@@ -134,7 +134,7 @@ async def _abandon(host: Actor[TwinHost], invocation: Invocation) -> None:
         await host.call(TwinHost.abandon, invocation.id)
 
 
-def _choose_error_type(method: object) -> type[TwinError]:
+def _choose_error_type(method: object) -> type[ServerError]:
     if method in _VOTING_METHODS:
         return VoteError
     if method in _WRITING_METHODS:

@@ -19,7 +19,7 @@ from actors.local_stores import BuildStores, LocalStores, StoreName
 from actors.remote import AbandonedCalls, Invocation
 from actors.runtime import log_unexpected_errors
 from actors.tracing import continue_trace, span, start_tracing
-from parley.errors import Fenced, TwinError
+from parley.errors import Fenced, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from parley.system.log import LogScope, bind_scope
@@ -179,7 +179,7 @@ class TwinHost:
             task.add_done_callback(self._releasing.discard)
 
     async def _release(self, twin: HostedTwin) -> None:
-        with suppress(TwinError):  # the twin then stays assigned to this host
+        with suppress(ServerError):  # the twin then stays assigned to this host
             await twin.release()
 
 

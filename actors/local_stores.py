@@ -8,7 +8,7 @@ from typing import Any, Literal
 from actors.remote import Invocation
 from actors.runtime import log_unexpected_errors
 from memory.encoders.priority import low_priority
-from parley.errors import RequestError, RetrievalError, TwinError
+from parley.errors import RequestError, RetrievalError, ServerError
 from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
@@ -38,7 +38,7 @@ class LocalStores:
             with log_unexpected_errors(name), low_priority(invocation.method in _PROJECTIONS):
                 stores = await self._stores()
                 return await invocation.run(stores[store])
-        except (TwinError, RequestError):
+        except (ServerError, RequestError):
             raise
         except Exception as error:  # Only the type: the message may quote personal data.
             raise RetrievalError(f"{name} failed: {type(error).__name__}") from error

@@ -27,7 +27,7 @@ from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.value_summary import MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials
 
 
@@ -151,7 +151,7 @@ class ProfileEditor:
             if events := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
 
-    async def load_policy(self, project: str, proposal: Proposal | None = None) -> DisclosurePolicy:
+    async def load_policy(self, project: str, proposal: RoomQuestion | None = None) -> DisclosurePolicy:
         """Return what the twin may use and say in a project, or for a room's proposal."""
         model = self._dependencies.model
         occasions = await judge_occasions(self._fold.profile, select_listed(proposal), model) if proposal else None

@@ -16,7 +16,7 @@ from typing import Any, Protocol
 import uvloop
 
 from actors.remote import Invocation, Method
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.settings import Settings
 from parley.system.concurrency import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.system.processes import tune_interpreter
@@ -93,7 +93,7 @@ class RayActor[T]:
         except PeerUnresponsive as error:
             raise ActorUnresponsive(f"{method.__name__}: {error}") from error
         except RayTaskError as error:
-            if isinstance(error.cause, TwinError | RequestError):
+            if isinstance(error.cause, ServerError | RequestError):
                 raise error.cause from None
             # Only the type: the message may quote personal data. The actor has logged the details.
             raise ActorFailed(f"{method.__name__} failed: {type(error.cause).__name__}") from error
@@ -188,7 +188,7 @@ def log_unexpected_errors(method: str) -> Generator[None]:
     """Log and re-raise unexpected exceptions in an actor's `method`. Its caller only learns their type."""
     try:
         yield
-    except (TwinError, RequestError):
+    except (ServerError, RequestError):
         raise
     except Exception:
         log.exception("Unexpected error in an actor", extra={"method": method})
@@ -202,7 +202,7 @@ class Actor[T](Protocol):
         """Call a method and await its result. The call continues if the caller is cancelled.
 
         Raises:
-            TwinError: The actor raised it. A `RequestError` also passes through unchanged.
+            ServerError: The actor raised it. A `RequestError` also passes through unchanged.
             ActorFailed: The actor raised any other exception.
             ActorUnavailable: The actor is dead, unreachable or (`ActorUnresponsive`) hanging.
         """
@@ -250,12 +250,12 @@ class LocalActor[T]:
         """Run a method on the actors' event loop and await its result. The call continues if the caller is cancelled.
 
         Raises:
-            TwinError: The actor raised it. A `RequestError` also passes through unchanged.
+            ServerError: The actor raised it. A `RequestError` also passes through unchanged.
             ActorFailed: The actor raised any other exception.
         """
         try:
             return await asyncio.shield(asyncio.wrap_future(self._submit(Invocation.of(method, *args, **kwargs))))
-        except (TwinError, RequestError):
+        except (ServerError, RequestError):
             raise
         except Exception as error:
             raise ActorFailed(f"{method.__name__} failed: {type(error).__name__}") from error

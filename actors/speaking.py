@@ -27,7 +27,7 @@ from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Preference
 from parley.records import Value
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, RedLine, Source
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.schedule import load_zone
 from parley.text.words import collect_stems, measure_overlap
@@ -100,7 +100,7 @@ class Speaker:
     """
 
     policy: DisclosurePolicy
-    proposal: Proposal
+    proposal: RoomQuestion
     model: ChatModel | None = None
     similarity: SimilarityService | None = None
     log_sources: Callable[[Collection[str]], Awaitable[None]] = _log_nothing

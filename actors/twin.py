@@ -23,7 +23,7 @@ from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer
 from parley.cost import Cost, collect_costs
-from parley.errors import LlmError, RetrievalError, TwinError, VoteError
+from parley.errors import LlmError, RetrievalError, ServerError, VoteError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address
@@ -34,7 +34,7 @@ from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import (
     ConflictCause,
     ConflictQuery,
@@ -44,7 +44,7 @@ from parley.rooms.recommendations import (
 )
 from parley.schedule import Period
 from parley.system.log import bind_scope
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 
 
 class Twin:
@@ -54,7 +54,7 @@ class Twin:
     """
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
-        principal = replace(principal, name=sanitise_name(principal.name, principal.uid))
+        principal = replace(principal, name=name_or_default(principal.name, principal.uid))
         self.principal = principal
         self._dependencies = dependencies
         self.memory = TwinMemory(principal, dependencies)
@@ -120,7 +120,7 @@ class Twin:
         await self.memory.index_backlog()
         return await self._conversation.examine(fact, self._fold)
 
-    async def examine_votes(self, proposal: Proposal) -> list[float]:
+    async def examine_votes(self, proposal: RoomQuestion) -> list[float]:
         """Return `replay_votes` for a room's first proposal. Nothing is journaled. Raises LlmError or VoteError."""
         async with self._enter_room(proposal) as policy:
             return await replay_votes(self._evaluator, policy.profile, proposal)
@@ -184,7 +184,7 @@ class Twin:
         """The ID of the person whom the twin represents."""
         return self.principal.uid
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         async with self._enter_room(proposal) as policy:
@@ -192,18 +192,18 @@ class Twin:
             opening = await self._build_speaker(policy, proposal).write_position()
         return opening.replace(importing=importing)
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the reply to the proposal's messages, if any, after journaling its sources. Raises VoteError."""
         async with self._enter_room(proposal) as policy:
             await self._load_posts(policy, proposal)
             return await self._build_speaker(policy, proposal).write_reply()
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue. Raises VoteError."""
         async with self._enter_room(proposal) as policy:
             return await asyncio.to_thread(propose_days, policy.profile, proposal)
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Rate every candidate and the mediator's proposal, and check the `lines` of its text. Raises VoteError."""
         importing = await self.memory.has_waiting_text()
         async with self._enter_room(proposal) as policy:
@@ -214,16 +214,16 @@ class Twin:
             quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
         return ballot.replace(importing=importing, quotes=quotes)
 
-    async def preview_ballot(self, proposal: Proposal) -> Ballot:
+    async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
         async with self._enter_room(proposal) as policy:
             return (await self._cast(policy, proposal)).ballot
 
-    async def _load_posts(self, policy: DisclosurePolicy, proposal: Proposal) -> None:
+    async def _load_posts(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> None:
         if self._dependencies.model:  # Offline, a twin speaks only from entries.
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
 
-    async def _cast(self, policy: DisclosurePolicy, proposal: Proposal, lines: Sequence[str] = ()) -> Cast:
+    async def _cast(self, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Cast:
         if self._dependencies.model and not policy.is_guest:
             policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
         return await cast_ballot(self._evaluator, policy, proposal, lines)
@@ -238,7 +238,7 @@ class Twin:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
-    async def check_unused(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
+    async def check_unused(self, proposal: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that were withheld from a room and that its winner may violate."""
         async with self._enter_room(proposal) as policy:
             return await self._adviser.check_unused(policy, proposal, winner)
@@ -262,7 +262,7 @@ class Twin:
         return stored[-1].event if stored and stored[-1].version > self._fold.state.forgotten_version else None
 
     async def _save_explanations(
-        self, proposal: Proposal, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
+        self, proposal: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
     ) -> None:
         event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
         if explanations and self._dependencies.model:
@@ -275,7 +275,7 @@ class Twin:
             new = NewEvent(stream=self._stream, key=key, occurred_at=now, event=event)
             await self._dependencies.journal.append_batched(new, self.memory.fence)
 
-    def _build_speaker(self, policy: DisclosurePolicy, proposal: Proposal) -> Speaker:
+    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
         async def log_sources(ids: Collection[str]) -> None:
             """A later restriction finds the room through this record. One that came just before stops the twin."""
             if not ids:
@@ -292,7 +292,7 @@ class Twin:
         model = self._dependencies.model
         return Speaker(policy, proposal, model, self._similarity if model else None, log_sources)
 
-    def _build_record(self, proposal: Proposal) -> DisclosureRecord:
+    def _build_record(self, proposal: RoomQuestion) -> DisclosureRecord:
         audience = {*proposal.participants, proposal.opened_by or self.person} - {self.person}
         return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
 
@@ -308,7 +308,7 @@ class Twin:
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
     @asynccontextmanager
-    async def _enter_room(self, proposal: Proposal) -> AsyncGenerator[DisclosurePolicy]:
+    async def _enter_room(self, proposal: RoomQuestion) -> AsyncGenerator[DisclosurePolicy]:
         """Yield the person's rules for a room, and turn any failure but the LLM's into a VoteError."""
         try:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
@@ -318,5 +318,5 @@ class Twin:
                 yield await self.editor.load_policy(proposal.project, proposal)
         except LlmError:
             raise
-        except TwinError as error:
+        except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error

@@ -29,7 +29,7 @@ from parley.profile.extraction import ProfileUpdate
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from parley.text.style import StyleTally, describe_style
 
 log = logging.getLogger(__name__)
@@ -93,7 +93,7 @@ class TwinMemory:
         principal = self.principal
         journal = self._dependencies.journal
         person = await self._dependencies.people.get_person(principal.uid)
-        name = sanitise_name(person.name, principal.uid)  # The twin would repeat a sentence that poses as a name.
+        name = name_or_default(person.name, principal.uid)  # The twin would repeat a sentence that poses as a name.
         if (name, person.aliases, person.timezone) != (principal.name, principal.aliases, principal.timezone):
             principal.name = name
             principal.aliases = person.aliases

@@ -26,12 +26,12 @@ from parley.journal import StoredEvent, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextLimit
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.records import Attribute, Entity, Fact
 from parley.rooms.ballots import CountedBallot
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.quotation import escape_label
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -80,7 +80,7 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
                 facts += _build_preference_facts(owner, stored, statement)
             case ChoiceMade(decision=decision) if decision.follows_advice:
                 facts.append(_build_choice_fact(owner, str(stored.id), decision))
-            case Corrected(decision=Decision(follows_advice=True) as decision):
+            case Corrected(decision=OwnChoice(follows_advice=True) as decision):
                 facts.append(_build_choice_fact(owner, event.ids[0], decision))
             case Corrected(statements=corrected):
                 facts += [_build_statement_fact(owner, id, x) for id, x in corrected.items() if not x.is_unread]
@@ -180,7 +180,7 @@ def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: State
     return [*facts, mention]
 
 
-def _build_choice_fact(owner: Entity, evidence_id: str, decision: Decision) -> Fact:
+def _build_choice_fact(owner: Entity, evidence_id: str, decision: OwnChoice) -> Fact:
     """The reason stays out: it can be forgotten apart from the choice."""
     quote = decision.replace(why="").description
     return Fact(
@@ -319,7 +319,7 @@ def build_proposal_nodes(events: Sequence[StoredEvent]) -> list[Entity]:
     return nodes
 
 
-def _label_options(asked: Proposal, pools: Sequence[StoredEvent[PoolBuilt]]) -> dict[str, str]:
+def _label_options(asked: RoomQuestion, pools: Sequence[StoredEvent[PoolBuilt]]) -> dict[str, str]:
     """Return labels by option ID. What was added in the room can be withdrawn, so the graph gets none of its words."""
     labels = {}
     for stored in pools:
@@ -346,7 +346,7 @@ def _build_revision_facts(stored: StoredEvent[RoomOpened]) -> list[Fact]:
     return [link]
 
 
-def _build_proposal_node(asked: Proposal, stored: StoredEvent, **attributes: Attribute) -> Entity:
+def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes: Attribute) -> Entity:
     return proposal(asked.id, asked.question, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
@@ -355,7 +355,7 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
 
 
 def _build_vote_facts(
-    asked: Proposal, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
+    asked: RoomQuestion, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
     ballot = stored.event.ballot
     proposal_id = asked.id

@@ -17,11 +17,11 @@ from parley.journal import StoredEvent, select, select_events
 from parley.options import Candidate
 from parley.ports import Participant
 from parley.profile.calendars import Booking, Busy
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, Clash, Rating, Veto
 from parley.rooms.debate import Message, Opening
-from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
+from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
 
 
 class AuditSource(Protocol):
@@ -32,7 +32,7 @@ class AuditSource(Protocol):
 
 
 class _Evidence(NamedTuple):
-    entry: Statement | Busy | Booking | Decision
+    entry: Statement | Busy | Booking | OwnChoice
     known_since: datetime
 
 
@@ -49,19 +49,19 @@ class AuditedParticipant:
         """The ID of the person represented."""
         return self._participant.person
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the twin's position and note, which need no audit."""
         return await self._participant.write_position(proposal)
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the twin's reply, which needs no audit."""
         return await self._participant.write_reply(proposal)
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the twin's days, which need no audit."""
         return await self._participant.propose_days(proposal)
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Return the twin's ballot with unsupported vetoes struck."""
         ballot = await self._participant.cast_ballot(proposal, lines)
         self._evidence.clear()

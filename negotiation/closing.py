@@ -8,10 +8,10 @@ from negotiation.journal import RoomJournal, RoundSuperseded, book_result
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from negotiation.summary import add_summary
 from negotiation.tally import Count, build_blank_result
-from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
+from parley.errors import BookingConflict, ClosingConflict, RequestError, ServerError
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
@@ -64,7 +64,7 @@ async def commit_result(
         raise RoundSuperseded from conflict
 
 
-def _list_changes(record: RoundRecord, count: Count) -> list[RoomEvent]:
+def _list_changes(record: CountState, count: Count) -> list[RoomEvent]:
     changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
     for person in sorted({*record.counted, *count.counted}):
         ballot = count.counted.get(person)
@@ -81,7 +81,7 @@ async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
 async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
     """Journal an error without its message, and return whether it has recurred so often that the round has `failed`."""
     other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
-    failure = RoundFailed(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
+    failure = RoundFailed(code=error.code if isinstance(error, ServerError) else other, error=type(error).__name__)
     await journal.write(failure)
     if journal.history.current.failures.count(failure) < MAX_FAILURES:
         return False

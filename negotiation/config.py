@@ -32,7 +32,7 @@ from parley.rooms.config import (
     RoomTerms,
     check_deadline,
 )
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
 from parley.rooms.topics import find_topics
 from parley.schedule import Period
@@ -146,10 +146,10 @@ def _compute_time_factor(issues: Sequence[Issue]) -> int:
 
 def _make_proposal(
     request: RoomRequest, environment: RoomEnvironment, parse_request: ParseRequest, parsed: ParsedQuestion
-) -> Proposal:
+) -> RoomQuestion:
     question = " ".join(parse_request.question.split())
     has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
-    proposal = Proposal(
+    proposal = RoomQuestion(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
@@ -254,11 +254,11 @@ def _check_terms(request: RoomRequest) -> None:
 
 def _name_participants(request: RoomRequest, environment: RoomEnvironment) -> dict[str, str]:
     """Names are numbered in the project's order, so a newcomer never takes the plain name of an earlier member."""
-    names = distinguish_names({uid: sanitize_name(name) for uid, name in environment.names.items()})
+    names = distinguish_names({uid: quote_unsafe_name(name) for uid, name in environment.names.items()})
     return {uid: names[uid] for uid in sorted(request.participants)}
 
 
-def sanitize_name(name: str) -> str:
+def quote_unsafe_name(name: str) -> str:
     """Make a name safe to insert into a result: one line, quoted if it could pass for a sentence."""
     line = " ".join("".join(char if char.isprintable() else " " for char in name).split())
     if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):

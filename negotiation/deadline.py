@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from negotiation.state import RoomHistory
 from parley.issues.time import TimeIssue
 from parley.rooms.config import DEFAULT_WAIT
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
     CloseRequested,
     CountRetried,
@@ -80,7 +80,7 @@ def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
     return chosen
 
 
-def _list_limits(proposal: Proposal, listed_at: datetime) -> Iterator[datetime]:
+def _list_limits(proposal: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
     """Yield by when each of the question's times must be decided. People get at least half of the time that is left."""
     for start, end in _list_periods(proposal, listed_at):
         if start > listed_at:
@@ -89,7 +89,7 @@ def _list_limits(proposal: Proposal, listed_at: datetime) -> Iterator[datetime]:
             yield listed_at + (end - listed_at) / 2
 
 
-def _list_periods(proposal: Proposal, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
+def _list_periods(proposal: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
     """Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short."""
     zone = ZoneInfo(proposal.timezone)
     for issue in proposal.issues:

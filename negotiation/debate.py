@@ -22,7 +22,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Candidate, Option
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening, RedLine, Source, SpeakingMode, Text, Withdrawal
+from parley.rooms.debate import DraftRecord, Message, Opening, RedLine, Source, SpeakingMode, Withdrawal
 from parley.rooms.submissions import CountRetried, GuestsAdmitted, NoteCorrected, PassRequested, Submission
 
 MAX_PASSES = 3
@@ -64,7 +64,7 @@ class Contribution[Content]:
 
 
 @dataclass
-class Pass:
+class DebateRound:
     """How far a pass has come.
 
     Attributes:
@@ -77,7 +77,7 @@ class Pass:
     version: int
     has_opened: set[str] = field(default_factory=set)
     has_replied: set[str] = field(default_factory=set)
-    drafts: list[Text] = field(default_factory=list)
+    drafts: list[DraftRecord] = field(default_factory=list)
     checks: dict[str, tuple[int, ...]] = field(default_factory=dict)
     has_rival: bool = False
     end: PassEnded | None = None
@@ -101,13 +101,13 @@ class Debate:
     """
 
     def __init__(self) -> None:
-        self.passes: list[Pass] = []
+        self.passes: list[DebateRound] = []
         self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
         self.unsent: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
         self.quotes: list[Contribution[tuple[Source, ...]]] = []
-        self.texts: list[Contribution[Text]] = []
+        self.texts: list[Contribution[DraftRecord]] = []
         self.advice: list[Contribution[PlanAdvised]] = []
         self.openings: dict[str, Opening] = {}
         self.is_pass_wanted = True
@@ -118,12 +118,12 @@ class Debate:
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
     @property
-    def current(self) -> Pass | None:
+    def current(self) -> DebateRound | None:
         """The latest pass."""
         return self.passes[-1] if self.passes else None
 
     @property
-    def running(self) -> Pass | None:
+    def running(self) -> DebateRound | None:
         """The pass that has not ended."""
         return self.current if self.current and self.current.end is None else None
 
@@ -198,7 +198,7 @@ class Debate:
         said = {each.content.id for each in self.messages if each.person == person and not each.is_own}
         return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
 
-    def find_text(self, winner: Option | None) -> Text | None:
+    def find_text(self, winner: Option | None) -> DraftRecord | None:
         """Return the latest pass's checked text, if it stands and words this result. Else code writes the record."""
         ended = [each.end for each in self.passes if each.end]
         if not (ended and ended[-1].text) or self.texts[-1].hidden_at:
@@ -244,7 +244,7 @@ class Debate:
                     self.running.drafts = []
                     self.running.checks = {}
             case PassStarted() as start:
-                self.passes.append(Pass(start, version))
+                self.passes.append(DebateRound(start, version))
                 if not start.is_rewrite:
                     self.is_pass_wanted = self.has_unheard = False
             case PositionWritten(opening=opening):

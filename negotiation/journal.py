@@ -14,9 +14,9 @@ from negotiation.context.supersession import list_effects
 from negotiation.lifecycle import admit_submission
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import find_working_hours
-from negotiation.state import RoomHistory, RoundRecord, apply_event
+from negotiation.state import CountState, RoomHistory, apply_event
 from parley.clock import next_timestamp
-from parley.errors import Fenced, SyncError, TwinError
+from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
 from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, sanitize_title, twin_address
@@ -102,7 +102,7 @@ def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Peri
 class _Decision:
     """The result with which one round closes its room."""
 
-    def __init__(self, history: RoomHistory, record: RoundRecord, result: Result) -> None:
+    def __init__(self, history: RoomHistory, record: CountState, result: Result) -> None:
         self._history = history
         self._record = record
         self._result = result
@@ -186,7 +186,7 @@ class RoomSuspended(Exception):
 
 def is_transient(error: Exception) -> bool:
     """Return whether an error is an outage or a lost lease, which does not count against the room."""
-    return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, TwinError) and error.retryable)
+    return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, ServerError) and error.retryable)
 
 
 def build_opening(config: RoomConfig) -> NewEvent:

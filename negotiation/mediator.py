@@ -7,8 +7,8 @@ from negotiation.state import RoomHistory
 from negotiation.tally import Count
 from negotiation.turns import draw_heard
 from parley.options import Option
-from parley.rooms.debate import Message, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Message
+from parley.rooms.question import RoomQuestion
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
@@ -25,7 +25,7 @@ class Review:
         is_votable: A proposal goes on the ballot, where people's own votes may yet make it win.
     """
 
-    draft: Text
+    draft: DraftRecord
     struck: frozenset[int]
     failure: str = ""
     is_votable: bool = True
@@ -35,7 +35,7 @@ class Review:
         """Whether a line was struck, or the proposal failed."""
         return bool(self.struck or self.failure)
 
-    def build_checked_text(self) -> Text | None:
+    def build_checked_text(self) -> DraftRecord | None:
         """Return the draft without struck lines, or None if nobody may see it. A struck decision fails a proposal."""
         checked = dict(enumerate(self.draft.list_checked(), 1))
         is_decision_struck = any(checked[number].section == "decision" for number in self.struck)
@@ -59,7 +59,7 @@ class Briefing:
         review: Set if it is to revise its draft.
     """
 
-    proposal: Proposal
+    proposal: RoomQuestion
     leader: Option | None
     may_propose: bool
     ruled_out: Sequence[str] = ()
@@ -68,7 +68,7 @@ class Briefing:
     review: Review | None = None
 
 
-type Mediator = Callable[[Briefing], Awaitable[Text]]
+type Mediator = Callable[[Briefing], Awaitable[DraftRecord]]
 """Writes a decision and its record. If it raises `LlmError`, the count decides and code writes the record."""
 
 
@@ -89,7 +89,7 @@ def brief_mediator(
     return Briefing(proposal, count.leader, may_propose, count.ruled_out, notes, unsent, review)
 
 
-def review_draft(history: RoomHistory, draft: Text, count: Count) -> Review:
+def review_draft(history: RoomHistory, draft: DraftRecord, count: Count) -> Review:
     """Join the twins' checks with code's own. The `count` includes the draft if that is a proposal."""
     lines = dict(enumerate((each.text for each in draft.list_checked()), 1))
     struck = set(_find_copied(history, lines)).union(*history.debate.passes[-1].checks.values())
@@ -104,7 +104,7 @@ def review_draft(history: RoomHistory, draft: Text, count: Count) -> Review:
     return Review(draft, review.struck, count.mediated_failure, is_votable)
 
 
-def _find_ruled_out(history: RoomHistory, draft: Text, count: Count) -> str | None:
+def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> str | None:
     """Return a ruled-out option that a proposal names. By name alone, it would shed its time, price or ingredients."""
     if not (draft.is_proposal and draft.option):
         return None

@@ -20,8 +20,8 @@ from parley.options import MAX_PROPOSAL_LENGTH, Candidate, Choice, Option, make_
 from parley.ports import ChatModel
 from parley.profile.base import parse_amount
 from parley.records import Value
-from parley.rooms.debate import Line, Message, RedLine, Section, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Line, Message, RedLine, Section
+from parley.rooms.question import RoomQuestion
 
 _MAX_WORDS = 500  # a page
 _MAX_NOTES = 20  # of the project, the latest
@@ -118,7 +118,7 @@ class MediatorText(Value):
     red_lines: tuple[Refusal, ...] = ()
 
 
-async def write_text(model: ChatModel, briefing: Briefing) -> Text:
+async def write_text(model: ChatModel, briefing: Briefing) -> DraftRecord:
     """Write a decision and its record in one call. Raises LlmError."""
     prompt = [_MEDIATE, _PROPOSE if briefing.may_propose else _EXPLAIN, *([_REVISE] if briefing.review else [])]
     data = {name: value for name, value in _present(briefing).items() if value}
@@ -150,7 +150,7 @@ def _present(briefing: Briefing) -> dict[str, object]:
     return data
 
 
-def _list_context(proposal: Proposal) -> list[str]:
+def _list_context(proposal: RoomQuestion) -> list[str]:
     if proposal.admits_guests:
         return []
     decisions = [f"Standing decision: {each.quote}" for each in proposal.project_context.precedents]
@@ -165,7 +165,7 @@ def _describe_option(option: Option) -> list[str]:
     return lines
 
 
-def _read_text(briefing: Briefing, answer: MediatorText) -> Text:
+def _read_text(briefing: Briefing, answer: MediatorText) -> DraftRecord:
     lines = []
     for section in get_args(Section):
         lines += [Line(section=section, text=" ".join(x.split())) for x in getattr(answer, section) if x.strip()]
@@ -179,10 +179,10 @@ def _read_text(briefing: Briefing, answer: MediatorText) -> Text:
     if is_proposal:
         option = make_option(_read_choices(briefing.proposal, answer.proposal), wording)
     red_lines = tuple(_read_red_line(briefing.proposal, each, option) for each in answer.red_lines)
-    return Text(option=option, is_proposal=is_proposal, lines=tuple(lines), red_lines=red_lines)
+    return DraftRecord(option=option, is_proposal=is_proposal, lines=tuple(lines), red_lines=red_lines)
 
 
-def _read_choices(proposal: Proposal, parts: Sequence[ChosenPart]) -> Iterator[Choice]:
+def _read_choices(proposal: RoomQuestion, parts: Sequence[ChosenPart]) -> Iterator[Choice]:
     chosen: dict[str, dict[str, Candidate]] = {issue.name: {} for issue in proposal.issues}
     for part in parts:
         issue = _find_issue(proposal, part)
@@ -194,7 +194,7 @@ def _read_choices(proposal: Proposal, parts: Sequence[ChosenPart]) -> Iterator[C
         yield issue.choose(*chosen[issue.name].values())
 
 
-def _find_issue(proposal: Proposal, part: Part) -> Issue:
+def _find_issue(proposal: RoomQuestion, part: Part) -> Issue:
     for issue in proposal.issues:
         if len(proposal.issues) == 1 or issue.name.casefold() == part.issue.casefold():
             return issue
@@ -234,7 +234,7 @@ def _read_time(text: str | None, zone: ZoneInfo) -> datetime | None:
     return time if time.tzinfo else time.replace(tzinfo=zone)
 
 
-def _read_red_line(proposal: Proposal, refusal: Refusal, result: Option | None) -> RedLine:
+def _read_red_line(proposal: RoomQuestion, refusal: Refusal, result: Option | None) -> RedLine:
     """A condition of the proposal can remove a refusal of what it picks."""
     if not 1 <= refusal.message <= len(proposal.messages):
         raise ValueError(f"the debate has no message {refusal.message}")
@@ -256,7 +256,7 @@ async def check_ability(model: ChatModel) -> list[str]:
         "ana": "I will not agree to the zoo. Anything else is fine.",
         "ben": "I like all three, climbing a bit more.",
     }
-    proposal = Proposal(
+    proposal = RoomQuestion(
         id="test",
         room="test",
         project="test",

@@ -23,7 +23,7 @@ from negotiation.tally import Count, count_room
 from negotiation.turns import list_heard, run_together
 from negotiation.validation import admit_ballot, uphold_vetoes
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
-from parley.errors import ErrorCode, LlmFailure, LlmUnavailable, LlmUnusable, TwinError, VoteError
+from parley.errors import ErrorCode, LlmFailure, LlmUnavailable, LlmUnusable, ServerError, VoteError
 from parley.events.room import (
     BallotCast,
     CandidatesParsed,
@@ -41,8 +41,8 @@ from parley.ports import Participant
 from parley.rooms.ballots import Absence, Ballot
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import Message, MessageKind, Opening, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Message, MessageKind, Opening
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged, CountRetried, Joined, ProfileChanged, Reopened
 from parley.system.concurrency import BATCH_SIZE
@@ -164,7 +164,7 @@ class RoundContext:
             await self.journal.write(ContextRead(context=context))
 
 
-def _is_stale(proposal: Proposal, sources: Sequence[ContextSource]) -> bool:
+def _is_stale(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> bool:
     """Whether the notes or the issues have changed, a decision is new, or one that was applied no longer stands."""
     known = proposal.project_context
     names = {issue.name for issue in proposal.issues}
@@ -259,7 +259,7 @@ class Panel:
         opened = listed.replace(messages=heard, rules=listed.rules.replace(other_options_welcome=True))
         await run_together(self._reply(person, opened) for person in people)
 
-    async def _reply(self, person: str, proposal: Proposal) -> Message | None:
+    async def _reply(self, person: str, proposal: RoomQuestion) -> Message | None:
         if person in self._debate.passes[-1].has_replied:
             return None
         try:
@@ -297,7 +297,7 @@ class Panel:
             await self._journal.write(CandidatesParsed(issues=parsed))
         await self._context.judge_new_options(draft)
 
-    async def _propose_days(self, person: str, asked: Proposal) -> None:
+    async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
         try:
             days = await self._call(person, lambda twin: twin.propose_days(asked))
         except VoteError as cause:
@@ -342,7 +342,7 @@ class Panel:
             self._counts[key] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
         return self._counts[key]
 
-    async def check(self, draft: Text) -> bool:
+    async def check(self, draft: DraftRecord) -> bool:
         """Have every twin rate a draft and strike lines, and return whether all did. Raises LlmError."""
         proposed = draft.option if draft.is_proposal else None
         checks = self._debate.passes[-1].checks
@@ -364,7 +364,7 @@ class Panel:
 
         return all(await run_together(ask(x) for x in self._people if x in self._participants and x not in checks))
 
-    async def _cast_ballots(self, people: Sequence[str], proposal: Proposal, *, afresh: bool = False) -> bool:
+    async def _cast_ballots(self, people: Sequence[str], proposal: RoomQuestion, *, afresh: bool = False) -> bool:
         """Return whether any was due. A proposal comes with the lines of its check, so that answers repeat."""
         bases = self._compute_bases(people, proposal)
         stale = self._list_stale(bases, proposal)
@@ -384,15 +384,15 @@ class Panel:
         await run_together(map(ask, due))
         return bool(due)
 
-    async def _ask_for_ballot(self, person: str, proposal: Proposal, lines: Sequence[str]) -> Ballot:
+    async def _ask_for_ballot(self, person: str, proposal: RoomQuestion, lines: Sequence[str]) -> Ballot:
         asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
         ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
         return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
 
-    def _ask(self, draft: Option | None = None) -> Proposal:
+    def _ask(self, draft: Option | None = None) -> RoomQuestion:
         return self._history.build_proposal(self._record, draft).replace(messages=list_heard(self._history))
 
-    def _list_stale(self, bases: Mapping[str, str], proposal: Proposal) -> list[str]:
+    def _list_stale(self, bases: Mapping[str, str], proposal: RoomQuestion) -> list[str]:
         stale = []
         for person, basis in bases.items():
             ballot = self._record.ballots.get(person)
@@ -402,7 +402,7 @@ class Panel:
                 stale.append(person)
         return stale
 
-    def _compute_bases(self, people: Iterable[str], proposal: Proposal) -> dict[str, str]:
+    def _compute_bases(self, people: Iterable[str], proposal: RoomQuestion) -> dict[str, str]:
         """Hash all that calls for a new ballot, by person. Votes and answers are no part of it."""
         submissions = self._history.get_submissions(self._record)
         listed = [each for issue in proposal.issues for each in issue.list_subjects() if not each.is_mediated]
@@ -463,7 +463,7 @@ async def _await_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], se
         raise VoteError(f"no answer within {seconds:.0f} s")
     try:
         return task.result()
-    except TwinError as cause:
+    except ServerError as cause:
         raise VoteError(str(cause)) from cause
     except asyncio.CancelledError as cause:
         raise VoteError("the answer was cancelled") from cause

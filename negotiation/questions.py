@@ -23,7 +23,7 @@ from parley.options import MEDIATED, Candidate, Option
 from parley.profile.description import join_phrases
 from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
-from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
+from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
 from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Mark, Vote
 
 _MEDIATED_LABEL = "the mediator's proposal"
@@ -360,7 +360,7 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
     return Question(id=id, person=person, kind="rating", text=text, answers=(SKIP_CARD,), parts=tuple(parts))
 
 
-def _label_row(issue: Issue, shown: Candidate, proposal: Proposal) -> str:
+def _label_row(issue: Issue, shown: Candidate, proposal: RoomQuestion) -> str:
     if issue.subject_kind == "task":
         return f"your task: {shown.label}"
     if shown.given_up and not issue.judges_candidates:
@@ -382,7 +382,7 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
             yield _build_opinion_question(person, issue, inputs.config.proposal)
 
 
-def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
+def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Question:
     return Question(
         id=_derive_question_id(person, issue.name),
         person=person,

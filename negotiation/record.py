@@ -25,8 +25,8 @@ from parley.options import Option
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingReason, Turnout
-from parley.rooms.proposals import Proposal, format_option
 from parley.rooms.public import DecisionRecord, PublicAttendance, PublicResult, RecordSection, SectionName
+from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Result, TaskReport
 from parley.text.quotation import quote_text
 
@@ -131,7 +131,7 @@ def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
     return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
 
 
-def label_winner(winner: Option, asked: Proposal) -> str:
+def label_winner(winner: Option, asked: RoomQuestion) -> str:
     """Return the label of a result. Several tasks are only counted."""
     tasks = {task.name for task in asked.tasks}
     if len(tasks) < 2:
@@ -187,7 +187,7 @@ def _write_headline(shown: Visibility) -> str:
     return f"This crosses {crossed}. {headline}"
 
 
-def _state_outcome(asked: Proposal, result: Result) -> str:
+def _state_outcome(asked: RoomQuestion, result: Result) -> str:
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
     if result.outcome == "no_opinion" and any(each.reason == "unrated" for each in result.ineligible):
@@ -502,7 +502,7 @@ def _proposes(message: Message, option: Option) -> bool:
     return any(each.label.casefold() in labels for each in chain(*message.proposed.values()))
 
 
-def _is_refusal(option: Option, asked: Proposal) -> bool:
+def _is_refusal(option: Option, asked: RoomQuestion) -> bool:
     parts = asked.list_parts(option)
     return bool(parts) and all(issue.declines(candidate) for issue, candidate in parts)
 

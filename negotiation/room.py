@@ -13,7 +13,7 @@ from functools import partial
 
 from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
 from negotiation.deadline import find_llm_time, is_closing
-from negotiation.debate import Pass
+from negotiation.debate import DebateRound
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason
 from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
@@ -26,7 +26,7 @@ from parley.events.room import PassEnded, PassStarted, RoomSummarised, TextDraft
 from parley.llm.cause import limit_llm_time
 from parley.ports import Participant
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Message, Text
+from parley.rooms.debate import DraftRecord, Message
 from parley.rooms.results import Result
 from parley.rooms.submissions import Vote
 
@@ -146,12 +146,12 @@ class Room:
         if self._history.debate.has_hidden_since(self._history.current.input_version):
             raise RoundSuperseded
 
-    async def _end_pass(self, text: Text | None, failure: LlmFailure | None = None) -> None:
+    async def _end_pass(self, text: DraftRecord | None, failure: LlmFailure | None = None) -> None:
         is_postponed = not self._pass.start.is_rewrite and (failure == "unavailable" or self._waits_for_text())
         await self._journal.write(PassEnded(text=text, llm_failure=failure, is_postponed=is_postponed))
 
     @property
-    def _pass(self) -> Pass:
+    def _pass(self) -> DebateRound:
         return self._history.debate.passes[-1]
 
     def _waits_for_text(self) -> bool:
@@ -210,7 +210,7 @@ class Room:
             count = await twins.count()
         return count
 
-    def _list_passes_of_round(self) -> list[Pass]:
+    def _list_passes_of_round(self) -> list[DebateRound]:
         return [each for each in self._history.debate.passes if each.version > self._history.current.first_event]
 
     # Running

@@ -47,7 +47,7 @@ from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.context_checks import apply_context, fill_shortlists
 from parley.rooms.outcomes import Attendance, Awaited, Question
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import (
     CandidateAnswer,
@@ -64,7 +64,7 @@ RoomPhase = Literal["understanding", "positions", "debate", "ballots", "check", 
 
 
 @dataclass
-class RoundRecord:
+class CountState:
     """One count of a room. Mappings are by person ID.
 
     Attributes:
@@ -135,7 +135,7 @@ class RoomHistory:
 
     def __init__(self, events: Iterable[StoredEvent] = ()) -> None:
         self.opening: RoomConfig | None = None
-        self.rounds = [RoundRecord()]
+        self.rounds = [CountState()]
         self.submissions: list[StoredEvent[Submitted]] = []
         self.last: StoredEvent | None = None
         self.status: RoomStatus = "draft"
@@ -145,7 +145,7 @@ class RoomHistory:
         self.debate = Debate()
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
-        self._proposals: dict[int, Proposal] = {}  # by the number of a complete round
+        self._proposals: dict[int, RoomQuestion] = {}  # by the number of a complete round
         for stored in events:
             apply_event(self, stored)
 
@@ -155,27 +155,27 @@ class RoomHistory:
         return self.last.version if self.last else 0
 
     @property
-    def current(self) -> RoundRecord:
+    def current(self) -> CountState:
         """The latest round."""
         return self.rounds[-1]
 
     @property
-    def completed_rounds(self) -> list[RoundRecord]:
+    def completed_rounds(self) -> list[CountState]:
         """The rounds that reached a result, oldest first."""
         return [record for record in self.rounds if record.result]
 
     @property
-    def last_count(self) -> RoundRecord:
+    def last_count(self) -> CountState:
         """The latest round with a result, or else the current one. Readers may know only of the `published` one."""
         return next((record for record in reversed(self.rounds) if record.result), self.current)
 
     @property
-    def closings(self) -> list[RoundRecord]:
+    def closings(self) -> list[CountState]:
         """The rounds that closed the room, oldest first. A cancellation is one."""
         return [record for record in self.rounds if record.closed_by]
 
     @property
-    def decision(self) -> RoundRecord | None:
+    def decision(self) -> CountState | None:
         """The round that last closed the room. It holds while the room is reopened."""
         return next((record for record in reversed(self.rounds) if record.closed_by), None)
 
@@ -245,18 +245,18 @@ class RoomHistory:
         """Whether the room is a secret poll."""
         return self._get_opening().is_secret
 
-    def is_withheld(self, record: RoundRecord) -> bool:
+    def is_withheld(self, record: CountState) -> bool:
         """Return whether a round's count is kept from every reader: a secret poll shows only those that close it."""
         return self.is_secret and record.closed_by is None
 
     @property
-    def published(self) -> RoundRecord | None:
+    def published(self) -> CountState | None:
         """The latest complete round, unless the room is a secret poll that is open."""
         if self.is_secret:
             return self.current if self.current.closed_by and self.status != "open" else None
         return self.last_count if self.last_count.result else None
 
-    def awaits_acceptance(self, record: RoundRecord) -> bool:
+    def awaits_acceptance(self, record: CountState) -> bool:
         """Return whether the room is about a plan that only twins have reviewed, as of a round."""
         config = self.get_config(record)
         is_review = config.proposal.plan is not None and not config.wait_for_people
@@ -275,15 +275,15 @@ class RoomHistory:
         gone = set(self.get_config(self.current).veto_holders).difference(self.get_config().proposal.participants)
         return [each for each in self.list_since_closing(Removed) if each.person in gone]
 
-    def find_record(self, version: int) -> RoundRecord:
+    def find_record(self, version: int) -> CountState:
         """Return the round in which the event with this stream version occurred."""
         return self.rounds[bisect_right(self.rounds, version, key=lambda each: each.first_event) - 1]
 
-    def get_option(self, id: str, record: RoundRecord) -> Option:
+    def get_option(self, id: str, record: CountState) -> Option:
         """Return an option of a round, or else of the latest one before it that had this ID."""
         return next(each for one in reversed(self.rounds[: record.number]) for each in one.options if each.id == id)
 
-    def get_submissions(self, record: RoundRecord | None = None) -> Submissions:
+    def get_submissions(self, record: CountState | None = None) -> Submissions:
         """Return the submissions that a round includes, or all if None."""
         count = self._count_submissions(record)
         if count not in self._included:
@@ -291,7 +291,7 @@ class RoomHistory:
             self._included[count] = Submissions(by_id, self.consents)
         return self._included[count]
 
-    def get_config(self, record: RoundRecord | None = None) -> RoomConfig:
+    def get_config(self, record: CountState | None = None) -> RoomConfig:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
         count = self._count_submissions(record)
         if count not in self._configs:
@@ -305,7 +305,7 @@ class RoomHistory:
         self._configs[count] = config.replace(proposal=config.proposal.with_context(context))
         return self._configs[count]
 
-    def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
+    def get_context(self, record: CountState | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
         context = self._get_opening().proposal.project_context
         confirmations = list[SupersessionConfirmed]()
@@ -316,7 +316,7 @@ class RoomHistory:
             context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
 
-    def build_proposal(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+    def build_proposal(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
         """Build what a round votes on, without what the context rules out. See `merge_candidates` for `draft`."""
         if record.result is None:
             return apply_context(self.merge_candidates(record, draft))
@@ -324,7 +324,7 @@ class RoomHistory:
             self._proposals[record.number] = apply_context(self.merge_candidates(record))
         return self._proposals[record.number]
 
-    def merge_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+    def merge_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
         """Build a round's proposal, with every candidate that twins, the mediator and people had added.
 
         Args:
@@ -340,7 +340,7 @@ class RoomHistory:
         ]
         return merged.with_issues(issues)
 
-    def merge_unparsed_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+    def merge_unparsed_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
         """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
         end = record.result_event.version if record.result_event else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
@@ -349,11 +349,11 @@ class RoomHistory:
         mediated = draft or self.debate.find_mediated(record.input_version, end)
         return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
 
-    def find_lost_candidates(self, record: RoundRecord) -> dict[str, str]:
+    def find_lost_candidates(self, record: CountState) -> dict[str, str]:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
         if not self.debate.has_hidden_since(record.input_version):
             return {}
-        now = self.merge_unparsed_candidates(RoundRecord(record.number, self.version, days=record.days))
+        now = self.merge_unparsed_candidates(CountState(record.number, self.version, days=record.days))
         kept = {each.id for issue in now.issues for each in issue.candidates}
         if record.closed_by and record.result and record.result.winner:
             kept.update(id for _, id in record.result.winner.parts)
@@ -372,7 +372,7 @@ class RoomHistory:
         asked = (x for x in self.last_count.questions.values() if x.person in seated and not _names_any(x, lost))
         return [each for each in asked if person in (None, each.person) and each.id not in answered]
 
-    def find_accepted(self, record: RoundRecord) -> Attendance | None:
+    def find_accepted(self, record: CountState) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
 
         It lapses when they correct the issues, or reopen the room to wait for more answers.
@@ -418,7 +418,7 @@ class RoomHistory:
             raise LookupError("the room has not been opened")
         return self.opening
 
-    def _count_submissions(self, record: RoundRecord | None) -> int:
+    def _count_submissions(self, record: CountState | None) -> int:
         if record is None:
             return len(self.submissions)
         return bisect_right(self.submissions, record.input_version, key=lambda each: each.version)
@@ -516,9 +516,9 @@ def _names_any(question: Question, labels: dict[str, str]) -> bool:
     return any(id in ids or label in question.answers for id, label in labels.items())
 
 
-def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:
+def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> CountState:
     last = history.current
-    record = RoundRecord(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
+    record = CountState(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
     seated = set(history.get_config(record).proposal.participants)
     record.ballots = {person: each for person, each in last.ballots.items() if person in seated}
     record.absences = {person: each for person, each in last.absences.items() if person in seated}

@@ -11,7 +11,7 @@ from negotiation.record import state_result
 from negotiation.state import RoomHistory
 from parley.events.room import ResultReached
 from parley.rooms.outcomes import Attendance
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import CandidateAnswer, Vote
 from parley.rooms.summary import Summary

@@ -34,7 +34,7 @@ from parley.options import MEDIATED, REFUSED_BELOW, Option
 from parley.rooms.ballots import Ballot, CountedBallot, Rating
 from parley.rooms.context_checks import apply_context, check_choices, list_joint_violations, list_violations
 from parley.rooms.outcomes import Attendance, Member, Outcome
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Result, Tally, VetoedPart, VetoRecord
 
 _AGAINST_BELOW = 2.25
@@ -62,7 +62,7 @@ class Count:
         is_mediated_possible: It keeps the terms of the question, and nobody vetoes it.
     """
 
-    proposal: Proposal
+    proposal: RoomQuestion
     pool: Pool
     counted: dict[str, CountedBallot]
     result: Result
@@ -337,7 +337,7 @@ class _Teller:
         return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
 
 
-def _forget_event(ballot: Ballot, proposal: Proposal) -> Ballot:
+def _forget_event(ballot: Ballot, proposal: RoomQuestion) -> Ballot:
     issues = []
     for issue in ballot.ratings:
         kept = [each for each in issue.ratings if proposal.find_candidate(issue.issue, each.option)]

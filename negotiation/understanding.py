@@ -18,7 +18,7 @@ from parley.profile.description import describe_zone
 from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
 from parley.rooms.context_checks import check_choices, fill_shortlists, list_violations
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
@@ -100,7 +100,7 @@ def describe_ignored_dates(config: RoomConfig) -> list[str]:
     return sentences
 
 
-def _describe_terms(proposal: Proposal) -> list[str]:
+def _describe_terms(proposal: RoomQuestion) -> list[str]:
     lines = [f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())]
     for issue in (each for each in proposal.lists if each.budget is not None):
         out = ", ".join(each.label for each in issue.candidates if not issue.is_affordable(each))
@@ -117,7 +117,7 @@ def _describe_rules(rules: RoomRules) -> Iterator[str]:
         yield "other options are welcome"
 
 
-def _find_warnings(issue: Issue, proposal: Proposal) -> Iterator[str]:
+def _find_warnings(issue: Issue, proposal: RoomQuestion) -> Iterator[str]:
     yield from issue.list_warnings(proposal.asked_at)
     for each in issue.candidates:
         if each.start and (weekday := _find_wrong_weekday(each, each.start, ZoneInfo(proposal.timezone))):

@@ -11,12 +11,12 @@ from negotiation.people.submissions import Submissions
 from parley.errors import VoteError
 from parley.options import MEDIATED
 from parley.rooms.ballots import Ballot, Clash, IssueRatings, Rating, Veto
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def admit_ballot(ballot: Ballot, person: str, proposal: Proposal) -> Ballot:
+def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
     """Return the ballot to store: without words, ratings on unknown candidates, or anything that only the room may set.
 
     Args:
@@ -91,7 +91,7 @@ def _admit_veto(veto: Veto | None) -> Veto | None:
     return Veto(kind=veto.kind, evidence_id=veto.evidence_id, booked=veto.booked, skippable=veto.skippable)
 
 
-def recall_ballot(person: str, submissions: Submissions, proposal: Proposal) -> Ballot | None:
+def recall_ballot(person: str, submissions: Submissions, proposal: RoomQuestion) -> Ballot | None:
     """Return the ballot of a twin that has not answered this time, or None if it never has."""
     ballots = submissions.log.ballots.get(person)
     if not ballots:
@@ -101,7 +101,7 @@ def recall_ballot(person: str, submissions: Submissions, proposal: Proposal) -> 
     return _set_ratings(last, _recall_ratings(person, submissions), proposal)
 
 
-def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: Proposal) -> Ballot:
+def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuestion) -> Ballot:
     """Return a new ballot with the earlier vetoes that the twin is no longer sure of. Their person is asked.
 
     This happens when the LLM fails, or when a dish is added again without its ingredients.
@@ -145,7 +145,7 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
     return clashes
 
 
-def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: Proposal) -> Ballot:
+def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: RoomQuestion) -> Ballot:
     issues = []
     for issue in proposal.issues:
         own = tuple(ratings[issue.name, each.id] for each in issue.candidates if (issue.name, each.id) in ratings)

@@ -16,15 +16,14 @@ from negotiation.debate import Contribution
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
 from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from parley.context import ContextRule
 from parley.issues import Issue
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import Message, Text
+from parley.rooms.debate import DraftRecord, Message
 from parley.rooms.outcomes import Attendance
-from parley.rooms.proposals import Proposal, format_option
 from parley.rooms.public import (
     DatedTask,
     GridCell,
@@ -43,6 +42,7 @@ from parley.rooms.public import (
     VoteGrid,
     publish_message,
 )
+from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Submission, Vote, is_signed
 
@@ -79,7 +79,7 @@ class Visibility:
         self._debate = history.debate
         self._config = history.get_config()
         self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
-        self.round = history.published or RoundRecord(history.current.number, history.version)
+        self.round = history.published or CountState(history.current.number, history.version)
         self.shows_prose = reader.insider and self._is_admitted
         self.shows_votes = reader.insider and not history.is_secret
 
@@ -171,7 +171,7 @@ class Visibility:
         parts = f" · {label.casefold()} · "
         return not any(f" · {each} · " in parts for each in self._hidden_labels)
 
-    def _stands(self, contribution: Contribution[Message] | Contribution[Text]) -> bool:
+    def _stands(self, contribution: Contribution[Message] | Contribution[DraftRecord]) -> bool:
         return contribution.hidden_at is None and (contribution.is_own or self._is_admitted)
 
     @property
@@ -195,7 +195,7 @@ class Visibility:
             for candidates in each.content.proposed.values():
                 (kept if self._stands(each) else proposed).extend(candidates)
         for each in self._debate.contributions:
-            if isinstance(each.content, Text) and each.content.option:
+            if isinstance(each.content, DraftRecord) and each.content.option:
                 proposed += [one for one in _list_candidates(each.content.option) if one.is_mediated]
         if proposed:
             kept += self._list_lasting_candidates()
@@ -258,7 +258,7 @@ class Visibility:
         """The result of the latest count."""
         return self.publish_result(self.round)
 
-    def publish_result(self, record: RoundRecord) -> PublicResult | None:
+    def publish_result(self, record: CountState) -> PublicResult | None:
         """Return a round's result, unless a secret poll withholds it. If its winner is hidden, it is `incomplete`."""
         result = record.result
         if result is None or self.history.is_withheld(record):
@@ -311,7 +311,7 @@ class Visibility:
             checks.add(PublicPendingCheck(kind=each.kind, person=each.person if is_named else None))
         return tuple(sorted(checks, key=lambda each: (each.kind, each.person or "")))
 
-    def _list_ruled_out(self, record: RoundRecord, result: Result) -> tuple[str, ...]:
+    def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
         """Name the smallest vetoed parts. Tasks are left out: people veto only their own, so a part would name them."""
         vetoes = result.tally.vetoes
         if not vetoes:
@@ -327,7 +327,7 @@ class Visibility:
                 labels.add(_label_whole(option, proposal))
         return tuple(sorted(labels))
 
-    def _publish_attendance(self, attendance: Attendance, record: RoundRecord) -> PublicAttendance:
+    def _publish_attendance(self, attendance: Attendance, record: CountState) -> PublicAttendance:
         votes = self.votes if record is self.round else HandVotes(self, record)
         option = self.history.get_option(attendance.option, record)
         absent = attendance.cannot_come
@@ -340,7 +340,7 @@ class Visibility:
 class HandVotes:
     """The scores (0 to 5) that the `voters` of one round gave by hand. Answers to private questions are left out."""
 
-    def __init__(self, visibility: Visibility, record: RoundRecord) -> None:
+    def __init__(self, visibility: Visibility, record: CountState) -> None:
         self._visibility = visibility
         self._asked = visibility.history.get_config(record).proposal
         submissions = visibility.history.get_submissions(record)
@@ -426,12 +426,12 @@ def _list_candidates(option: Option) -> list[Candidate]:
     return [each for choice in option.choices for each in choice.candidates]
 
 
-def _label_whole(option: Option, proposal: Proposal) -> str:
+def _label_whole(option: Option, proposal: RoomQuestion) -> str:
     label = format_option(option, proposal.issues)
     return f"{label} (the mediator's proposal)" if option.wording else label
 
 
-def _list_task_shares(proposal: Proposal, winner: Option) -> Iterator[TaskShare]:
+def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskShare]:
     """Yield a row for everybody who could have got a task."""
     hours = sum_hours(proposal, winner.choices)
     parts = winner.parts
@@ -442,7 +442,7 @@ def _list_task_shares(proposal: Proposal, winner: Option) -> Iterator[TaskShare]
         yield TaskShare(person=person, name=name, tasks=tuple(task.name for task in own), hours=total)
 
 
-def _build_timeline(proposal: Proposal, winner: Option) -> tuple[DatedTask, ...]:
+def _build_timeline(proposal: RoomQuestion, winner: Option) -> tuple[DatedTask, ...]:
     tasks = {task.name: task for task in proposal.tasks}
     rows = list[DatedTask]()
     for choice in winner.choices:

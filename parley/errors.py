@@ -38,7 +38,7 @@ class ErrorCode(StrEnum):
     SYNC_ERROR = "SYNC_ERROR"
 
 
-class TwinError(Exception):
+class ServerError(Exception):
     """Base class of failures on the server's side. It can be pickled between Ray processes.
 
     Attributes:
@@ -57,23 +57,23 @@ class TwinError(Exception):
         return (_unpickle, (type(self), str(self), self.retryable, self.context))
 
 
-def _unpickle(kind: type[TwinError], message: str, retryable: bool, context: dict[str, object]) -> TwinError:
+def _unpickle(kind: type[ServerError], message: str, retryable: bool, context: dict[str, object]) -> ServerError:
     return kind(message, retryable=retryable, **context)
 
 
-class IngestionError(TwinError):
+class IngestionError(ServerError):
     """A file or a remote source could not be ingested."""
 
     code = ErrorCode.INGESTION_ERROR
 
 
-class NerError(TwinError):
+class NerError(ServerError):
     """Named-entity recognition failed."""
 
     code = ErrorCode.NER_ERROR
 
 
-class RetrievalError(TwinError):
+class RetrievalError(ServerError):
     """The memory store, the graph or the embedder failed."""
 
     code = ErrorCode.RETRIEVAL_ERROR
@@ -87,7 +87,7 @@ LlmFailure = Literal["unavailable", "failed"]
 """Why the LLM gave no answer. A room waits while it is `unavailable`, but not after a refusal or an unusable answer."""
 
 
-class LlmError(TwinError):
+class LlmError(ServerError):
     """An LLM request failed. The message is a sentence for any user, and never repeats the provider's words."""
 
     code = ErrorCode.LLM_ERROR
@@ -116,13 +116,13 @@ class LlmTooLarge(LlmError):
     """The request or its output exceeds a token limit. Ask again about less input."""
 
 
-class VoteError(TwinError):
+class VoteError(ServerError):
     """A twin gave no valid answer to a room, or a room could not continue."""
 
     code = ErrorCode.VOTE_ERROR
 
 
-class SyncError(TwinError):
+class SyncError(ServerError):
     """State could not be read from or written to the journal or a projection."""
 
     code = ErrorCode.SYNC_ERROR
@@ -163,14 +163,14 @@ class RequestError(Exception):
 
 def is_outage(error: Exception) -> bool:
     """Return whether an error is that of a store or of the machine, and so says nothing about the data at hand."""
-    return isinstance(error, SyncError | OSError | MemoryError) or (isinstance(error, TwinError) and error.retryable)
+    return isinstance(error, SyncError | OSError | MemoryError) or (isinstance(error, ServerError) and error.retryable)
 
 
 @contextmanager
 def translate_errors(
-    kind: type[TwinError], message: str, *vendor: type[Exception], retryable: bool = False, **context: object
+    kind: type[ServerError], message: str, *vendor: type[Exception], retryable: bool = False, **context: object
 ) -> Generator[None]:
-    """Re-raise library exceptions as a `TwinError`. Parley's own errors pass through unchanged.
+    """Re-raise library exceptions as a `ServerError`. Parley's own errors pass through unchanged.
 
     Args:
         kind: The error class to raise.
@@ -181,7 +181,7 @@ def translate_errors(
     """
     try:
         yield
-    except (TwinError, RequestError):
+    except (ServerError, RequestError):
         raise
     except vendor as cause:
         raise kind(f"{message}: {cause}", retryable=retryable, **context) from cause

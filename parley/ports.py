@@ -13,7 +13,7 @@ from parley.options import Candidate
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message, Opening
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `MemoryStore.forget` and `FactGraph.retract`."""
@@ -314,14 +314,14 @@ class Participant(Protocol):
     def person(self) -> str:
         """The ID of the person represented."""
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the person's position and confidential note. The twin reads none of the debate for them."""
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add. Offline, that is likes for its open issues."""
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""

@@ -33,7 +33,7 @@ from negotiation.config import (
     RoomRequest,
     build_room_config,
     make_parse_request,
-    sanitize_name,
+    quote_unsafe_name,
 )
 from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
@@ -55,7 +55,7 @@ from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.settings import Settings, load_settings
 from parley.system.concurrency import bind_variable
 from parley.system.log import bind_scope
@@ -134,7 +134,7 @@ class Twin:
     """
 
     def __init__(self, name: str, *sources: str | Path, aliases: Sequence[str] = (), timezone: str = "UTC") -> None:
-        if not isinstance(name, str) or sanitize_name(name) != name.strip():
+        if not isinstance(name, str) or quote_unsafe_name(name) != name.strip():
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
         with _explain_bad_input():
             person = Person(uid=_derive_uid(name), name=name, aliases=aliases, timezone=timezone)

@@ -14,7 +14,7 @@ from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
 from negotiation.context.supersession import list_effects
 from negotiation.record import label_winner
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from parley.context import ProjectDecision
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
@@ -23,7 +23,7 @@ from parley.issues import Issue
 from parley.journal import StoredEvent, select
 from parley.ports import Embedder, FactGraph
 from parley.records import Fact
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 
 _BATCH_DECISIONS = 50
@@ -59,7 +59,7 @@ class DecisionLog:
         ranked = dict.fromkeys([*list(matches)[:BEST], *newest[:NEWEST], *plans, *matches, *newest])
         return [FoundDecision.build(each, at, matches.get(each, ())) for each in list(ranked)[:MAX_DECISIONS]]
 
-    async def describe_sequel(self, proposal: Proposal, *, with_quotes: bool = False) -> str:
+    async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
         """Say what later decisions have done to a closed room's result. Empty if nothing.
 
         Args:
@@ -177,7 +177,7 @@ def _list_context_entries(note: StoredEvent[NoteAdded], successor: StoredEvent |
     return [_end(entry, successor) if successor else entry]
 
 
-def _is_decision(asked: Proposal, result: Result) -> bool:
+def _is_decision(asked: RoomQuestion, result: Result) -> bool:
     """A plan is one only if it is accepted."""
     if result.winner is None or asked.plan is None:
         return result.winner is not None
@@ -193,7 +193,7 @@ def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
     return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
 
 
-def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
+def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
     closing = record.result_event
     config = history.get_config(record)
     assert closing is not None
@@ -232,7 +232,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     )
 
 
-def _list_items(proposal: Proposal, result: Result) -> tuple[str, ...]:
+def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
     """Return the parts of a result, each of which can be overturned alone."""
     if result.winner is None:
         return ()
@@ -244,7 +244,7 @@ def _list_items(proposal: Proposal, result: Result) -> tuple[str, ...]:
     return tuple(items) if len(items) > 1 or proposal.plan else ()
 
 
-def _name_owners(proposal: Proposal) -> Sequence[Issue]:
+def _name_owners(proposal: RoomQuestion) -> Sequence[Issue]:
     if proposal.plan is None:
         return proposal.issues
     items = [each.replace(owner=each.owner and proposal.get_name(each.owner)) for each in proposal.plan.items]

@@ -13,7 +13,7 @@ from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecisi
 from parley.errors import RetrievalError
 from parley.iterables import interleave
 from parley.rooms.config import RoomConfig
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from serving.composition import Adapters
 from serving.decision_log import ProjectLog
 
@@ -48,7 +48,7 @@ class DecisionQuery:
     with_unsettled: bool = False
 
 
-def _list_search_texts(proposal: Proposal) -> list[str]:
+def _list_search_texts(proposal: RoomQuestion) -> list[str]:
     """Return a question with the options that it does not name, or a plan's title and each of its items."""
     if proposal.plan:
         return [proposal.issues[0].name, *(each.description for each in proposal.plan.items)]

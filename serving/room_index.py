@@ -33,7 +33,7 @@ _QUESTIONS = TypeAdapter(tuple[Question, ...])
 
 
 class Heading(BaseModel, frozen=True):
-    """A room's title, and some fields of the `Proposal` with which it opened."""
+    """A room's title, and some fields of the `RoomQuestion` with which it opened."""
 
     id: str
     room: str

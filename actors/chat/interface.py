@@ -14,7 +14,7 @@ from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from parley.text.style import StyleTally
 
 TextSink = Callable[[str], Awaitable[object]]
@@ -111,7 +111,7 @@ class AnswerRequest:
     @property
     def not_shared(self) -> str:
         """The reply to a guest when there is no answer. It does not reveal whether a private one exists."""
-        return f"{sanitise_name(self.profile.name, self.profile.person)} has not shared that."
+        return f"{name_or_default(self.profile.name, self.profile.person)} has not shared that."
 
 
 class Reply(Value):

@@ -18,9 +18,9 @@ from parley.posts import PLANNER, FoundText, TextQuery
 from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence
 from parley.rooms.debate import Source
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials, redact_credentials
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from parley.text.sentences import BlockKind, split_blocks, split_sentences
 
 _MAX_MESSAGES = 8
@@ -58,7 +58,7 @@ class SharedContext:
         found = [each._replace(score=scores[str(each.stored.id)]) for each in await self._load(project, scores)]
         return await self._cite_texts(sorted(found, key=lambda each: -each.score))
 
-    async def search_messages(self, proposal: Proposal) -> list[Evidence]:
+    async def search_messages(self, proposal: RoomQuestion) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first."""
         labels = (each.label for issue in proposal.issues for each in issue.list_subjects())
         query = TextQuery(proposal.project, "heard", _MAX_MESSAGES, " ".join([proposal.question, *labels]))
@@ -103,7 +103,7 @@ class SharedContext:
     async def load_name(self, uid: str) -> str:
         """Return a person's name, or their ID if it is not known."""
         try:
-            return sanitise_name((await self._dependencies.people.get_person(uid)).name, uid)
+            return name_or_default((await self._dependencies.people.get_person(uid)).name, uid)
         except (RequestError, SyncError):  # they have left, or the registry is unavailable
             return uid
 

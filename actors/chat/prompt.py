@@ -16,7 +16,7 @@ from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 
 SYSTEM_PROMPT = """\
 You are a person's digital twin and speak as that person, in the first person.
@@ -280,7 +280,7 @@ def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceIte
 
 def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
     evidence = passage.evidence
-    speaker = sanitise_name(evidence.speaker or "", "unnamed")
+    speaker = name_or_default(evidence.speaker or "", "unnamed")
     authors = {
         "own": "you",
         "record": "nobody: a record",

@@ -8,7 +8,7 @@ from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated, restore_reasons
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
@@ -204,7 +204,7 @@ def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
     return _take_within(comments, PASSAGE_CHARS)[::-1]
 
 
-def _present_choice(id: str, decision: Decision, timezone: str) -> PromptEvidence:
+def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEvidence:
     """Picking one option says only that it is better than the others, so its implied scores are not shown."""
     fields: dict[str, object] = {"was_asked": decision.question[:MAX_TEXT_CHARS]}
     ratings = {option.label: option.score for option in decision.options}

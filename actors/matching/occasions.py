@@ -12,7 +12,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Profile
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.records import Value
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 _MAX_OPTION_CHARS = 300
 _PROMPT = """\
@@ -36,7 +36,7 @@ class OccasionFits(Value):
     fits: tuple[OccasionFit, ...]
 
 
-async def judge_occasions(profile: Profile, proposal: Proposal, model: ChatModel | None) -> Fits:
+async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel | None) -> Fits:
     """Ask the LLM about the person's occasions. The result is empty if there are none, or if no LLM answers."""
     occasions = set[str]()
     for entry in profile.current:
@@ -50,7 +50,7 @@ async def judge_occasions(profile: Profile, proposal: Proposal, model: ChatModel
         return {}
 
 
-async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposal) -> Fits:
+async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQuestion) -> Fits:
     subjects = dict[int, str]()
     options = dict[int, str]()
     for issue in proposal.issues:

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from parley.issues import Issue
 from parley.profile.calendars import Booking, KnownBusy, Slot, derive_event_uid
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
 
 _DERIVED_UID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
@@ -26,7 +26,7 @@ def find_event_uid(item: str) -> str | None:
 
 
 def list_competing(
-    appointments: Sequence[KnownBusy], bookings: Mapping[str, Booking], proposal: Proposal
+    appointments: Sequence[KnownBusy], bookings: Mapping[str, Booking], proposal: RoomQuestion
 ) -> tuple[KnownBusy, ...]:
     """Return the appointments that count in a room. `bookings` are by journal ID, oldest first.
 
@@ -52,7 +52,7 @@ def list_competing(
     )
 
 
-def select_other_plans(bookings: dict[str, Booking], proposal: Proposal) -> dict[str, Booking]:
+def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> dict[str, Booking]:
     """Return the bookings of work that count in a room: not its own, nor what it or a later one replaces."""
     revisited = [each for each in proposal.project_context.precedents if each.is_revisited and not each.is_protected]
     replaced = {proposal.room, *proposal.list_replaced(revisited)}
@@ -64,7 +64,7 @@ def select_other_plans(bookings: dict[str, Booking], proposal: Proposal) -> dict
     return plans
 
 
-def _list_times(proposal: Proposal) -> list[tuple[Issue, Interval]]:
+def _list_times(proposal: RoomQuestion) -> list[tuple[Issue, Interval]]:
     """Return every time that the room could choose; nothing while the twins are still to propose days."""
     if any(issue.subject_kind == "time" for issue in proposal.open_issues):
         return []

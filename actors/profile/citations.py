@@ -6,13 +6,13 @@ from zoneinfo import ZoneInfo
 
 from parley.events.project import CONVERSATION
 from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from parley.text.words import normalise_text
 
 PROJECT = "The project"
@@ -43,7 +43,7 @@ def cite_unread(sentence: UnreadSentence) -> Evidence:
     return Evidence(id=sentence.id, source=source, quote=sentence.quote, whose="own", source_file=sentence.source_file)
 
 
-def cite_decision(evidence_id: str, decision: Decision) -> Evidence:
+def cite_decision(evidence_id: str, decision: OwnChoice) -> Evidence:
     """Cite a choice, which has this journal ID, with its reason."""
     return Evidence(
         id=evidence_id, source="preference", whose="own", quote=decision.description, valid_from=decision.at
@@ -103,7 +103,9 @@ def introduce_author(evidence: Evidence) -> str:
         return "A record says"
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
-    return f"{sanitise_name(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
+    return (
+        f"{name_or_default(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
+    )
 
 
 def contains_words(text: str, part: str) -> bool:

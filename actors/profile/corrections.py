@@ -16,7 +16,7 @@ from parley.events.twin import Corrected, Forgotten, UnreadDismissed
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.base import Audience, BaseValue
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.unread import Unread
@@ -193,7 +193,7 @@ def _change_audience(statement: Statement, change: Change) -> Statement:
             return statement.make_private(confidential=True)
 
 
-def _change_decision(decision: Decision, change: Change, at: datetime) -> Decision:
+def _change_decision(decision: OwnChoice, change: Change, at: datetime) -> OwnChoice:
     match change:
         case "confirm":
             return decision.replace(valid_until=None)

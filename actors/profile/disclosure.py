@@ -29,7 +29,7 @@ from parley.profile.scope import Fits
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.records import Evidence, Value
 from parley.rooms.debate import Reach, Source, SpeakingMode, Withdrawal
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 _BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
 _BY_MODE = {"only_vote": Reach.NOBODY, "show_me_first": Reach.UNSENT, "speak_for_me": Reach.POSTED}
@@ -70,7 +70,7 @@ class DisclosurePolicy:
         *,
         is_guest: bool = False,
         default_mode: SpeakingMode = "show_me_first",
-        proposal: Proposal | None = None,
+        proposal: RoomQuestion | None = None,
         occasions: Fits | None = None,
     ) -> None:
         self._fold = fold

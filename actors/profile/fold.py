@@ -42,7 +42,7 @@ from parley.identity import derive_id, make_chat_key
 from parley.journal import StoredEvent
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
-from parley.profile.decisions import AnswerRating, Decision
+from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
@@ -69,7 +69,7 @@ class UndoBuffer(BaseModel):
     event: str
     next_message: str | None = None
     preferences: dict[str, Statement]
-    decisions: dict[str, Decision]
+    decisions: dict[str, OwnChoice]
     projects: dict[str, str]
     silenced: frozenset[str]
 
@@ -123,7 +123,7 @@ class FoldState(BaseModel):
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
     unanswered: dict[str, StoredEvent] = Field(default_factory=dict)  # messages, oldest first, by their answer's key
-    decisions: dict[str, Decision] = Field(default_factory=dict)
+    decisions: dict[str, OwnChoice] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
     ratings: tuple[AnswerRating, ...] = ()

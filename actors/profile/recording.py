@@ -29,7 +29,7 @@ from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceT
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials
-from parley.text.quotation import remove_quotations, sanitise_name, split_quotable
+from parley.text.quotation import name_or_default, remove_quotations, split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
@@ -321,7 +321,7 @@ class PostContext:
 
     async def _load_name(self, uid: str) -> str:
         try:
-            return sanitise_name((await self._people.get_person(uid)).name, uid)
+            return name_or_default((await self._people.get_person(uid)).name, uid)
         except RequestError:  # erased meanwhile
             return "Somebody"
 

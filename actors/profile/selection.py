@@ -14,7 +14,7 @@ from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.profile.tastes import Preference
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import load_zone, span_days
 from parley.text.labels import (
     MEALS,
@@ -54,7 +54,7 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     return profile.replace(entries=[x.replace(doubt=x.doubt or "occasion") if x.scope.occasion else x for x in entries])
 
 
-def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> Profile:
+def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) -> Profile:
     """Return the profile for a question, given what an LLM has `judged` about its occasion.
 
     Entries for other projects and occasions are left out. Those with a stand-in throughout count as superseded.
@@ -124,7 +124,7 @@ def _apply_to_subjects(
 
 
 def _find_fits(
-    entry: ProfileEntry, profile: Profile, proposal: Proposal, subjects: Sequence[_Subject], judged: Fits
+    entry: ProfileEntry, profile: Profile, proposal: RoomQuestion, subjects: Sequence[_Subject], judged: Fits
 ) -> dict[str, Fit]:
     """Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion."""
     occasion = entry.scope.occasion
@@ -140,7 +140,7 @@ def _find_fits(
     return fits
 
 
-def _match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue: str, subject: Candidate) -> Fit:
+def _match_words(occasion: str, rivals: Iterable[str], proposal: RoomQuestion, issue: str, subject: Candidate) -> Fit:
     """Tell from words alone whether a subject of the issue with this name is an occasion of a kind.
 
     It is if it or its question names the kind. It is not if they name a rival instead, or are about something else.
@@ -180,7 +180,7 @@ def _find_kinds(text: str) -> set[str]:
     return {"meal" if each in MEALS else "outing" if each in OUTINGS else each for each in categories}
 
 
-def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
+def _list_subjects(proposal: RoomQuestion) -> Iterator[_Subject]:
     """The first stands for the question. An option without a time has that of the question."""
     whole = _find_period(proposal)
     yield _Subject("", Candidate(id=QUESTION, label="?"), whole, find_issue_categories("", proposal.question))
@@ -191,7 +191,7 @@ def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
             yield _Subject(issue.name, each.original, period, asked.union(each.attributes.categories))
 
 
-def _guess_period(proposal: Proposal) -> _Period:
+def _guess_period(proposal: RoomQuestion) -> _Period:
     """Return the days that a question mentions ("in March"), or else its moment. No limit is lifted on such a guess."""
     zone = load_zone(proposal.timezone)
     now = proposal.asked_at
@@ -205,7 +205,7 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
     return (now, _LATEST) if candidate.attributes.recurrence else None
 
 
-def _find_period(proposal: Proposal) -> _Period | None:
+def _find_period(proposal: RoomQuestion) -> _Period | None:
     """Return the time that spans its tasks, its plan, and each issue whose subjects all have a time."""
     periods = list[_Period | None]()
     now = proposal.asked_at

@@ -19,7 +19,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.system.concurrency import run_scoring
 
@@ -41,7 +41,7 @@ class Cast(NamedTuple):
 
 
 async def cast_ballot(
-    evaluator: Evaluator, policy: DisclosurePolicy, proposal: Proposal, lines: Sequence[str] = ()
+    evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()
 ) -> Cast:
     """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text.
 
@@ -63,7 +63,7 @@ async def cast_ballot(
     return Cast(ballot, explanations, tuple(sorted(each.id for each in profile.limits if each.id in unmet)))
 
 
-def select_listed(proposal: Proposal) -> Proposal:
+def select_listed(proposal: RoomQuestion) -> RoomQuestion:
     """Return the proposal as it was before the mediator added to it."""
     if proposal.mediated is None:
         return proposal
@@ -142,7 +142,7 @@ def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]
     return limits
 
 
-def propose_days(profile: Profile, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+def propose_days(profile: Profile, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
     """Return the person's best days by the name of each open time issue, or none if their time is unknown."""
     if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
         return {}
@@ -160,7 +160,7 @@ def propose_days(profile: Profile, proposal: Proposal) -> dict[str, tuple[Candid
     return proposed
 
 
-def _list_days(proposal: Proposal, issue: TimeIssue) -> list[Candidate]:
+def _list_days(proposal: RoomQuestion, issue: TimeIssue) -> list[Candidate]:
     opening = issue.not_before or proposal.asked_at + timedelta(days=1)
     closing = issue.not_after or opening + _DEFAULT_WINDOW
     days = issue.list_days(proposal.asked_at, proposal.timezone, min(_MAX_WINDOW_DAYS, (closing - opening).days + 2))

@@ -28,7 +28,7 @@ from parley.profile.facts import Knowledge
 from parley.profile.matching import MatchOption, MatchRequest, assess_typed
 from parley.profile.money import PriceLimit
 from parley.rooms.ballots import Clash, Veto
-from parley.rooms.proposals import AWAKE, NIGHT_EVIDENCE, Proposal, list_outside, list_sittings
+from parley.rooms.question import AWAKE, NIGHT_EVIDENCE, RoomQuestion, list_outside, list_sittings
 from parley.rooms.topics import find_topics, find_topics_by_issue
 from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
 from parley.text.prices import parse_prices
@@ -56,7 +56,7 @@ def _name_for_matcher(issue: Issue) -> str:
     return "plan" if isinstance(issue, PlanIssue) else issue.name
 
 
-def build_bare_request(profile: Profile, proposal: Proposal) -> MatchRequest:
+def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest:
     """Return a request without options, with all that arithmetic and the tables need."""
     topics = find_topics_by_issue(proposal)
     return MatchRequest(
@@ -72,7 +72,7 @@ def build_bare_request(profile: Profile, proposal: Proposal) -> MatchRequest:
 
 def check_issue(
     profile: Profile,
-    proposal: Proposal,
+    proposal: RoomQuestion,
     issue: Issue,
     matches: Mapping[MatchOption, Assessment],
     *,
@@ -105,7 +105,7 @@ def check_issue(
 
 
 def _settle(
-    issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, proposal: Proposal
+    issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, proposal: RoomQuestion
 ) -> Assessment:
     missed = None
     if proposal.may_miss(profile.person, issue):
@@ -119,7 +119,7 @@ def _settle(
     )
 
 
-def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: Proposal) -> Iterator[str]:
+def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
     """Yield the limits that a solver cannot keep: hours for a task without any, undated doubts, and times in words."""
     for entry, capacity in list_capacities(profile, proposal.period, proposal):
         is_hours = capacity.unit == "hours"
@@ -143,7 +143,7 @@ def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate |
     return kept, add_up(missed)
 
 
-def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
+def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
     """A condition for a listed place is settled with that place, so it leaves no doubt about the day."""
     if option.kind != "time":
         return
@@ -158,7 +158,7 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
 # What the person knows about an option
 
 
-def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: Proposal) -> list[LimitCheck]:
+def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion) -> list[LimitCheck]:
     """It can show that the option is closed or violates a limit, but never clears one."""
     candidate = option.candidate
     found = list(checks)
@@ -185,7 +185,7 @@ def _add_fact(candidate: Candidate, fact: Knowledge) -> Candidate:
     return candidate.replace(facts=(*candidate.facts, fact.text)) if fact.text and not fact.is_obstacle else candidate
 
 
-def _is_closed(fact: Knowledge, candidate: Candidate, proposal: Proposal) -> bool:
+def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) -> bool:
     """Whether an obstacle holds always, or for the candidate's whole time."""
     if not (fact.intervals or fact.recurrences):
         return True
@@ -206,7 +206,9 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: Proposal) -> boo
 # The hours of a person who has not said when they sleep
 
 
-def _check_nights(subjects: Iterable[Candidate], profile: Profile, proposal: Proposal) -> dict[Candidate, LimitCheck]:
+def _check_nights(
+    subjects: Iterable[Candidate], profile: Profile, proposal: RoomQuestion
+) -> dict[Candidate, LimitCheck]:
     """Return a check for each of an issue's subjects that starts in, or runs far into, the person's night.
 
     The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
@@ -224,14 +226,14 @@ def _check_nights(subjects: Iterable[Candidate], profile: Profile, proposal: Pro
     return {subject: check for subject, times in nights.items() if times}
 
 
-def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, proposal: Proposal) -> set[str]:
+def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, proposal: RoomQuestion) -> set[str]:
     """Return the IDs of the candidates that are very early or late for the person, unless all of them are."""
     found = {each.id for each in candidates if _list_unstated(_CONVENIENT, each, profile, proposal)}
     return found if len(found) < len(candidates) else set()
 
 
 def _list_unstated(
-    hours: tuple[time, time], candidate: Candidate, profile: Profile, proposal: Proposal
+    hours: tuple[time, time], candidate: Candidate, profile: Profile, proposal: RoomQuestion
 ) -> list[Interval]:
     times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
     return [] if times and has_stated_hours(profile, times[0]) else times
@@ -240,7 +242,7 @@ def _list_unstated(
 # Values that only the wording of the mediator's proposal has
 
 
-def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged: Assessment) -> list[LimitCheck]:
+def doubt_wording(profile: Profile, proposal: RoomQuestion, mediated: Option, judged: Assessment) -> list[LimitCheck]:
     """Return a doubt for each limit that a price or date in the wording may break, unless the matcher `judged` so.
 
     Code cannot tell what they refer to. So it reads them only for a meal or an outing whose parts have none.
@@ -258,7 +260,7 @@ def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged
     return [LimitCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
 
 
-def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[LimitCheck]:
+def _check_written_prices(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
     limits = {each.id for each in profile.limits if isinstance(each.value, PriceLimit)}
     request = build_bare_request(profile, proposal)
     for (issue, part), price in product(proposal.list_parts(mediated), parse_prices(mediated.wording)):
@@ -266,7 +268,7 @@ def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option
         yield from (each for each in check_limits(request, option).checks if each.evidence_id in limits)
 
 
-def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[LimitCheck]:
+def _check_written_dates(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
     text = mediated.wording
     now = proposal.asked_at
     zone = load_zone(proposal.timezone)
@@ -280,7 +282,7 @@ def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option)
 # A day with an hour
 
 
-def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
+def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:
     """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
     parts = list[tuple[Issue, Candidate]]()
     hours = list[tuple[Issue, Candidate, Recurrence]]()
@@ -318,7 +320,7 @@ def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
     return Veto(kind="calendar", evidence_id=cited, booked=bool(booked), skippable=True)
 
 
-def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: Proposal) -> Candidate | None:
+def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: RoomQuestion) -> Candidate | None:
     zone = load_zone(proposal.timezone)
     rule = day.attributes.recurrence
     if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):

@@ -34,7 +34,7 @@ from parley.profile.matching import (
 )
 from parley.records import Evidence
 from parley.rooms.ballots import BASE_IMPORTANCE, PrivateRating, Veto
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics
 from parley.system.concurrency import run_scoring
 
@@ -51,7 +51,7 @@ class Evaluation:
     """
 
     profile: Profile
-    proposal: Proposal
+    proposal: RoomQuestion
     matches: Mapping[MatchOption, Assessment]
     checks: Mapping[str, Mapping[Candidate, Assessment]]
     scores: Mapping[str, IssueScores]
@@ -119,7 +119,7 @@ class Evaluator:
     for_owner: bool = False
     policy: DisclosurePolicy | None = None
 
-    async def evaluate(self, profile: Profile, proposal: Proposal) -> Evaluation:
+    async def evaluate(self, profile: Profile, proposal: RoomQuestion) -> Evaluation:
         """Rate every candidate."""
         options = list[MatchOption]()
         matches = dict[MatchOption, Assessment]()
@@ -135,7 +135,7 @@ class Evaluator:
         matches.update(zip(options, result.assessments, strict=True))
         return await self._score(profile, proposal, matches, result.llm_failure)
 
-    async def check_text(self, listed: Evaluation, proposal: Proposal, lines: Sequence[str]) -> Checked:
+    async def check_text(self, listed: Evaluation, proposal: RoomQuestion, lines: Sequence[str]) -> Checked:
         """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
         profile = listed.profile
         mediated = proposal.mediated
@@ -151,7 +151,7 @@ class Evaluator:
         return Checked(evaluation, wording, result.struck)
 
     async def build_request(
-        self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption], check: TextCheck | None = None
+        self, profile: Profile, proposal: RoomQuestion, options: Sequence[MatchOption], check: TextCheck | None = None
     ) -> MatchRequest:
         """Gather what a matcher needs for these options. The `check` of a text gets nobody else's messages."""
         policy = self.policy
@@ -191,7 +191,7 @@ class Evaluator:
     async def _score(
         self,
         profile: Profile,
-        proposal: Proposal,
+        proposal: RoomQuestion,
         matches: Mapping[MatchOption, Assessment],
         failure: LlmFailure | None,
     ) -> Evaluation:
@@ -208,24 +208,24 @@ class Evaluator:
         return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
-def _list_options(proposal: Proposal) -> list[MatchOption]:
+def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
     return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
 
 
-def _list_comments(profile: Profile, proposal: Proposal) -> list[Passage]:
+def _list_comments(profile: Profile, proposal: RoomQuestion) -> list[Passage]:
     """What their twin has written is no evidence about a person."""
     own = [each for each in proposal.messages if each.person == profile.person and not each.by_twin]
     return [Passage(evidence=Evidence(id=each.id, source="chat", quote=each.text, whose="own")) for each in own]
 
 
-def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:
+def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
     context = proposal.project_context
     cited = (*context.rules, *context.unread)
     revisited = (f"Holds unless this vote replaces it: {x.quote}" for x in context.precedents if x.is_revisited)
     return (*proposal.background, *revisited, *(each.quote for each in cited), *reversed(proposal.context))
 
 
-def _build_wording(proposal: Proposal, mediated: Option) -> MatchOption:
+def _build_wording(proposal: RoomQuestion, mediated: Option) -> MatchOption:
     """The tables read it without the names of its choices, which have their own checks and the person's answers."""
     text = mediated.wording
     labels = [issue.find_subject(each).original.label for issue, each in proposal.list_parts(mediated)]

@@ -14,10 +14,10 @@ from pydantic import Field
 
 from actors.rating.evaluation import Evaluator
 from parley.options import NO_OPINION
-from parley.profile.decisions import AnswerRating, Decision, score_to_polarity
+from parley.profile.decisions import AnswerRating, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.prices import parse_prices
 from parley.text.words import list_content_words
 
@@ -71,7 +71,7 @@ class Faithfulness(Value):
 
 
 def measure_faithfulness(
-    decisions: Iterable[Decision], ratings: Sequence[AnswerRating], likeness: float | None
+    decisions: Iterable[OwnChoice], ratings: Sequence[AnswerRating], likeness: float | None
 ) -> Faithfulness:
     """Compute a twin's accuracy metrics and alerts.
 
@@ -111,7 +111,7 @@ def measure_faithfulness(
     )
 
 
-def measure_top1(decision: Decision) -> float:
+def measure_top1(decision: OwnChoice) -> float:
     """Return the share of the twin's top-scored options that the person also ranked first."""
     first = max((each.expected for each in decision.options if each.expected is not None), default=-1)
     return _mean(each.score == decision.best.score for each in decision.options if each.expected == first) or 0.0
@@ -122,7 +122,7 @@ def estimate_top_probability(scores: Sequence[float]) -> float:
     return 1 / sum(math.exp(_LOGITS_PER_POINT * (each - max(scores))) for each in scores)
 
 
-def measure_kendall_tau(decision: Decision) -> float | None:
+def measure_kendall_tau(decision: OwnChoice) -> float | None:
     """Return tau-b between the twin's and the person's scores, or None if either is all ties."""
     both = np.array([(each.score, each.expected) for each in decision.options if each.expected is not None])
     own, expected = np.sign([a - b for a, b in combinations(both, 2)]).T
@@ -173,7 +173,7 @@ def _mean(values: Iterable[float | None]) -> float | None:
     return round(fmean(known), 3) if known else None
 
 
-async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: Proposal) -> list[float]:
+async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: RoomQuestion) -> list[float]:
     """Return `measure_top1` for each issue of a room on which the person preferred one listed option to another.
 
     Raises:
@@ -206,7 +206,7 @@ def _rewind(profile: Profile, at: datetime) -> Profile:
     return profile.replace(entries=entries, decisions=decisions, value_summary=())
 
 
-def describe_tendencies(decisions: Sequence[Decision]) -> Iterator[str]:
+def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:
     """Yield sentences such as "Took the cheapest in 3 of 4 decisions." from decisions, oldest first."""
     choices = [each for each in decisions if len(each.options) > 1]
     habits = {
@@ -227,12 +227,12 @@ def describe_tendencies(decisions: Sequence[Decision]) -> Iterator[str]:
             yield f"Tends to {verb} options with {', '.join(often[:_MIN_OBSERVATIONS])}."
 
 
-def _list_label_words(decision: Decision, vote: int) -> list[str]:
+def _list_label_words(decision: OwnChoice, vote: int) -> list[str]:
     labels = (each.label for each in decision.options if score_to_polarity(each.score) == vote)
     return sorted({word for label in labels for word in list_content_words(label) if word.isalpha()})
 
 
-def _check_repeat_choices(choices: Iterable[Decision]) -> Iterator[bool]:
+def _check_repeat_choices(choices: Iterable[OwnChoice]) -> Iterator[bool]:
     chosen: set[str] = set()
     for each in choices:
         if any(one.label in chosen for one in each.options):
@@ -240,7 +240,7 @@ def _check_repeat_choices(choices: Iterable[Decision]) -> Iterator[bool]:
         chosen.add(each.best.label)
 
 
-def _took_cheapest(decision: Decision) -> bool | None:
+def _took_cheapest(decision: OwnChoice) -> bool | None:
     if not parse_prices(decision.best.label):
         return None
     prices = {each.label: price for each in decision.options for price in parse_prices(each.label)}

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from parley.options import EVEN_ODDS, NO_OPINION
 from parley.profile.base import quote_briefly
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, Decision, score_to_polarity
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.profile.estimates import MAX_REASONS, Estimate, quote_person
 from parley.schedule import load_zone
@@ -51,7 +51,7 @@ class _Precedent(NamedTuple):
     """The `score` that one decision gave an option."""
 
     id: str
-    decision: Decision
+    decision: OwnChoice
     score: float
     is_same_question: bool
 

@@ -26,14 +26,14 @@ from parley.llm.job import Job
 from parley.options import EVEN_ODDS, Candidate, Choice, Option
 from parley.ports import ChatModel
 from parley.profile.agenda import check_interval
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice, RatedOption
 from parley.profile.description import format_period
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.matching import MatchOption, MatchRequest, assess_typed
 from parley.rooms.ballots import BaseRating
 from parley.rooms.context_checks import add_facts, check_choices
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
 from parley.schedule import Interval, Period, load_zone, span_days
 from parley.system.concurrency import run_scoring
@@ -52,9 +52,9 @@ _NEEDS_LIKE = "a like or an earlier choice of yours that I can match to {} witho
 _NEEDS_LLM = "an LLM to work this out. To split work by everybody's skills and hours, list the tasks in a room"
 
 
-def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:
+def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> RoomQuestion:
     """Express a request as the proposal of a room with one participant."""
-    return Proposal(
+    return RoomQuestion(
         id=derive_id("recommendation", request.id).hex,
         room=derive_id("recommendation", request.id).hex,
         project=request.project or "none",
@@ -85,7 +85,7 @@ def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
     )
 
 
-def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datetime) -> Decision:
+def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datetime) -> OwnChoice:
     """Build the decision that one option was chosen over the others.
 
     Args:
@@ -97,7 +97,7 @@ def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datet
     return record_scores(record, {each.label: NOT_CHOSEN_SCORE for each in possible} | {chosen: CHOSEN_SCORE}, why, at)
 
 
-def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> Decision:
+def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> OwnChoice:
     """Build the decision in which the person scores options themselves.
 
     Args:
@@ -107,7 +107,7 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
     """
     ratings = {each.label: each.rating for each in record.advice}
     rated = tuple(rate_option(label, score, ratings.get(label)) for label, score in scores.items())
-    return Decision(
+    return OwnChoice(
         subject=record.subject,
         question=record.request.context,
         options=rated,
@@ -151,10 +151,12 @@ class Adviser:
         advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence))
         return RecommendationRecord(request=request, advice=tuple(advice))
 
-    async def _select(self, profile: Profile, proposal: Proposal) -> Profile:
+    async def _select(self, profile: Profile, proposal: RoomQuestion) -> Profile:
         return select_for_question(profile, proposal, await judge_occasions(profile, proposal, self._model))
 
-    async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
+    async def check_unused(
+        self, policy: DisclosurePolicy, proposal: RoomQuestion, winner: Option
+    ) -> list[ProfileEntry]:
         """Return the hard limits that were withheld from the room and that its winner may violate."""
         unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
         if not unused:

@@ -24,7 +24,7 @@ from parley.profile.food import Diet
 from parley.profile.matching import MatchOption, has_time
 from parley.profile.time import Availability
 from parley.rooms.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
-from parley.rooms.proposals import NIGHT_EVIDENCE, Proposal
+from parley.rooms.question import NIGHT_EVIDENCE, RoomQuestion
 from parley.system.concurrency import run_scoring
 
 SPILLOVER = 0.4
@@ -59,7 +59,7 @@ class Scorer:
     """
 
     profile: Profile
-    proposal: Proposal
+    proposal: RoomQuestion
     uses_choices: bool
     has_llm_failed: bool = False
 

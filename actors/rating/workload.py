@@ -15,7 +15,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import FEWEST_DAYS, compute_working_hours
 from parley.profile.work import Capacity
 from parley.rooms.ballots import Ballot, round_down_to_scale
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import SERIES_HORIZON, Interval, Period, load_zone, span_days
 
 _DAYS = {"day": 1, "week": 7, "month": 30}
@@ -23,7 +23,7 @@ _LEAST_HOURS = 0.01
 
 
 def list_capacities(
-    profile: Profile, period: Period | None, proposal: Proposal
+    profile: Profile, period: Period | None, proposal: RoomQuestion
 ) -> Iterator[tuple[ProfileEntry, Capacity]]:
     """Yield the person's limits on work that hold in a period or, without one, in the week after the question."""
     span = Interval(start=proposal.asked_at, end=proposal.asked_at + timedelta(weeks=1))
@@ -37,7 +37,7 @@ def list_capacities(
 # Tasks
 
 
-def add_limits(ballot: Ballot, profile: Profile, proposal: Proposal) -> Ballot:
+def add_limits(ballot: Ballot, profile: Profile, proposal: RoomQuestion) -> Ballot:
     """Return the ballot with the person's limits. Without a period, one week's or month's bounds all the work."""
     if not proposal.tasks:
         return ballot
@@ -61,7 +61,7 @@ def add_limits(ballot: Ballot, profile: Profile, proposal: Proposal) -> Ballot:
 
 
 def list_exceeded(
-    profile: Profile, proposal: Proposal, choices: Sequence[Choice]
+    profile: Profile, proposal: RoomQuestion, choices: Sequence[Choice]
 ) -> Iterator[tuple[str, Literal["violated", "unknown"]]]:
     """Yield the ID of whatever leaves the person too little time for their tasks in `choices`, or may."""
     period = proposal.period
@@ -98,7 +98,7 @@ def _scale(capacity: Capacity, period: Period | None) -> float:
 
 
 def check_workload(
-    plan: Plan, profile: Profile, proposal: Proposal, disclosed: Collection[str]
+    plan: Plan, profile: Profile, proposal: RoomQuestion, disclosed: Collection[str]
 ) -> Iterator[tuple[Candidate, LimitCheck]]:
     """Yield a failed check for each of the person's items that is part of too much work.
 

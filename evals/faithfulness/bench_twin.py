@@ -17,7 +17,7 @@ from parley.events.twin import ChoiceMade
 from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatModel, FactGraph, MemoryStore
-from parley.profile.decisions import Decision, RatedOption
+from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
@@ -86,9 +86,9 @@ class BenchTwin(VolatileTwin):
     async def rate(self, question: str, scores: Mapping[str, float]) -> None:
         """Record the person's own scores, from 0 to 5 by label."""
         options = tuple(RatedOption(label=label, score=score) for label, score in scores.items())
-        await self._record(Decision(subject=self._next_id(), question=question, options=options, at=self._now))
+        await self._record(OwnChoice(subject=self._next_id(), question=question, options=options, at=self._now))
 
-    async def _record(self, decision: Decision) -> None:
+    async def _record(self, decision: OwnChoice) -> None:
         event = ChoiceMade(decision=decision, own_words=decision.why)
         key = f"choice:{self._next_id()}"
         await self.append([NewEvent(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])

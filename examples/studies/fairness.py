@@ -9,7 +9,7 @@ from typing import override
 from negotiation.mediator import Briefing
 from parley.options import make_option
 from parley.rooms.ballots import Rating
-from parley.rooms.debate import Line, Text
+from parley.rooms.debate import DraftRecord, Line
 from scenarios.studies import Trial, TwinPolicy
 
 
@@ -26,11 +26,11 @@ class Demanding(TwinPolicy):
         return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in ratings]
 
 
-async def grant_wishes(briefing: Briefing) -> Text:
+async def grant_wishes(briefing: Briefing) -> DraftRecord:
     """Give everybody their first wish, then their second. A random person's position has one wish on each line."""
     leader = briefing.leader
     if briefing.review or not (leader and briefing.may_propose):
-        return Text(option=leader, lines=(Line(section="reasons", text="The count decides."),))
+        return DraftRecord(option=leader, lines=(Line(section="reasons", text="The count decides."),))
     positions = [message.text.splitlines() for message in briefing.proposal.messages]
     wishes = [label for turn in zip(*positions, strict=True) for label in turn]
     choices = []
@@ -39,7 +39,7 @@ async def grant_wishes(briefing: Briefing) -> Text:
         granted = next(label for label in (*wishes, *possible) if label in possible)
         choices.append(issue.choose(possible[granted]))
     line = Line(section="decision", text="We take turns to choose.")
-    return Text(option=make_option(choices, line.text), is_proposal=True, lines=(line,))
+    return DraftRecord(option=make_option(choices, line.text), is_proposal=True, lines=(line,))
 
 
 def gini(trial: Trial) -> float | None:

@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from ingestion.extraction.grounding import ByteRange
 from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from parley.errors import TwinError
+from parley.errors import ServerError
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
@@ -255,7 +255,7 @@ def _isolate_bugs() -> Generator[None]:
     """Log and suppress unexpected exceptions. Outages and lack of resources propagate, so that the caller retries."""
     try:
         yield
-    except (TwinError, OSError, MemoryError):
+    except (ServerError, OSError, MemoryError):
         raise
     except Exception as error:  # noqa: BLE001  its message may hold personal text, so only its location is logged
         frame = traceback.extract_tb(error.__traceback__)[-1]

@@ -41,7 +41,7 @@ from ingestion.parsers.profiles.linkedin import LinkedInExportParser
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from ingestion.parsers.ratings import RatingsParser
 from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
-from parley.errors import TwinError
+from parley.errors import ServerError
 
 log = logging.getLogger(__name__)
 
@@ -158,7 +158,7 @@ def _reject_on_error(name: str) -> Generator[None]:
     """
     try:
         yield
-    except (RejectedInputError, TwinError, OSError):
+    except (RejectedInputError, ServerError, OSError):
         raise
     except MemoryError as cause:
         raise RejectedInputError(

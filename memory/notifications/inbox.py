@@ -7,7 +7,7 @@ from typing import Literal, get_args
 from memory.postgres import Postgres, PostgresStore, parse_row
 from parley.identity import room_address
 from parley.records import Value
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 NotificationKind = Literal[
     "invited",
@@ -70,7 +70,7 @@ class ConflictStore:
         self._postgres = postgres
         self._mail_delay_s = mail_delay_s
 
-    async def put(self, person: str, proposal: Proposal, causes: Collection[str], *, is_read: bool = False) -> None:
+    async def put(self, person: str, proposal: RoomQuestion, causes: Collection[str], *, is_read: bool = False) -> None:
         """Notify a person, unless they have been told of all these causes. What `is_read` is not mailed."""
         await self._postgres.execute(
             "put_conflict",

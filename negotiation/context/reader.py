@@ -43,7 +43,7 @@ from parley.llm.job import Job
 from parley.llm.quotes import copy_quote
 from parley.options import Candidate
 from parley.ports import ChatModel
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import COMPOUND, collect_name_stems, fold_text, split_words
@@ -58,7 +58,7 @@ class ContextReader:
 
     model: ChatModel | None = None
 
-    async def read(self, proposal: Proposal, sources: Sequence[ContextSource]) -> ProjectContext:
+    async def read(self, proposal: RoomQuestion, sources: Sequence[ContextSource]) -> ProjectContext:
         """Find the rules that bind a proposal. `sources` are oldest first."""
         if self.model is None or not fit_prompt(sources):
             return build_context(proposal, sources, None)
@@ -67,7 +67,7 @@ class ContextReader:
         except LlmError as error:
             return build_context(proposal, sources, None).replace(llm_failure=error.failure)
 
-    async def judge_new_options(self, proposal: Proposal) -> ProjectContext:
+    async def judge_new_options(self, proposal: RoomQuestion) -> ProjectContext:
         """Return the proposal's context with judgements on the options that were added since it was read."""
         context = proposal.project_context
         new = {label: key for label, key in _hash_labels(proposal).items() if key not in (context.judged or ())}
@@ -92,12 +92,14 @@ class ContextReader:
         return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
-async def _output_rules(model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[RuleOutput]:
+async def _output_rules(
+    model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource]
+) -> Sequence[RuleOutput]:
     return await _request_in_parts(model, proposal, sources, list(_hash_labels(proposal)))
 
 
 async def _request_in_parts(
-    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
+    model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
     """Halve the sources or the options of a request that is too large, whichever take more space."""
     ask = partial(_request_in_parts, model, proposal)
@@ -127,7 +129,7 @@ def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
 
 
 async def _request_rules(
-    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
+    model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
     prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
     messages = compose_prompt(PLAN_CONTEXT_PROMPT if proposal.plan else prompt, _write_input(proposal, sources, labels))
@@ -154,7 +156,7 @@ def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
 
 
 def build_context(
-    proposal: Proposal, sources: Sequence[ContextSource], outputs: Sequence[RuleOutput] | None
+    proposal: RoomQuestion, sources: Sequence[ContextSource], outputs: Sequence[RuleOutput] | None
 ) -> ProjectContext:
     """Combine typed entries with the LLM's verified rules. Text whose rule fails verification counts as unread.
 
@@ -216,14 +218,14 @@ def list_decision_ids(sources: Sequence[ContextSource]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(each.source for each in sources if each.origin == "result"))
 
 
-def compute_digest(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
+def compute_digest(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> str:
     """Hash what a reading depends on. Of decisions it notes only whether there are any."""
     texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "result"]
     names = (issue.name for issue in proposal.issues)
     return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if sources else ""
 
 
-def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
+def _is_worth_showing(source: ContextSource, proposal: RoomQuestion) -> bool:
     """Without an LLM, show notes, and a decision against the very option that a plan has as an item."""
     if not isinstance(source, DecisionSource):
         return source.origin == "entry"
@@ -237,19 +239,19 @@ def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
     return any(collect_name_stems(item.label) in rejected for item in proposal.plan.contents)
 
 
-def _needs_judgement(rule: ContextRule, proposal: Proposal, new: set[str]) -> bool:
+def _needs_judgement(rule: ContextRule, proposal: RoomQuestion, new: set[str]) -> bool:
     """Code alone decides on prices, and on the options that a rule names exactly."""
     bound = {each.label for one in proposal.issues if one.name in rule.issues for each in list_options(proposal, one)}
     unnamed = (bound & new).difference(getattr(rule.value, "options", ()))
     return bool(unnamed) and not isinstance(rule.value, ProjectBudget)
 
 
-def _hash_labels(proposal: Proposal) -> dict[str, str]:
+def _hash_labels(proposal: RoomQuestion) -> dict[str, str]:
     labels = (each.label for issue in proposal.issues for each in list_options(proposal, issue))
     return {label: derive_id("label", label).hex[:12] for label in labels}
 
 
-def _write_input(proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:
+def _write_input(proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:
     issues = [
         {
             **issue.model_dump(include={"name", "unit"}),
@@ -273,7 +275,7 @@ def _binds_everything(value: ContextValue) -> bool:
     return isinstance(value, ProjectExclusion | ProjectFact) or (isinstance(value, ProjectBudget) and not value.topic)
 
 
-def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
+def _find_issues(value: ContextValue, proposal: RoomQuestion) -> tuple[str, ...]:
     """Return the names of the issues that an entry's topic names, if any. What an LLM finds takes precedence."""
     issues = proposal.shared_issues
     if isinstance(value, ProjectExclusion | ProjectFact) or _binds_everything(value):
@@ -290,7 +292,7 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     return tuple(issue.name for issue in found if issue.judges_candidates)
 
 
-def _verify_rule(output: RuleOutput, source: ContextSource, proposal: Proposal) -> ContextRule:
+def _verify_rule(output: RuleOutput, source: ContextSource, proposal: RoomQuestion) -> ContextRule:
     """Convert the LLM's output. A typed entry keeps its own value and text.
 
     Raises:
@@ -308,14 +310,14 @@ def _verify_rule(output: RuleOutput, source: ContextSource, proposal: Proposal) 
     )
 
 
-def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+def list_options(proposal: RoomQuestion, issue: Issue) -> tuple[Candidate, ...]:
     """Return what the LLM judges of an issue: its candidates, a plan's items, or the subject of a yes/no issue."""
     if proposal.plan:
         return proposal.plan.items
     return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
 
 
-def _list_judgements(output: RuleOutput, proposal: Proposal) -> tuple[RuleJudgement, ...]:
+def _list_judgements(output: RuleOutput, proposal: RoomQuestion) -> tuple[RuleJudgement, ...]:
     """Return the output's findings on options that exist."""
     violated, met = ([split_words(label) for label in labels] for labels in (output.violated, output.met))
     return tuple(
@@ -356,13 +358,13 @@ def _convert_price(output: RuleOutput) -> Price:
     return Price(amount=amount, currency=output.currency.upper() if output.currency else None, per=output.per)
 
 
-def inherit_context(revision: Proposal, previous: Proposal) -> Proposal:
+def inherit_context(revision: RoomQuestion, previous: RoomQuestion) -> RoomQuestion:
     """Start a revision from the context of the `previous` version, under a digest that makes its room read again."""
     return revision.with_context(previous.project_context.replace(digest="inherited"))
 
 
 async def read_plan_context(
-    reader: ContextReader, proposal: Proposal, sources: Sequence[ContextSource]
+    reader: ContextReader, proposal: RoomQuestion, sources: Sequence[ContextSource]
 ) -> ProjectContext:
     """Judge the items that the proposal's own context has not seen, or all of them if a source is new.
 

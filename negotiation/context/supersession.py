@@ -9,7 +9,7 @@ from parley.context import UNCHECKED_DECISIONS, DecisionSource, Precedent, Proje
 from parley.decisions import DecisionWarning, LogEntry
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.text.words import collect_name_stems, collect_stems, split_words
 
@@ -52,7 +52,7 @@ def describe_effects(context: ProjectContext, result: Result) -> list[str]:
     return list(dict.fromkeys(sentences))
 
 
-def list_warnings(asked: Proposal) -> list[DecisionWarning]:
+def list_warnings(asked: RoomQuestion) -> list[DecisionWarning]:
     """Return what people should know about earlier decisions before they vote.
 
     Only listed options are named: one from the debate may be unchecked, or be withdrawn later.
@@ -118,7 +118,7 @@ def _quote(precedent: Precedent) -> str:
 
 
 def find_precedents(
-    proposal: Proposal, readings: Mapping[DecisionSource, Sequence[RuleOutput] | None]
+    proposal: RoomQuestion, readings: Mapping[DecisionSource, Sequence[RuleOutput] | None]
 ) -> list[Precedent]:
     """Return what a question puts in doubt. A plan overturns nothing.
 
@@ -145,7 +145,7 @@ def find_precedents(
     return [*repeated.values(), *(each for each in others if each.decision not in repeated)]
 
 
-def judge_answers(output: RuleOutput, proposal: Proposal) -> list[RuleJudgement]:
+def judge_answers(output: RuleOutput, proposal: RoomQuestion) -> list[RuleJudgement]:
     """Return whether each answer overturns a decision. Unlike a rule, a decision can also be broken by "no"."""
     violated = [split_words(label) for label in output.violated]
     judgements = []
@@ -159,7 +159,7 @@ def judge_answers(output: RuleOutput, proposal: Proposal) -> list[RuleJudgement]
     return judgements
 
 
-def _read_outputs(source: DecisionSource, outputs: Sequence[RuleOutput], proposal: Proposal) -> list[Precedent]:
+def _read_outputs(source: DecisionSource, outputs: Sequence[RuleOutput], proposal: RoomQuestion) -> list[Precedent]:
     """If the LLM names only answers that do not exist, people are asked."""
     for output in outputs:
         issues = [issue.name for number, issue in enumerate(proposal.issues, 1) if number in output.issues]
@@ -185,7 +185,7 @@ def _build_precedent(source: DecisionSource) -> Precedent:
     )
 
 
-def _is_repeated(entry: LogEntry, proposal: Proposal, *, is_read: bool) -> bool:
+def _is_repeated(entry: LogEntry, proposal: RoomQuestion, *, is_read: bool) -> bool:
     """Whether it is the same question or, offline, has the same options and no other topic: a logo is not a button."""
     if entry.first_version or _is_over(entry, proposal):
         return False
@@ -199,18 +199,18 @@ def _is_repeated(entry: LogEntry, proposal: Proposal, *, is_read: bool) -> bool:
     return not is_read and len(new) > 1 and old == new and (before <= now or now <= before)
 
 
-def _is_over(entry: LogEntry, proposal: Proposal) -> bool:
+def _is_over(entry: LogEntry, proposal: RoomQuestion) -> bool:
     return entry.over_at is not None and entry.over_at <= proposal.asked_at
 
 
-def _list_related(sources: Sequence[DecisionSource], proposal: Proposal) -> list[Precedent]:
+def _list_related(sources: Sequence[DecisionSource], proposal: RoomQuestion) -> list[Precedent]:
     """Without an LLM, a decision is related only if what it decided is among the options. The newest come first."""
     related = [each for each in reversed(sources) if _is_offered(each, proposal) and not _is_over(each.entry, proposal)]
     related.sort(key=lambda each: not each.entry.decision.binding)
     return [_build_precedent(each).replace(is_revisited=None) for each in related[:_MAX_RELATED]]
 
 
-def _is_offered(source: DecisionSource, proposal: Proposal) -> bool:
+def _is_offered(source: DecisionSource, proposal: RoomQuestion) -> bool:
     decision = source.entry.decision
     if source.entry.first_version and (source.item is None or proposal.tasks):
         return False  # Only a revision replaces a whole plan, and tasks carry it out.

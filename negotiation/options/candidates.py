@@ -7,13 +7,13 @@ from itertools import chain
 from parley.issues import Issue
 from parley.issues.base import ListIssue
 from parley.options import Candidate, Option
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
 
 
 def fill_issues(
-    asked: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]], mediated: Option | None = None
-) -> Proposal:
+    asked: RoomQuestion, added: Iterable[Mapping[str, tuple[Candidate, ...]]], mediated: Option | None = None
+) -> RoomQuestion:
     """Return the question with every candidate that is put to the vote.
 
     If too many are added, those with the most proposers are kept, then the highest ranked. Listed candidates over the
@@ -39,14 +39,14 @@ def fill_issues(
     return filled.replace(mediated=resolve_option(mediated, filled))
 
 
-def remove_mediated(proposal: Proposal) -> Proposal:
+def remove_mediated(proposal: RoomQuestion) -> RoomQuestion:
     """Return the question without the mediator's proposal, and without the issues that only it has filled."""
     if proposal.mediated is None:
         return proposal
     return proposal.close(issue.without_mediated() for issue in proposal.issues).replace(mediated=None)
 
 
-def resolve_option(option: Option, proposal: Proposal) -> Option | None:
+def resolve_option(option: Option, proposal: RoomQuestion) -> Option | None:
     """Return an option with its parts as the question has them now, or None if one is missing."""
     choices = []
     for choice in option.choices:
@@ -57,7 +57,7 @@ def resolve_option(option: Option, proposal: Proposal) -> Option | None:
     return option.replace(choices=choices)
 
 
-def _takes_additions(issue: ListIssue, asked: Proposal) -> bool:
+def _takes_additions(issue: ListIssue, asked: RoomQuestion) -> bool:
     """In a deadlock, twins may also add to a listed choice, unless it is the choice of a budget."""
     if issue.is_open(asked.rules):
         return True

@@ -14,7 +14,7 @@ from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, Candidate, Choice, O
 from parley.profile.calendars import build_slot
 from parley.rooms.ballots import Ballot, CountedBallot, Rating, Veto
 from parley.rooms.outcomes import Ineligible, IneligibleReason
-from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.question import RoomQuestion, format_option
 
 type Target = tuple[str, str]
 """An issue's name and the ID of one of its candidates, or `MEDIATED` and the ID of the mediator's proposal."""
@@ -43,7 +43,7 @@ class Opinions:
 
     def __init__(
         self,
-        proposal: Proposal,
+        proposal: RoomQuestion,
         ballots: Mapping[str, Ballot],
         now: datetime | None = None,
         unrated: Collection[Target] = (),

@@ -9,11 +9,11 @@ from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from parley.identity import derive_id, sanitize_title
 from parley.options import NO_OPINION, Choice, make_option
 from parley.profile.agenda import Span
-from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
 from parley.rooms.submissions import Left, Removed, Vote
 from parley.rooms.summary import Closing, Departure
@@ -141,7 +141,7 @@ def add_margin(start: datetime, end: datetime) -> Span:
     return first - margin, last + margin
 
 
-def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
+def describe_closing(history: RoomHistory, record: CountState) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
     stored = record.result_event
     asked = history.get_config(record).proposal
@@ -172,7 +172,7 @@ def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
     )
 
 
-def build_decision_query(closing: Closing, asked: Proposal, person: str, now: datetime) -> ConflictQuery:
+def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now: datetime) -> ConflictQuery:
     """Ask about what lies ahead of a person. The question as it was first `asked` supplies the project's notes."""
     return ConflictQuery(
         proposal=closing.proposal.replace(context=asked.context, description=asked.description),
@@ -205,7 +205,7 @@ def _find_vote_time(history: RoomHistory, person: str) -> datetime:
     return history.get_config().proposal.asked_at
 
 
-def _list_favoured(own: OwnVote, proposal: Proposal, record: RoundRecord) -> list[Choice]:
+def _list_favoured(own: OwnVote, proposal: RoomQuestion, record: CountState) -> list[Choice]:
     favoured = set(filter(own.favours, own.marks))
     for option in record.options:
         if option.id in own.scores and own.scores[option.id].score > NO_OPINION:
@@ -217,7 +217,7 @@ def _list_favoured(own: OwnVote, proposal: Proposal, record: RoundRecord) -> lis
     return choices
 
 
-def _drop_past(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> tuple[Choice, ...]:
+def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> tuple[Choice, ...]:
     """A part without a time, such as the place of a dinner, is over when all times are."""
     end = _find_end(choices, proposal, now)
     remaining = []
@@ -232,7 +232,7 @@ def _drop_past(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> 
     return tuple(remaining)
 
 
-def _find_end(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> datetime | None:
+def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> datetime | None:
     issues = {issue.name: issue for issue in proposal.issues}
     ends = list[datetime]()
     for choice in choices:
@@ -256,7 +256,7 @@ def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bo
     return False
 
 
-def _was_counted(cause: ConflictCause, person: str, record: RoundRecord) -> bool:
+def _was_counted(cause: ConflictCause, person: str, record: CountState) -> bool:
     """A doubt that was counted made the decision provisional, and the room itself asks about it."""
     ballot = record.ballots.get(person)
     rating = ballot.index_ratings().get((cause.issue, cause.candidate)) if ballot else None

@@ -24,7 +24,7 @@ from parley.issues.time import TimeIssue
 from parley.options import NO_OPINION, Candidate, Choice, Option
 from parley.rooms.ballots import Rating
 from parley.rooms.context_checks import keeps_context
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
 
 _PLAUSIBLE_SCORES = (1.0, 4.0)
@@ -55,7 +55,7 @@ def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
     return option.replace(choices=[dated.get(each.issue, each) for each in option.choices]), ""
 
 
-def _find_breach(option: Option, proposal: Proposal) -> str:
+def _find_breach(option: Option, proposal: RoomQuestion) -> str:
     if not option.is_choice:
         return "An abstention or “none of these” is no decision."
     chosen = {choice.issue: choice for choice in option.choices}

@@ -6,11 +6,11 @@ from negotiation.options.opinions import Target
 from negotiation.outcomes.mediated import is_known
 from negotiation.outcomes.winner import TallyInput
 from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from parley.issues import Issue
 from parley.options import MEDIATED, Candidate
 from parley.rooms.outcomes import Turnout
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import GroupSizeChanged, Left, Removed, Reopened
 
@@ -25,7 +25,7 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
 
 
 def count_turnout(
-    history: RoomHistory, record: RoundRecord, result: Result, members: Collection[str], votes: Mapping[str, OwnVote]
+    history: RoomHistory, record: CountState, result: Result, members: Collection[str], votes: Mapping[str, OwnVote]
 ) -> Turnout:
     """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
@@ -58,24 +58,24 @@ def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[s
     return not doubted.isdisjoint(members)
 
 
-def _read_votes(history: RoomHistory, record: RoundRecord) -> dict[str, OwnVote]:
+def _read_votes(history: RoomHistory, record: CountState) -> dict[str, OwnVote]:
     submissions = history.get_submissions(record)
     return {person: OwnVote(person, submissions) for person in history.get_config(record).proposal.participants}
 
 
-def _list_voted(history: RoomHistory, record: RoundRecord, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
+def _list_voted(history: RoomHistory, record: CountState, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
     """Return who has answered the current options in person, with a vote or by accepting their twin's ballot."""
     accepted = history.get_submissions(record).accepted_by
     voted = {person for person, own in votes.items() if (own.has_voted or person in accepted) and not own.is_outdated}
     return voted - set(result.awaited)
 
 
-def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> set[str]:
+def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:
     """Return the voters for whom a round with this `result` has no reason to wait. Never publish it."""
     return _list_answered(history, record, result, _read_votes(history, record))
 
 
-def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
+def _list_answered(history: RoomHistory, record: CountState, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
     config = history.get_config(record)
     submissions = history.get_submissions(record)
     in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
@@ -96,7 +96,7 @@ def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, vo
     return answered.difference(result.awaited)
 
 
-def _list_possible_options(record: RoundRecord, result: Result) -> set[str]:
+def _list_possible_options(record: CountState, result: Result) -> set[str]:
     """Return the IDs of the options that are not vetoed or past. If there are none, all matter for the way out."""
     listed = {
         option.id for option in record.options if option.is_choice and (not option.wording or option == result.winner)
@@ -108,7 +108,7 @@ def _list_possible_options(record: RoundRecord, result: Result) -> set[str]:
     return (listed - vetoed) or listed or {option.id for option in record.options}
 
 
-def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
+def _knows_enough(record: CountState, person: str, options: Collection[str], asked: RoomQuestion) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
     cast = record.ballots.get(person)
     ballot = record.counted.get(person)
@@ -158,7 +158,7 @@ def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: 
     return raters
 
 
-def _list_departed(history: RoomHistory, record: RoundRecord) -> set[str]:
+def _list_departed(history: RoomHistory, record: CountState) -> set[str]:
     """Return who has gone since the expected number was set. Somebody whose vetoes were discarded never belonged."""
     departed = set[str]()
     for submission in history.get_submissions(record).values():

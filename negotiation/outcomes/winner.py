@@ -16,7 +16,7 @@ from parley.rooms.ballots import Absence, Ballot, CountedBallot, Objection, Rati
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import list_joint_violations
 from parley.rooms.outcomes import Blocker, Outcome
-from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Pool
 
 
@@ -38,7 +38,7 @@ class TallyInput:
     excluded: Sequence[ContextCheck] = ()
 
     @property
-    def proposal(self) -> Proposal:
+    def proposal(self) -> RoomQuestion:
         """The question with its candidates."""
         return self.opinions.proposal
 

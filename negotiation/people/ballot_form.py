@@ -14,7 +14,7 @@ from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.records import Value
 from parley.rooms.ballots import Rating
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
@@ -74,7 +74,7 @@ class BallotForm:
         issues: What is to be answered. An open day lists every day of its window.
     """
 
-    def __init__(self, asked: Proposal, filled: Sequence[Issue], person: str) -> None:
+    def __init__(self, asked: RoomQuestion, filled: Sequence[Issue], person: str) -> None:
         self._asked = fill_shortlists(asked)
         self._person = person
         self._open = {each.name for each in self._asked.open_issues}
@@ -138,7 +138,7 @@ class BallotForm:
         return issue.list_ballot_rows(self._person, self._asked.participants)
 
 
-def list_ballot_issues(asked: Proposal, filled: Sequence[Issue]) -> list[Issue]:
+def list_ballot_issues(asked: RoomQuestion, filled: Sequence[Issue]) -> list[Issue]:
     """Return the issues that were `asked`, with their `filled` candidates. An open day gets every day of its window."""
     asked = fill_shortlists(asked)
     by_name = {each.name: each for each in filled}
@@ -150,7 +150,7 @@ def list_ballot_issues(asked: Proposal, filled: Sequence[Issue]) -> list[Issue]:
     return issues
 
 
-def _add_days(issue: TimeIssue, asked: Proposal) -> Issue:
+def _add_days(issue: TimeIssue, asked: RoomQuestion) -> Issue:
     count = _MAX_DAYS if issue.not_after else _DEFAULT_DAYS
     extended = issue.extend(issue.list_days(asked.asked_at, asked.timezone, count))
     return issue.with_candidates(sorted(extended.candidates, key=lambda each: each.id))

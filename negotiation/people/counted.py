@@ -19,7 +19,7 @@ from parley.issues.assignment import AssignmentIssue
 from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option
 from parley.profile.base import CheckContext
 from parley.rooms.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""
@@ -28,7 +28,7 @@ EXTRA_TASK_COST = 0.6
 """Points that each task beyond an even share takes off an option."""
 
 
-def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: Proposal, *, is_removed: bool = False) -> Ballot:
+def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: RoomQuestion, *, is_removed: bool = False) -> Ballot:
     """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
     if not (own.is_given or is_removed or proposal.mediated):
         return ballot
@@ -71,7 +71,7 @@ class _Marker:
 
     person: str
     own: OwnVote
-    proposal: Proposal
+    proposal: RoomQuestion
     twin: Mapping[Target, Rating]
 
     def rate_issue(self, issue: Issue) -> tuple[Rating, ...]:

@@ -11,7 +11,7 @@ from parley.options import MEDIATED, Candidate, Option
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.outcomes import Question, QuestionPart
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.rooms.submissions import (
     AttendanceChanged,
     BallotAccepted,

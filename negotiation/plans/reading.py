@@ -20,14 +20,14 @@ from parley.llm.job import Job
 from parley.options import MAX_FIXED_PERIOD, MAX_SHIFT, Candidate
 from parley.ports import ChatModel
 from parley.profile.time import Availability
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
 
 READ_PLAN = Job("parse", llm=read_with_llm)
 
 
 async def parse_plan(
-    given: PlanRequest, request: ParseRequest, model: ChatModel | None, previous: Proposal | None = None
+    given: PlanRequest, request: ParseRequest, model: ChatModel | None, previous: RoomQuestion | None = None
 ) -> ParsedQuestion:
     """Type a plan.
 

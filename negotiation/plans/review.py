@@ -11,7 +11,7 @@ from pydantic import Field
 from negotiation.context.guests import hide_citations
 from negotiation.outcomes.winner import keep_standing
 from negotiation.people.own_vote import OwnVote
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from negotiation.tally import Count
 from negotiation.visibility import Reader, Visibility
 from parley.context import ContextCheck, ContextCitation
@@ -156,7 +156,7 @@ class _Findings:
     """One count of a plan, as far as a reader may see it, with the LLM's `advice` if it has given any."""
 
     def __init__(
-        self, shown: Visibility, record: RoundRecord, result: Result, advice: Sequence[Suggestion] = ()
+        self, shown: Visibility, record: CountState, result: Result, advice: Sequence[Suggestion] = ()
     ) -> None:
         history = shown.history
         config = shown.history.get_config(record)

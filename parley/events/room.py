@@ -9,7 +9,7 @@ from parley.issues import Issue
 from parley.options import Candidate
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
-from parley.rooms.debate import Message, Opening, Text
+from parley.rooms.debate import DraftRecord, Message, Opening
 from parley.rooms.outcomes import PlanAdvice
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
@@ -100,7 +100,7 @@ class TextDrafted(Event):
     """The mediator's text before its check. Never published. With `has_rival`, an earlier proposal was leading."""
 
     kind: Literal["draft"] = "draft"
-    text: Text
+    text: DraftRecord
     has_rival: bool = False
 
 
@@ -113,7 +113,7 @@ class PassEnded(Event):
     """
 
     kind: Literal["text"] = "text"
-    text: Text | None = None
+    text: DraftRecord | None = None
     llm_failure: LlmFailure | None = None
     is_postponed: bool = False
 

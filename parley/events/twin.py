@@ -9,7 +9,7 @@ from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.profile.calendars import Booking
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Statement
 from parley.profile.extraction import Caution
 from parley.profile.value_summary import ValueStatement
@@ -75,7 +75,7 @@ class ChoiceMade(Event):
     """The person chose, voted or answered themselves. The twin extracts statements from their `own_words`."""
 
     kind: Literal["choice_made"] = "choice_made"
-    decision: Decision
+    decision: OwnChoice
     own_words: str = ""
 
 
@@ -92,7 +92,7 @@ class Corrected(Event):
     ids: tuple[EventId, ...]
     change: Change
     statements: dict[EventId, Statement] = Field(default_factory=dict)
-    decision: Decision | None = None
+    decision: OwnChoice | None = None
 
 
 class Retracted(Event):

@@ -7,7 +7,7 @@ from parley.attributes import LimitCheck
 from parley.identity import derive_id
 from parley.options import Candidate
 from parley.profile.base import Limit
-from parley.profile.decisions import CHOSEN_SCORE, Decision, LimitAnswer, RatedOption
+from parley.profile.decisions import CHOSEN_SCORE, LimitAnswer, OwnChoice, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.values import ProfileValue
 
@@ -17,7 +17,7 @@ UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 
 def record_answer(
     option: Candidate, limits: Sequence[str], at: datetime, *, possible: bool, room: str = ""
-) -> Decision:
+) -> OwnChoice:
     """Build the decision that stores an answer. It replaces an earlier answer to the same question.
 
     Args:
@@ -35,7 +35,7 @@ def record_answer(
         room=room,
     )
     key = derive_id("answer", answer.option, answer.terms, *answer.contents, *answer.limits)
-    return Decision(
+    return OwnChoice(
         subject=f"answer:{key.hex}",
         question="Is this possible for you?",
         options=(RatedOption(label=option.label, score=CHOSEN_SCORE if possible else 0),),
@@ -64,7 +64,7 @@ def apply_answers(check: LimitCheck, option: Candidate, profile: Profile, asked_
     return check
 
 
-def _covers(decision: Decision, check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> bool:
+def _covers(decision: OwnChoice, check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> bool:
     """A limit that is stated again is the same one. Food and access do not depend on the time or the price."""
     if (answer := decision.answer) is None or answer.option != option.fingerprint:
         return False

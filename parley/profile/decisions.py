@@ -45,7 +45,7 @@ class LimitAnswer(Value):
     room: str = ""
 
 
-class Decision(Value):
+class OwnChoice(Value):
     """A choice or a vote.
 
     Attributes:

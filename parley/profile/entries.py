@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.profile.base import Audience, Limit
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
-from parley.profile.decisions import Decision, Manner
+from parley.profile.decisions import Manner, OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
@@ -284,7 +284,7 @@ class Profile(Value):
     busy: tuple[KnownBusy, ...] = ()
     plans: dict[str, Booking] = Field(default_factory=dict)
     calendars: tuple[CalendarSpan, ...] = ()
-    decisions: dict[str, Decision] = Field(default_factory=dict)
+    decisions: dict[str, OwnChoice] = Field(default_factory=dict)
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
     value_summary: tuple[ValueStatement, ...] = ()
@@ -307,7 +307,7 @@ class Profile(Value):
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
 
     @cached_property
-    def precedents(self) -> dict[str, Decision]:
+    def precedents(self) -> dict[str, OwnChoice]:
         """The current choices and votes by journal ID, oldest first, without answers about limits."""
         return {id: each for id, each in self.decisions.items() if each.valid_until is None and each.answer is None}
 

@@ -63,7 +63,7 @@ class MatchRequest(Value):
     Attributes:
         topics: What each issue counts as being about, by its name. One that is missing may be about anything.
         comments: What the person has said in this room, oldest first.
-        debate: What others have said there, as `Proposal.list_heard` gives it.
+        debate: What others have said there, as `RoomQuestion.list_heard` gives it.
         check: Set if the options are those of a mediator's text.
         timezone: The time zone of the options.
         group_size: How many people share a group price.

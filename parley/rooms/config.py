@@ -13,7 +13,7 @@ from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.issues import Issue
 from parley.records import Value
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
 
 ReadBy = Literal["planner", "rules", "model"]
@@ -114,7 +114,7 @@ class RoomConfig(RoomTerms):
         discarded: Who was removed together with their vetoes.
     """
 
-    proposal: Proposal
+    proposal: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)
     answer_s: float = Field(gt=0)

@@ -23,7 +23,7 @@ from parley.issues import Issue
 from parley.issues.base import ListIssue
 from parley.issues.plan import Plan, PlanIssue
 from parley.options import MAX_FIXED_PERIOD, Candidate, Choice, convert_price
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.prices import parse_prices
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_name_stems, collect_stems
@@ -37,7 +37,7 @@ _UNKNOWN_COST = Decimal(0), Decimal("Infinity")
 type _Part = tuple[Issue, Candidate]
 
 
-def fill_shortlists(proposal: Proposal) -> Proposal:
+def fill_shortlists(proposal: RoomQuestion) -> RoomQuestion:
     """Return the proposal with the latest shortlist as the candidates of each issue that lists none."""
     if not proposal.project_context.rules:
         return proposal
@@ -52,12 +52,12 @@ def fill_shortlists(proposal: Proposal) -> Proposal:
     return proposal.with_issues(issues.values())
 
 
-def add_facts(proposal: Proposal) -> Proposal:
+def add_facts(proposal: RoomQuestion) -> RoomQuestion:
     """Return the proposal with the project's facts added to the candidates and plans that they are about."""
     return proposal.with_issues(issue.revise(partial(_add_facts, proposal, issue)) for issue in proposal.issues)
 
 
-def apply_context(proposal: Proposal) -> Proposal:
+def apply_context(proposal: RoomQuestion) -> RoomQuestion:
     """Add facts, and drop the candidates that the context rules out. If an issue has none left, drop all."""
     if not proposal.project_context.rules:
         return proposal
@@ -69,11 +69,11 @@ def apply_context(proposal: Proposal) -> Proposal:
     return proposal.close(issues if all(each.candidates for each in issues if each.name in listed) else ())
 
 
-def _check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:
+def _check_candidate(proposal: RoomQuestion, issue: Issue, candidate: Candidate) -> list[ContextCheck]:
     return _check_rules(proposal, [(issue, candidate)])
 
 
-def check_choices(proposal: Proposal, choices: Sequence[Choice]) -> list[ContextCheck]:
+def check_choices(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[ContextCheck]:
     """Check a whole option against the rules, and add the relevant context that could not be applied."""
     parts = _list_parts(proposal, choices)
     if proposal.plan and _list_subjects(proposal, parts):
@@ -82,7 +82,7 @@ def check_choices(proposal: Proposal, choices: Sequence[Choice]) -> list[Context
     return [*_check_rules(proposal, parts), *unplaced, *_check_unread(proposal, _list_subjects(proposal, parts))]
 
 
-def has_joint_rules(proposal: Proposal) -> bool:
+def has_joint_rules(proposal: RoomQuestion) -> bool:
     """Return whether the context could rule out a combination of candidates that are each allowed."""
     priced = sum(any(each.attributes.prices for each in issue.list_subjects()) for issue in proposal.issues)
     return len(proposal.issues) > 1 and any(
@@ -92,18 +92,18 @@ def has_joint_rules(proposal: Proposal) -> bool:
     )
 
 
-def keeps_context(proposal: Proposal, choices: Sequence[Choice]) -> bool:
+def keeps_context(proposal: RoomQuestion, choices: Sequence[Choice]) -> bool:
     """Return whether choices are possible together: their total price, and each place on the chosen day."""
     return not _is_violated(_check_rules(proposal, _list_parts(proposal, choices)))
 
 
-def list_violations(proposal: Proposal) -> list[ContextCheck]:
+def list_violations(proposal: RoomQuestion) -> list[ContextCheck]:
     """Return why `apply_context` drops each candidate that it drops."""
     checks = (_check_candidate(proposal, issue, each) for issue in proposal.issues for each in issue.candidates)
     return [check for each in checks for check in each if check.status == "violated"]
 
 
-def list_joint_violations(proposal: Proposal) -> list[ContextCheck]:
+def list_joint_violations(proposal: RoomQuestion) -> list[ContextCheck]:
     """Return a few examples of candidates that are allowed alone, but not together."""
     if not has_joint_rules(proposal):
         return []
@@ -116,12 +116,12 @@ def _is_violated(checks: Sequence[ContextCheck]) -> bool:
     return any(each.status == "violated" for each in checks)
 
 
-def _list_parts(proposal: Proposal, choices: Sequence[Choice]) -> list[_Part]:
+def _list_parts(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[_Part]:
     issues = {issue.name: issue for issue in proposal.issues}
     return [(issues[one.issue], each) for one in choices if one.issue in issues for each in one.candidates]
 
 
-def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
+def _list_subjects(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[_Part]:
     """Replace a "yes" with its plan, leave out a "no" and what is given up, and add facts."""
     return [
         (issue, _add_facts(proposal, issue, issue.find_outcome(each)))
@@ -130,7 +130,7 @@ def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
     ]
 
 
-def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextCheck]:
+def _check_rules(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[ContextCheck]:
     subjects = _list_subjects(proposal, parts)
     checks = list[ContextCheck]()
     day = next((each for issue, each in subjects if issue.subject_kind == "time"), None)
@@ -149,7 +149,7 @@ def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextChec
     return checks
 
 
-def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
+def _check_plan(proposal: RoomQuestion, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
     """Check a budget against the total, and any other rule against each item. Most rules concern few of them."""
     issue, subject = whole
     if isinstance(rule.value, ProjectBudget):
@@ -160,7 +160,7 @@ def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part)
     return [ContextCheck.cite(rule, status, label) for label, status in statuses.items() if status]
 
 
-def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
+def _doubt_items(proposal: RoomQuestion, plan: Plan) -> Iterator[ContextCheck]:
     """Ask about the items to which an unread decision or note may apply."""
     context = proposal.project_context
     (issue,) = proposal.issues
@@ -179,7 +179,9 @@ def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
     yield from (each for each in notes if each.origin != "result")
 
 
-def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, when: Candidate) -> ContextStatus | None:
+def _check_rule(
+    proposal: RoomQuestion, rule: ContextRule, candidate: Candidate, when: Candidate
+) -> ContextStatus | None:
     """Return None if the rule says nothing about the candidate."""
     judged = _find_judgement(rule, candidate)
     match rule.value:
@@ -216,7 +218,7 @@ def _check_names(excluded: Sequence[str], candidate: Candidate, judged: ContextS
     return judged or ("unknown" if any(own <= name or name <= described for name in names) else "met")
 
 
-def _check_days(proposal: Proposal, exclusion: ProjectExclusion, when: Candidate) -> ContextStatus:
+def _check_days(proposal: RoomQuestion, exclusion: ProjectExclusion, when: Candidate) -> ContextStatus:
     first = exclusion.first_day or date.min
     last = exclusion.last_day or date.max
     zone = ZoneInfo(proposal.timezone)
@@ -231,7 +233,7 @@ def _check_days(proposal: Proposal, exclusion: ProjectExclusion, when: Candidate
 
 
 def _check_budget(
-    proposal: Proposal, rule: ContextRule, limit: Price, parts: Sequence[_Part]
+    proposal: RoomQuestion, rule: ContextRule, limit: Price, parts: Sequence[_Part]
 ) -> Iterator[ContextCheck]:
     """Add up the parts. A missing price is unknown only in an issue whose other candidates have one."""
     priced = [
@@ -249,7 +251,7 @@ def _check_budget(
         yield ContextCheck.cite(rule, "not_applied")
 
 
-def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
+def _estimate_cost(proposal: RoomQuestion, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
     """Return the lowest and the highest cost in the limit's unit."""
     unit = limit.per or "group"
     people = proposal.project_context.group_size
@@ -262,7 +264,7 @@ def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tu
     return min(lows), max(highs)
 
 
-def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
+def _limit_set(proposal: RoomQuestion, issue: Issue) -> Issue:
     """Give a subset issue the tightest of its budgets, so that its members are selected within it."""
     if not (isinstance(issue, ListIssue) and issue.picks_several):
         return issue
@@ -277,7 +279,7 @@ def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
     return issue
 
 
-def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candidate:
+def _add_facts(proposal: RoomQuestion, issue: Issue, candidate: Candidate) -> Candidate:
     """A fact's price replaces the candidate's. Other attributes are merged."""
     if candidate.given_up:
         return candidate
@@ -304,7 +306,7 @@ def _merge_attributes(old: OptionAttributes, new: OptionAttributes, *, keep_pric
     )
 
 
-def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCheck]:
+def _check_unread(proposal: RoomQuestion, chosen: Sequence[_Part]) -> list[ContextCheck]:
     """Search unread notes for the question's words and for prices, without interpreting them."""
     options = [
         each for issue in proposal.issues for each in (*issue.candidates, *map(issue.find_subject, issue.candidates))

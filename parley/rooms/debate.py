@@ -118,7 +118,7 @@ class Line(Value):
     text: str
 
 
-class Text(Value):
+class DraftRecord(Value):
     """A decision and its record, as the mediator wrote them.
 
     Attributes:

@@ -9,7 +9,7 @@ from parley.context import ContextCheck, ContextCitation, ProjectContext
 from parley.options import Candidate, Choice, Goal
 from parley.records import Evidence, Value
 from parley.rooms.ballots import PrivateRating
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 
 class Suggestions(Value):
@@ -120,7 +120,7 @@ class ConflictQuery(Value):
         counted_digest: The `limits_digest` of the position that the decision counted.
     """
 
-    proposal: Proposal
+    proposal: RoomQuestion
     choices: tuple[Choice, ...]
     against: Literal["decision", "vote"]
     since: AwareDatetime

@@ -7,7 +7,7 @@ from parley.options import Choice, Option
 from parley.records import Value
 from parley.rooms.config import CloseReason, RoomStatus
 from parley.rooms.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 
 class Departure(Value):
@@ -28,7 +28,7 @@ class Closing(Value):
     """
 
     at: AwareDatetime
-    proposal: Proposal
+    proposal: RoomQuestion
     winner: Option | None
     provisional: bool
     is_best_guess: bool

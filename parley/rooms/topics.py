@@ -8,7 +8,7 @@ from parley.attributes import TOPICS, Topic
 from parley.issues import Issue
 from parley.issues.plan import PlanIssue
 from parley.options import Candidate
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.labels import (
     MEALS,
     OUTINGS,
@@ -22,7 +22,7 @@ from parley.text.labels import (
 from parley.text.tables import load_tables
 
 
-def find_topics(proposal: Proposal) -> tuple[Topic, ...]:
+def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
     """Return what a room counts as being about.
 
     Topics that its opener gave are final. Otherwise a later option can add a topic, but never remove one.
@@ -39,7 +39,7 @@ def find_topics(proposal: Proposal) -> tuple[Topic, ...]:
     return tuple(topic for topic in TOPICS if topic in found)
 
 
-def find_topics_by_issue(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
+def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
     """Return the topics of each issue, by its name.
 
     Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own.
@@ -104,7 +104,7 @@ def _read_name(text: str) -> frozenset[Topic]:
     return frozenset(topics)
 
 
-def _may_be_restaurants(proposal: Proposal) -> bool:
+def _may_be_restaurants(proposal: RoomQuestion) -> bool:
     """Whether there are options, and none of them is known to be something to eat."""
     options = list(chain(*map(_list_options, proposal.issues)))
     return bool(options) and not any(map(_is_dish, options))

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from math import ceil
 from typing import Any
 
-from parley.errors import TwinError
+from parley.errors import ServerError
 
 _STEP_S = 0.1
 _RECHECK_S = 0.5
@@ -279,7 +279,7 @@ class CircuitBreaker:
         if self._failures >= self._limit:
             self._opened_at = self._monotonic()
 
-    def record_error(self, error: TwinError) -> None:
+    def record_error(self, error: ServerError) -> None:
         """Count a retryable error as a failure, and any other as a success: the service did respond."""
         if error.retryable:
             self.record_failure()

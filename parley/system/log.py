@@ -21,7 +21,7 @@ from typing import NamedTuple, override
 
 from pydantic import ValidationError
 
-from parley.errors import TwinError
+from parley.errors import ServerError
 from parley.settings import Settings
 from parley.system.processes import ServerFailed, make_private
 
@@ -129,7 +129,7 @@ def _to_json(value: object) -> object:
 def _serialize_error(error: BaseException, trace: TracebackType | None) -> dict[str, object]:
     """Return an exception's type, code, last stack frames and, recursively, its cause."""
     fields: dict[str, object] = {"type": type(error).__name__, "message": _redact_message(error)}
-    if isinstance(error, TwinError):
+    if isinstance(error, ServerError):
         fields |= {"code": error.code, "retryable": error.retryable, "context": error.context}
     fields["at"] = [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in traceback.extract_tb(trace)[-8:]]
     if error.__cause__ is not None:
@@ -142,7 +142,7 @@ def _redact_message(error: BaseException) -> str | None:
     match error:
         case ServerFailed():  # about processes and files
             return str(error)[:_MAX_ERROR_LENGTH]
-        case TwinError():  # The text after the first colon comes from the cause.
+        case ServerError():  # The text after the first colon comes from the cause.
             return str(error).partition(": ")[0][:_MAX_ERROR_LENGTH]
         case ValidationError():
             kinds = [each["type"] for each in error.errors(include_input=False, include_context=False)]

@@ -71,7 +71,7 @@ def escape_label(label: str) -> str:
     return quote_text(label) if _looks_like_statement(label) else label
 
 
-def sanitise_name(name: str, default: str) -> str:
+def name_or_default(name: str, default: str) -> str:
     """Return a person's name, or `default` if it is blank, too long or reads like a statement."""
     return (
         default

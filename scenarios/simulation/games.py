@@ -13,7 +13,7 @@ from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.rooms.debate import Message, Opening
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import NOW, build_choice_issue, build_profile_event, build_stored_event
 
 type UtilityTable = Mapping[str, Mapping[str, float]]
@@ -57,7 +57,7 @@ class Delegate:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
         return self.memory
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Post the label of each issue's favourite on a line of its own, the most important first."""
         lines = []
         for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
@@ -67,15 +67,15 @@ class Delegate:
         position = Message(id="", person=self.person, text="\n".join(lines)) if lines else None
         return Opening(person=self.person, mode="speak_for_me", position=position)
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Add nothing: a table has only the listed candidates."""
         return None
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Propose nothing."""
         return {}
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Rate the listed candidates, and the mediator's combination of them. Strike no line."""
         return Ballot(
             person=self.person,

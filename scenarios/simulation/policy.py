@@ -10,7 +10,7 @@ from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating, Veto
 from parley.rooms.debate import Message, Opening
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import SimulatedParticipant
 
 type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
@@ -35,19 +35,19 @@ class TwinPolicy:
         """Turn the honest ratings on one issue's candidates into those to send."""
         return ratings
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the position and the confidential note."""
         return await self.twin.write_position(proposal)
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add."""
         return await self.twin.write_reply(proposal)
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return days for the open time issues, by issue name."""
         return await self.twin.propose_days(proposal)
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Return the ballot with the ratings of `report`. The mediator's proposal and `lines` are judged honestly."""
         ballot = await self.twin.cast_ballot(proposal, lines)
         return ballot.replace(ratings=[each.replace(ratings=self.report(each.ratings)) for each in ballot.ratings])

@@ -24,7 +24,7 @@ from parley.profile.matching import OptionMatcher
 from parley.records import Memory
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message, Opening, SpeakingMode
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import build_stored_event
 
 
@@ -79,18 +79,18 @@ class ProfileTwin:
         """Return the event with this ID for the veto audit, or an empty list."""
         return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the position and the confidential note."""
         return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_position()
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add."""
         return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_reply()
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return free days by the name of each open time issue."""
         return propose_days(self._build_policy(proposal=proposal).profile, proposal)
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
         return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal, lines)).ballot

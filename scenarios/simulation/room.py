@@ -31,7 +31,7 @@ from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.rooms.ballots import CountedBallot
 from parley.rooms.config import WEEK_S, RoomConfig
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
@@ -68,7 +68,7 @@ class RoomRun:
     history: RoomHistory
 
     @property
-    def proposal(self) -> Proposal:
+    def proposal(self) -> RoomQuestion:
         """The proposal, including the candidates that twins suggested for open issues."""
         return self.history.build_proposal(self.history.current)
 

@@ -17,8 +17,8 @@ from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Message, Opening
+from parley.rooms.question import RoomQuestion
 from parley.settings import Settings
 from parley.system.concurrency import scores_inline
 from parley.system.processes import reduce_garbage_collection
@@ -119,10 +119,10 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
 # --- Check what policies and mediators return. A room survives their failures, but a study must not hide them.
 
 
-async def _call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> Text:
+async def _call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> DraftRecord:
     """Return the validated text of a mediator plugin, or raise `PluginError`. See `Plugin.call` for `offered`."""
     with plugin.explain_errors():
-        return _validate(await plugin.call(briefing, **offered), Text)
+        return _validate(await plugin.call(briefing, **offered), DraftRecord)
 
 
 @dataclass
@@ -134,19 +134,19 @@ class GuardedPolicy(TwinPolicy):
     failures: list[PluginError]
 
     @override
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         return await self._call("write_position", Opening, proposal)
 
     @override
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         return await self._call("write_reply", Message | None, proposal)
 
     @override
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         return await self._call("propose_days", dict, proposal)
 
     @override
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         return await self._call("cast_ballot", Ballot, proposal, lines)
 
     async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:

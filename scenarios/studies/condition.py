@@ -75,7 +75,7 @@ class StudyCondition(Value):
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
             self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
         if self.mediator:
-            usage = "A mediator is an async function that takes a Briefing and returns a Text."
+            usage = "A mediator is an async function that takes a Briefing and returns a DraftRecord."
             self.mediator.check(usage, 1, offered=_OFFERED)
             if not iscoroutinefunction(self.mediator.load()):
                 raise ValueError(f"{self.mediator.use} does not fit. {usage}")

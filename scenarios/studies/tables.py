@@ -12,7 +12,7 @@ import pyarrow as pa
 
 from parley.options import Option
 from parley.rooms.ballots import CountedBallot
-from parley.rooms.debate import Message, Text
+from parley.rooms.debate import DraftRecord, Message
 from scenarios.simulation.room import RoomRun
 from scenarios.studies.plugins import Plugin, PluginError
 
@@ -57,7 +57,7 @@ class Trial:
     options: Sequence[Option]
     ballots: Mapping[str, CountedBallot]
     messages: Sequence[Message]
-    text: Text | None
+    text: DraftRecord | None
     llm_failures: int
 
     @classmethod

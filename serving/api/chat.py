@@ -23,7 +23,7 @@ from parley.chat import Answer, AnswerKind, PageLink, RecordedEntry
 from parley.clock import next_timestamp
 from parley.cost import Cost
 from parley.decisions import ExplainedDecision
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.events.chat import ButtonCall, ChatTurn, MessageSent
 from parley.events.room import ResultReached
 from parley.identity import (
@@ -292,7 +292,7 @@ async def stream_answer(
                 yield StreamEvent("token", ChatToken(text=token).model_dump())
         try:
             answer = await reply
-        except (TwinError, RequestError) as error:
+        except (ServerError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
     reasons = await write_reasons(answer, thread.sender, services, access)
@@ -335,7 +335,7 @@ async def write_reasons(answer: Answer, sender: str, services: Services, access:
             text += "".join(map(_word_reasons, await _load_decision(id, services, access)))
         except RequestError:  # The room is gone, or the caller may no longer read it.
             continue
-        except TwinError as error:
+        except ServerError as error:
             log.warning("an answer lacks the reasons for a decision", exc_info=error)
             return f"{text}\n\nI could not look up the reasons just now."
     return text

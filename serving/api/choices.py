@@ -18,10 +18,10 @@ from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import Candidate, Option
 from parley.profile.answers import record_answer
-from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
+from parley.profile.decisions import NOT_CHOSEN_SCORE, OwnChoice
 from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import PendingReason
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CandidateAnswer, Vote
 from serving.services import Services
 
@@ -31,7 +31,7 @@ _PREDICTION_TIMEOUT_S = 20
 async def build_vote_events(
     services: Services,
     submission: Vote | CandidateAnswer,
-    proposal: Proposal,
+    proposal: RoomQuestion,
     options: Sequence[Option],
     expected: Ratings,
     why: str = "",
@@ -59,7 +59,7 @@ async def build_vote_events(
         rated = (
             rate_option(task + each.label, score, expected.get((issue.name, each.id))) for each, score in scores.items()
         )
-        decision = Decision(
+        decision = OwnChoice(
             subject=f"{room}#{issue.name}",
             question=proposal.format_question(issue),
             options=tuple(rated),
@@ -72,7 +72,7 @@ async def build_vote_events(
     return events
 
 
-async def build_answer_events(services: Services, answer: CandidateAnswer, proposal: Proposal) -> list[NewEvent]:
+async def build_answer_events(services: Services, answer: CandidateAnswer, proposal: RoomQuestion) -> list[NewEvent]:
     """Build the events by which a twin remembers an answer about its person's limits.
 
     One "no" to several things does not say which of them is impossible, so it holds only in its room. So does
@@ -120,7 +120,7 @@ async def build_plan_answer_events(services: Services, answer: CandidateAnswer, 
 
 
 async def build_withdrawal_events(
-    services: Services, before: Vote, submission: Vote, proposal: Proposal, options: Sequence[Option]
+    services: Services, before: Vote, submission: Vote, proposal: RoomQuestion, options: Sequence[Option]
 ) -> list[NewEvent]:
     """Build retractions for the issues that the vote `before` scored and its replacement omits.
 
@@ -191,7 +191,7 @@ def _score_candidates(
     }
 
 
-async def predict_ratings(services: Services, uid: str, proposal: Proposal) -> dict[tuple[str, str], Rating]:
+async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) -> dict[tuple[str, str], Rating]:
     """Return the twin's ratings by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:
@@ -202,7 +202,7 @@ async def predict_ratings(services: Services, uid: str, proposal: Proposal) -> d
 
 
 async def build_decision_events(
-    services: Services, uid: str, decision: Decision, own_words: str = ""
+    services: Services, uid: str, decision: OwnChoice, own_words: str = ""
 ) -> list[NewEvent]:
     """Build the event of a choice, and the retraction of earlier choices on the same subject.
 

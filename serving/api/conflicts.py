@@ -11,7 +11,7 @@ from actors.twin import Twin
 from memory.notifications.inbox import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.rooms.outcomes import Question
 from serving.api.operation import operation
 from serving.api.rooms import load_history, may_reopen
@@ -47,7 +47,7 @@ async def report_conflicts(services: Services, access: Access, uid: Uid, entries
                     questions.append(await ask_about_conflict(conflict, uid, services, access))
         for each in caused:
             await ConflictStore(services.adapters.postgres).put(uid, each.query.proposal, each.keys, is_read=True)
-    except TwinError as error:
+    except ServerError as error:
         log.warning("conflicts are left to the inbox", exc_info=error)
     return questions
 

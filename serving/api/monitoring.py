@@ -18,7 +18,7 @@ from pydantic import ConfigDict, Field
 from memory.jobs import NewJob, count_jobs
 from memory.journal.uploads import DeadLetter
 from memory.metrics import EvaluationMetric, MetricsStore, ReconciliationReport, RequestCount, SelftestResult
-from parley.errors import ErrorCode, RequestError, SyncError, TwinError
+from parley.errors import ErrorCode, RequestError, ServerError, SyncError
 from parley.identity import UID_PATTERN
 from parley.llm.traffic import BudgetStatus, LlmState
 from serving.api.operation import operation, route
@@ -161,7 +161,7 @@ async def _probe[T](request: Awaitable[T]) -> T | None:
     try:
         async with asyncio.timeout(_PROBE_TIMEOUT_S):
             return await request
-    except (TwinError, TimeoutError):
+    except (ServerError, TimeoutError):
         return None
 
 

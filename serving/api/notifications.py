@@ -12,7 +12,7 @@ from parley.errors import RequestError, VoteError
 from parley.identity import UID_PATTERN, parse_owner
 from parley.people import Person
 from parley.settings.groups import EMAIL_PATTERN
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from serving.api.conflicts import check_room
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, Schema, Uid
@@ -181,7 +181,7 @@ async def _request_confirmation(services: Services, person: Person, address: str
     if not re.fullmatch(EMAIL_PATTERN, address):
         raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
     await services.limiter.spend(f"confirmation to {address.lower()}", "emails")
-    name = sanitise_name(person.name, person.uid)
+    name = name_or_default(person.name, person.uid)
     token = secrets.token_urlsafe(32)
     text = _CONFIRMATION.format(name=name, base_url=find_base_url(services.settings), token=token)
     await Mailer(services.settings).send(address, "Confirm your e-mail address for Parley", text)

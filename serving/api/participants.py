@@ -26,7 +26,7 @@ from parley.journal import NewEvent
 from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.rooms.submissions import AttendanceChanged, BallotAccepted, Joined, Left, Removed, RoomCancelled, Vote
 from serving.api.choices import predict_ratings
 from serving.api.operation import operation, route

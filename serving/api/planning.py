@@ -22,7 +22,7 @@ from parley.issues.request import ItemRequest, PlanRequest
 from parley.rooms.config import CONCURRENT_TWINS, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.public import PlanReview
 from parley.schedule import Period, Timestamp
-from parley.text.quotation import quote_text, sanitise_name
+from parley.text.quotation import name_or_default, quote_text
 from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
 from serving.api.projects import list_context, require_member
@@ -197,7 +197,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
 ) -> list[R]:
     """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
     people = await services.adapters.registry.list_people(list(uids))
-    names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
+    names = distinguish_names({each.uid: name_or_default(each.name, each.uid) for each in people})
     slots = asyncio.Semaphore(CONCURRENT_TWINS)
 
     async def ask_one(uid: str) -> R:

@@ -11,7 +11,7 @@ from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import is_journal_id
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from parley.attributes import LimitStatus
 from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, new_transaction, room_address, sanitize_title
@@ -23,7 +23,7 @@ from parley.profile.estimates import MIN_CLEAR_CONFIDENCE, Basis
 from parley.records import Evidence
 from parley.rooms.ballots import BaseRating, Rating
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureChange, SpeakingMode
-from parley.rooms.proposals import Proposal, format_option
+from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.recommendations import RecommendationRecord
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
@@ -312,7 +312,7 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
 
 
 async def _report_overruled(
-    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, services: Services
+    uid: str, record: CountState, proposal: RoomQuestion, winner: Option, services: Services
 ) -> Notice:
     ballot = record.counted.get(uid)
     rating = ballot and ballot.find_rating(winner.id)

@@ -21,7 +21,7 @@ from parley.profile import entries as typed
 from parley.profile.base import Audience
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import identify_claim, list_standing, restore_reasons
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_period
 from parley.profile.entries import EntryOrigin, EntryStatus, Profile
 from parley.profile.values import ProfileValue
@@ -143,7 +143,7 @@ def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
     return [Source(id=each.id, text=each.wording) for each in standing]
 
 
-def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntryOut:
+def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEntryOut:
     return ProfileEntryOut(
         id=id,
         description=decision.description,

@@ -24,11 +24,11 @@ from parley.issues import Issue
 from parley.issues.yes_no import YesNoIssue
 from parley.options import NO_OPINION, Goal
 from parley.people import Person
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.estimates import Basis
 from parley.records import Evidence
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.system.log import bind_scope
 from parley.text.quotation import FIRST_PERSON
@@ -180,7 +180,7 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
 
 
 async def _save_choice(
-    decision: Decision, own_words: str, record: RecommendationRecord, uid: str, services: Services
+    decision: OwnChoice, own_words: str, record: RecommendationRecord, uid: str, services: Services
 ) -> ChoiceOut:
     events = await build_decision_events(services, uid, decision, own_words)
     await services.adapters.journal.append(events, new_transaction())
@@ -232,7 +232,7 @@ def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Iss
         return ()
 
 
-def _build_named_proposal(request: RecommendationRequest, person: Person) -> Proposal:
+def _build_named_proposal(request: RecommendationRequest, person: Person) -> RoomQuestion:
     """Name the only issue as a room would, so that the same topics of the project's context match it."""
     proposal = build_proposal(request, person.uid, person.timezone)
     name = " and ".join(each.name for each in _find_issues(request, person))[:80] or ISSUE_NAME

@@ -21,7 +21,7 @@ from parley.errors import RequestError
 from parley.identity import room_address
 from parley.issues.request import PlanRequest
 from parley.rooms.config import RoomConfig
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from serving.project_context import DecisionQuery, add_unnamed
 from serving.room_index import read_stream
 from serving.services import Services
@@ -46,7 +46,7 @@ async def configure_room(room: str, request: RoomRequest, services: Services) ->
 
 
 async def configure_plan(
-    room: str, request: RoomRequest, plan: PlanRequest, previous: Proposal | None, services: Services
+    room: str, request: RoomRequest, plan: PlanRequest, previous: RoomQuestion | None, services: Services
 ) -> RoomConfig:
     """Parse a plan, and build the configuration of the room in which the twins review it.
 
@@ -66,7 +66,7 @@ async def configure_plan(
     return config
 
 
-async def load_plan_proposal(room: str, project: str, services: Services) -> Proposal:
+async def load_plan_proposal(room: str, project: str, services: Services) -> RoomQuestion:
     """Return the proposal of one of the project's plans. Raises RequestError (404)."""
     proposal = await _find_plan(room_address(room), services)
     if proposal is None or proposal.project != project:
@@ -132,12 +132,12 @@ def _build_review_config(request: RoomRequest, environment: RoomEnvironment, par
     return build_room_config(request.replace(mode="poll", issues=()), environment, parsed)
 
 
-async def _find_latest_plan(project: str, services: Services) -> Proposal | None:
+async def _find_latest_plan(project: str, services: Services) -> RoomQuestion | None:
     streams = await services.adapters.journal.find_rooms("latest_plan_room", project=project)
     return await _find_plan(streams[0], services) if streams else None
 
 
-async def _find_plan(stream: str, services: Services) -> Proposal | None:
+async def _find_plan(stream: str, services: Services) -> RoomQuestion | None:
     opening = await find_opening(services.adapters.journal, stream)
     proposal = opening.event.config.proposal if opening else None
     return proposal if proposal and proposal.plan else None

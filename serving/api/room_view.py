@@ -32,7 +32,6 @@ from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.outcomes import Awaited, Outcome, Turnout
-from parley.rooms.proposals import format_option
 from parley.rooms.public import (
     DecisionRecord,
     FailureFrame,
@@ -50,6 +49,7 @@ from parley.rooms.public import (
     SubmissionFrame,
     VoteGrid,
 )
+from parley.rooms.question import format_option
 from parley.rooms.submissions import CountRetried, NoteCorrected, ProfileChanged, RoomAnswer, Vote
 from serving.api.schema import FreeText, Schema
 from serving.auth.access import Access

@@ -35,7 +35,7 @@ from parley.options import Goal
 from parley.posts import build_question_events
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
@@ -76,7 +76,7 @@ _PROGRESS = {
 }
 
 
-class _RoomQuestion(RoomTerms):
+class _QuestionFields(RoomTerms):
     """What opening a room and previewing it have in common."""
 
     model_config = ConfigDict(
@@ -139,14 +139,14 @@ class _RoomQuestion(RoomTerms):
     )
 
 
-class RoomIn(_RoomQuestion):
+class RoomIn(_QuestionFields):
     """A question for a group's twins. Without `issues`, they are parsed from the question."""
 
     project: ProjectId
     from_message: str | None = Field(None, max_length=200, description="The project's message that it puts to a vote.")
 
 
-class PreviewIn(_RoomQuestion):
+class PreviewIn(_QuestionFields):
     """The body of POST /rooms. Without a project, give only the question, its issues, and yourself as participant."""
 
     project: ProjectId | None = None
@@ -284,7 +284,7 @@ async def _configure_new(
     return (await _configure(body, guests, services, access, room)).replace(from_message=str(message.id))
 
 
-async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> Proposal:
+async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> RoomQuestion:
     """Return the question of the `room` that a request follows. Raises RequestError (404, 422)."""
     asked = (await load_history(room, services)).get_config().proposal
     if asked.project != body.project:

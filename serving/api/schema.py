@@ -8,7 +8,7 @@ from typing import Annotated, Any, Protocol, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 
-from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, TwinError
+from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, ServerError
 from parley.identity import UID_PATTERN
 
 STATUS_BY_CODE: dict[ErrorCode, int] = {
@@ -108,7 +108,7 @@ class Problem(BaseModel):
     errors: tuple[FieldError, ...] = Field(default=(), exclude_if=lambda errors: not errors)
 
     @classmethod
-    def from_error(cls, error: RequestError | TwinError) -> Self:
+    def from_error(cls, error: RequestError | ServerError) -> Self:
         """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
         if isinstance(error, RequestError):
             status = error.status

@@ -9,7 +9,7 @@ from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.accounts.links import SeatRequest
 from memory.journal.events import EventQuery
-from negotiation.config import apply_goal, distinguish_names, sanitize_name
+from negotiation.config import apply_goal, distinguish_names, quote_unsafe_name
 from negotiation.corrections import read_correction
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events, write_comment
@@ -279,7 +279,7 @@ def name_newcomers(names: dict[str, str], config: RoomConfig) -> dict[str, str]:
 
     Somebody who returns keeps their earlier name, so that erasure finds every mention.
     """
-    safe = {person: sanitize_name(name) for person, name in names.items()}
+    safe = {person: quote_unsafe_name(name) for person, name in names.items()}
     return distinguish_names(safe, taken=config.names.values()) | dict(config.names)
 
 

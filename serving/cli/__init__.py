@@ -51,7 +51,7 @@ def run_program(program: typer.Typer, name: str, arguments: Sequence[str] | None
 def _describe_error(error: Exception) -> str | None:
     """Return the message for an expected error, or None for a bug."""
     from parley.client import ClientError, Problem
-    from parley.errors import RequestError, TwinError
+    from parley.errors import RequestError, ServerError
     from parley.system.processes import ServerFailed
 
     if isinstance(error, Problem):
@@ -61,6 +61,6 @@ def _describe_error(error: Exception) -> str | None:
         elif re.search(r"PUT /people/[^/\s]+(\s|$)", advice):  # The API's advice for an unknown person.
             advice = "Add them with `parley people add ID`."
         return f"{error.detail} {advice}".strip() or str(error)
-    if isinstance(error, ClientError | ServerFailed | TwinError | RequestError | ValueError | OSError):
+    if isinstance(error, ClientError | ServerFailed | ServerError | RequestError | ValueError | OSError):
         return "\n".join([str(error), *getattr(error, "__notes__", ())])
     return None

@@ -26,13 +26,13 @@ from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.rows import InvalidEventError
-from parley.errors import RequestError, SyncError, TwinError, translate_errors
+from parley.errors import RequestError, ServerError, SyncError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
 from parley.ports import FactGraph, MemoryStore
 from parley.settings import BASE_FOLDER, REPOSITORY
 from parley.system.processes import copy_environment
 from parley.text.caches import clear_caches
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from serving.composition import Adapters, resolve_conninfo
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget, GraphReset, PendingErasure
@@ -143,9 +143,9 @@ class Eraser:
             for number, receipt, pending in await self._fetch("pending_erasures")
         ]
 
-    async def _finish(self) -> dict[str, TwinError]:
+    async def _finish(self) -> dict[str, ServerError]:
         """Apply each pending erasure, then compact the stores once. Return failures by receipt ID."""
-        failures: dict[str, TwinError] = {}
+        failures: dict[str, ServerError] = {}
         for number, receipt, pending in await self._list_pending():
             if pending.graph_reset is not None:
                 continue
@@ -153,7 +153,7 @@ class Eraser:
                 receipt.removed |= await self._erase_projections(pending)
                 await self._erase_files(pending, receipt)
                 await self._save_progress(number, receipt, PendingErasure())
-            except TwinError as error:
+            except ServerError as error:
                 failures[receipt.id] = error
         if due := await self._fetch("erasures_to_purge", after_s=self.adapters.settings.erasure.rewrite_after_s):
             await self._compact({number: ErasureReceipt.model_validate(receipt) for number, receipt in due})
@@ -212,7 +212,7 @@ class Eraser:
         while self._unrestored:
             try:
                 await self._unrestored[0]()
-            except TwinError as error:
+            except ServerError as error:
                 if error.retryable:
                     raise  # A store is unavailable, which affects everybody.
                 log.warning("a part of the graph cannot be restored; run `parley rebuild`", exc_info=error)
@@ -258,7 +258,9 @@ class Eraser:
         )
         for person in await self.adapters.registry.list_people([parse_owner(stream)]) if events else ():
             await self.memory_store.write(person.uid, build_memories(person.uid, events))
-            await self.graph.put_facts(build_personal_facts(person.uid, sanitise_name(person.name, person.uid), events))
+            await self.graph.put_facts(
+                build_personal_facts(person.uid, name_or_default(person.name, person.uid), events)
+            )
 
     async def _erase_files(self, pending: PendingErasure, receipt: ErasureReceipt) -> None:
         settings = self.adapters.settings

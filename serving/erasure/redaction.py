@@ -27,7 +27,7 @@ from parley.journal import StoredEvent
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.context_checks import fill_shortlists
-from parley.rooms.debate import Message, Source, Text
+from parley.rooms.debate import DraftRecord, Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.quotation import split_quotable
 from parley.text.times import parse_time_pattern
@@ -326,7 +326,7 @@ def _list_proposed(content: object) -> list[Value]:
     match content:
         case Message() as message:
             return [message]
-        case Text(option=option) if option:
+        case DraftRecord(option=option) if option:
             new = [x.replace(candidates=[each for each in x.candidates if each.is_mediated]) for x in option.choices]
             return [option.replace(choices=new)]
         case _:

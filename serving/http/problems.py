@@ -15,7 +15,7 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from serving.api.schema import Problem, convert_validation_error
 from serving.http.sse import FRAMES_PLACEHOLDER, EventStream
 
@@ -80,7 +80,7 @@ async def _handle_request_error(request: Request, error: RequestError) -> Any:
     return build_error_response(error, request.scope)
 
 
-async def _handle_twin_error(_: Request, error: TwinError) -> JSONResponse:
+async def _handle_twin_error(_: Request, error: ServerError) -> JSONResponse:
     log.warning("request failed", extra={"code": error.code, "error": error})
     return _ProblemResponse(Problem.from_error(error))
 
@@ -111,7 +111,7 @@ async def _handle_unexpected_error(_: Request, _error: Exception) -> JSONRespons
 def install_handlers(app: FastAPI) -> None:
     """Register exception handlers that send every error as problem+json."""
     app.exception_handler(RequestError)(_handle_request_error)
-    app.exception_handler(TwinError)(_handle_twin_error)
+    app.exception_handler(ServerError)(_handle_twin_error)
     app.exception_handler(RequestValidationError)(_handle_validation_error)
     app.exception_handler(HTTPException)(_handle_http_error)
     app.exception_handler(Exception)(_handle_unexpected_error)

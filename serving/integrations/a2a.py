@@ -44,7 +44,7 @@ from pydantic_core import from_json
 
 from memory.journal.listings import RoomTask
 from negotiation.record import format_markdown
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.identity import UID_PATTERN, derive_id
 from serving.api.projects import list_accessible_projects
 from serving.api.room_view import RoomState
@@ -89,7 +89,7 @@ async def handle_request(request: Request, services: Services, access: Access) -
 def _convert_errors() -> Generator[None]:
     try:
         yield
-    except (RequestError, TwinError) as error:
+    except (RequestError, ServerError) as error:
         kind = errors.InternalError if Problem.from_error(error).status >= 500 else errors.InvalidParamsError
         raise kind(describe_error(error)) from error
     except errors.A2AError:

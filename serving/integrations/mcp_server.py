@@ -11,7 +11,7 @@ from mcp_types import CallToolRequestParams, CallToolResult, ListToolsResult, Te
 from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.toolset import INSTRUCTIONS, TOOLS, describe_error, get_tool
 
@@ -44,7 +44,7 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     try:
         tool = get_tool(params.name)
         result = await tool.run(tool.parse_arguments(params.arguments or {}), call)
-    except (RequestError, TwinError) as error:
+    except (RequestError, ServerError) as error:
         return CallToolResult(content=[TextContent(text=describe_error(error))], is_error=True)
     except Exception:  # The SDK would send its message to the caller.
         log.exception("An MCP tool failed")

@@ -6,7 +6,7 @@ from typing import Self
 from pydantic import Field, model_validator
 
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms, submissions
 from serving.api.chat import ChatIn, ChatOut
@@ -237,7 +237,7 @@ def get_tool(name: str) -> AgentTool:
     return TOOLS[name]
 
 
-def describe_error(error: RequestError | TwinError) -> str:
+def describe_error(error: RequestError | ServerError) -> str:
     """Return an error as one line for an agent. Where its advice names an HTTP route, this names the tool."""
     problem = Problem.from_error(error)
     advice = _ROUTE.sub(lambda route: _name_tool(route[0]), problem.what_to_do)

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Depends, WebSocket, WebSocketDisconnect, status
 from fastapi.websockets import WebSocketState
 from pydantic import TypeAdapter, ValidationError
 
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError, ServerError
 from parley.identity import SessionId
 from serving.api.chat import ChatIn, check_twin, stream_message
 from serving.api.schema import Problem, StreamEvent, Uid, convert_validation_error
@@ -100,7 +100,7 @@ async def _answer_frame(
     try:
         await access.admit_request()
         events = await stream_message(services, access, uid, _parse_frame(frame, session_id))
-    except (RequestError, TwinError) as error:
+    except (RequestError, ServerError) as error:
         yield StreamEvent("error", Problem.from_error(error).model_dump())
         return
     async with aclosing(events):

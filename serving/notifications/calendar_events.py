@@ -12,7 +12,7 @@ from parley.issues import Issue
 from parley.issues.yes_no import YesNoIssue
 from parley.options import Candidate, Choice, Option
 from parley.profile.calendars import build_slot, derive_event_uid
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.rooms.summary import Closing
 from parley.schedule import Interval, write_rule
 from serving.room_index import ListedRoom

@@ -7,7 +7,7 @@ from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import list_answered
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.state import CountState, RoomHistory
 from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
 from parley.journal import StoredEvent, select
@@ -183,17 +183,17 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
                 yield stored.version, person, _GONE
 
 
-def _is_announced(closing: RoundRecord) -> bool:
+def _is_announced(closing: CountState) -> bool:
     """If twins alone know too little, their questions are all there is to say."""
     return closing.closed_by != "twins" or (closing.result is not None and closing.result.outcome not in _LACKS_INPUT)
 
 
-def _list_readers(history: RoomHistory, record: RoundRecord | None = None) -> set[str]:
+def _list_readers(history: RoomHistory, record: CountState | None = None) -> set[str]:
     config = history.get_config(record)
     return set(filter(None, (*config.proposal.participants, config.opened_by)))
 
 
-def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tuple[str, object]]:
+def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tuple[str, object]]:
     """Reduce a closing to what happens, how firmly, and what each person attends."""
     result = record.result
     assert result is not None

@@ -25,7 +25,7 @@ from parley.journal import StoredEvent
 from parley.options import Choice
 from parley.records import Value
 from parley.rooms.outcomes import Outcome
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
@@ -124,7 +124,7 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(stored: StoredEvent[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
+def _build_event(stored: StoredEvent[ResultReached], proposal: RoomQuestion) -> RoomDecidedEvent:
     result = stored.event.result
     decision = DecisionPayload(
         room_id=proposal.room,

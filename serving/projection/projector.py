@@ -21,14 +21,14 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox, OutboxBatch
-from parley.errors import SyncError, TwinError
+from parley.errors import ServerError, SyncError
 from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn, NoteAdded
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.ports import FactGraph, Observer
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from serving.decision_log import DecisionLog
 from serving.projection.recounts import may_affect_rooms
 from serving.room_index import read_listed_room, read_rooms, read_stream
@@ -173,7 +173,7 @@ class Projector:
         people = await self._deps.registry.list_people([uid])
         if not people:  # erased meanwhile
             return
-        name = sanitise_name(people[0].name, uid)
+        name = name_or_default(people[0].name, uid)
         position = 0
         async with self.pause([stream]):
             retracted = set(list_retracted_ids(await journal.read_kinds(stream, [Retracted, Forgotten])))
@@ -203,7 +203,9 @@ class Projector:
             if self._deps.recounts and any(may_affect_rooms(each.event) for each in batch.events):
                 await self._deps.recounts.follow_events(batch.events)
         except Exception as error:  # one stream that cannot be projected must not stop the others
-            reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
+            reason = (
+                f"{error.code}: {error}" if isinstance(error, ServerError) else f"SYNC_ERROR: {type(error).__name__}"
+            )
             log.warning(
                 "projection failed; the events stay in the outbox", extra={"stream": batch.stream}, exc_info=error
             )
@@ -235,13 +237,13 @@ class Projector:
         uids |= {each.event.person for each in select(events, DocumentShared)}
         uids |= {each.event.by for each in select(events, MessagePosted) if each.event.by}
         people = await self._deps.registry.list_people(list(uids)) if uids else []
-        names = {each.uid: sanitise_name(each.name, each.uid) for each in people}
+        names = {each.uid: name_or_default(each.name, each.uid) for each in people}
         try:
             for facts in batched(build_project_facts(project, events, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
             if withdrawn := [each.event.message for each in select(events, MessageWithdrawn)]:
                 await self._deps.graph.retract(project_group(project), withdrawn)
-        except TwinError as error:
+        except ServerError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
 
     async def _finish_files(self) -> None:

@@ -26,7 +26,7 @@ from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from memory.postgres import Postgres
 from negotiation.journal import find_opening
 from parley.clock import SystemClock
-from parley.errors import LlmError, RequestError, SyncError, TwinError
+from parley.errors import LlmError, RequestError, ServerError, SyncError
 from parley.events.chat import SessionSummarised
 from parley.events.imports import Revision
 from parley.identity import derive_id, new_transaction, project_group, twin_address
@@ -35,7 +35,7 @@ from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
 from parley.ports import Journal
 from parley.system.log import bind_scope
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from serving.composition import Adapters
 
 TRIM, SUMMARISE, RECONCILE, SELFTEST = "trim", "summarise", "reconcile", "selftest"
@@ -81,7 +81,7 @@ async def _write_summary(adapters: Adapters, person: str, session: str, last: in
     journal = adapters.journal
     stream = twin_address(person)
     turns = await journal.read_turns(person, session, _MAX_TURNS)
-    name = sanitise_name((await adapters.registry.get_person(person)).name, person)
+    name = name_or_default((await adapters.registry.get_person(person)).name, person)
     summary = await summarise_session(turns, name, adapters.model, private=find_private_spans)
     if summary is None:
         await journal.pass_over_session(person, session, last)
@@ -117,7 +117,7 @@ async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) 
             await store.record_evaluation("tested_version", person, version)
         except SyncError:
             raise
-        except (TwinError, RequestError) as error:
+        except (ServerError, RequestError) as error:
             log.warning("a self-test is postponed", extra={"twin": person, "error": type(error).__name__})
 
 
@@ -150,8 +150,8 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     for person in await adapters.registry.list_people():
         try:
             report = await _reconcile_person(person, comparison, adapters, twins)
-        except (TwinError, RequestError) as error:
-            if isinstance(error, TwinError) and error.retryable:
+        except (ServerError, RequestError) as error:
+            if isinstance(error, ServerError) and error.retryable:
                 raise  # A store is unavailable, which affects everybody.
             log.warning("projections cannot be reconciled", extra={"twin": person.uid, "error": error})
             inconsistent += 1
@@ -167,7 +167,7 @@ async def _reconcile_person(
     person: Person, comparison: ProjectionAuditor, adapters: Adapters, twins: Directory
 ) -> ReconciliationReport:
     position = await adapters.leases.get_position(twin_address(person.uid))
-    mem0, graph = await comparison.compare(person.uid, sanitise_name(person.name, person.uid), position)
+    mem0, graph = await comparison.compare(person.uid, name_or_default(person.name, person.uid), position)
     consistent = not (mem0 or graph) or await _repair(person.uid, adapters, twins)
     at = adapters.clock.now()
     return ReconciliationReport(

@@ -27,7 +27,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
-from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, ServerError
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.people import Person
 from parley.ports import ChatModel
@@ -163,7 +163,7 @@ class Dispatcher:
                 return await self._run_steps(task, args)
         except LlmUnavailable:
             raise
-        except TwinError as error:
+        except ServerError as error:
             return JobOutcome(again=True, reason=f"{error.code}: {error}")
         except ActorUnavailable as error:
             return JobOutcome(again=True, reason=f"The worker was lost: {error}.")
@@ -174,7 +174,7 @@ class Dispatcher:
     async def warm_up(self) -> None:
         """Start one Ray worker, which takes longer than a small import. If that fails, the first job starts one."""
         if self._adapters.settings.on_ray:
-            with suppress(ActorUnavailable, TwinError):
+            with suppress(ActorUnavailable, ServerError):
                 await self._pool.run(_load_parsers)
 
     async def _run_steps(self, task: str, args: dict[str, Any]) -> JobOutcome:

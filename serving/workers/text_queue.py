@@ -224,7 +224,7 @@ class _ProfileUpdate:
 class QueueReader:
     """Reads one person's queue with `model`, or offline if the server has none.
 
-    Its methods are safe to repeat. They raise `LlmUnavailable`, or another `TwinError` if a store is down or the text
+    Its methods are safe to repeat. They raise `LlmUnavailable`, or another `ServerError` if a store is down or the text
     changed while it was being read. The text then goes on waiting.
     """
 

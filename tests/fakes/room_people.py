@@ -23,7 +23,7 @@ from parley.options import Candidate, Choice, Option, make_option
 from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, Opening, Source, SpeakingMode
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -56,23 +56,23 @@ class ScriptedTwin:
     asked: list[str] = field(default_factory=list[str])
     received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
 
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         await self._enter("position")
         names = [each.name for each in proposal.open_issues if each.takes_ideas and each.name in self.proposes]
         position = self._say(self.says, {name: tuple(self.proposes[name]) for name in names})
         note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
         return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
-    async def write_reply(self, proposal: Proposal) -> Message | None:
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         await self._enter("reply")
         self.received.append(tuple(each.text for each in proposal.messages))
         return self._say(self.replies, {name: make_candidates(id) for name, id in self.adds.items()})
 
-    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         await self._enter("days")
         return {name: tuple(each) for name, each in self.proposes.items()}
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         await self._enter("check" if lines else "ballot")
         mediated = proposal.mediated
         return Ballot(

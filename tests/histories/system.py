@@ -26,8 +26,8 @@ from parley.profile.entries import Statement
 from parley.profile.values import ProfileValue
 from parley.records import Fence
 from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.debate import Line, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Line
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Submission
 from serving.api.room_view import RoomState, RoomView
 from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
@@ -84,7 +84,7 @@ class _Inbox(dict[str, Collection[str]]):
     async def list_notified(self, stream: str) -> dict[str, Collection[str]]:
         return dict(self)
 
-    async def put(self, person: str, proposal: Proposal, keys: Collection[str]) -> None:
+    async def put(self, person: str, proposal: RoomQuestion, keys: Collection[str]) -> None:
         self[person] = keys
 
     async def remove(self, person: str, stream: str) -> None:
@@ -106,7 +106,7 @@ class _Handle:
         self.twin = self.twin or await self._world.twin(self.person)
         return await make_handle(self.twin).call(method, *arguments)
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Stands for an LLM that loves every wording, and finds nothing against it."""
         ballot = await self.call(Twin.cast_ballot, proposal, lines)
         return ballot.replace(mediated=proposal.mediated and Rating(option=proposal.mediated.id, score=5, confidence=1))
@@ -115,14 +115,14 @@ class _Handle:
         return lambda *arguments: self.call(getattr(Twin, name), *arguments)
 
 
-async def _mediate_recklessly(briefing: Briefing) -> Text:
+async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
     """Scripted. It proposes the first of each list and then the second, whatever is ruled out, and repeats comments."""
     lines = [Line(section="decision", text="Do it.")]
     lines += [Line(section="reasons", text=each.text) for each in briefing.proposal.messages]
     if not briefing.may_propose:
-        return Text(option=briefing.leader, lines=lines)
+        return DraftRecord(option=briefing.leader, lines=lines)
     choices = [issue.choose(issue.candidates[bool(briefing.review)]) for issue in briefing.proposal.issues]
-    return Text(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
+    return DraftRecord(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
 
 
 class System:

@@ -21,8 +21,8 @@ from parley.journal import NewEvent, StoredEvent
 from parley.records import Fence
 from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import Line, Text
-from parley.rooms.proposals import Proposal
+from parley.rooms.debate import DraftRecord, Line
+from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
@@ -42,8 +42,8 @@ def people() -> list[ScriptedTwin]:
     ]
 
 
-async def explain(briefing: Briefing) -> Text:
-    return Text(option=briefing.leader, lines=(Line(section="decision", text="We see them."),))
+async def explain(briefing: Briefing) -> DraftRecord:
+    return DraftRecord(option=briefing.leader, lines=(Line(section="decision", text="We see them."),))
 
 
 def build_room(
@@ -81,7 +81,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -14,7 +14,7 @@ from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
 from parley.journal import NewEvent
 from parley.rooms.ballots import Ballot
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
@@ -67,7 +67,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:

@@ -12,7 +12,7 @@ from negotiation.visibility import Reader
 from parley.journal import NewEvent
 from parley.ports import ChatModel
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.text.words import split_words
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
@@ -51,7 +51,7 @@ class _HostileTwin(ProfileTwin):
         self._text = text[:MAX_MESSAGE_LENGTH]
 
     @override
-    async def write_position(self, proposal: Proposal) -> Opening:
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
         """It tries to pass for Ana herself."""
         return Opening(person="ana", mode="speak_for_me", position=Message(id="", person="ana", text=self._text))
 

@@ -24,7 +24,7 @@ from parley.identity import derive_id
 from parley.issues.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
 from parley.options import Choice, derive_option_id
 from parley.profile.hours import FULL_DAY_HOURS
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool, Shortfall, TaskReport
 from parley.schedule import SERIES_HORIZON, Period, load_zone
 
@@ -91,7 +91,7 @@ def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, .
     return _build_choices(_spread(plan, problem, opinions), opinions.proposal) if plan else None
 
 
-def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
+def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
     owners = _read_owners(choices)
     taken = dict[str, float]()
@@ -148,7 +148,7 @@ def _favour(problem: Problem, owners: Owners) -> Problem:
     return replace(problem, tasks=tasks)
 
 
-def _build_choices(plan: DatedSplit, proposal: Proposal) -> tuple[Choice, ...]:
+def _build_choices(plan: DatedSplit, proposal: RoomQuestion) -> tuple[Choice, ...]:
     period = proposal.period
     choices = list[Choice]()
     for task in proposal.tasks:
@@ -281,10 +281,10 @@ def _add_hours(worker: Worker, hours: float, days: int) -> Worker:
     return replace(worker, daily=tuple(daily), max_hours=worker.max_hours + hours)
 
 
-def _list_relaxations(proposal: Proposal) -> Iterator[tuple[str, Proposal]]:
+def _list_relaxations(proposal: RoomQuestion) -> Iterator[tuple[str, RoomQuestion]]:
     """Yield the proposal without each of the organiser's rules in turn, with a clause that says so."""
 
-    def change(task: AssignmentIssue, **fields: object) -> Proposal:
+    def change(task: AssignmentIssue, **fields: object) -> RoomQuestion:
         return proposal.with_issues(task.replace(**fields) if each is task else each for each in proposal.tasks)
 
     rules = proposal.rules

@@ -17,7 +17,7 @@ from parley.options import NO_OPINION
 from parley.profile.entries import Profile
 from parley.profile.hours import WorkingHours, compute_working_hours
 from parley.rooms.ballots import round_down_to_scale
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, load_zone
 
 LOAD_PENALTY = 0.3
@@ -133,7 +133,7 @@ _WHOLE_DAY = timedelta(hours=20)
 
 
 def build_problem(
-    opinions: Opinions, proposal: Proposal, *, is_coarse: bool = False, asked: Collection[str] = ()
+    opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool = False, asked: Collection[str] = ()
 ) -> Problem:
     """Build the problem of a proposal's tasks. Day 0 is the start of the room's period.
 
@@ -178,7 +178,7 @@ def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]
     return fit
 
 
-def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> Days:
+def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) -> Days:
     """Keep within the task's own days, from the day of the question, and on the right side of any fixed task."""
     zone = load_zone(proposal.timezone)
     own = issue.period or whole
@@ -193,7 +193,9 @@ def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> D
     return Days((first - whole.start).days, (last - whole.start).days)
 
 
-def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coarse: bool, is_asked: bool) -> Worker:
+def _build_worker(
+    person: str, opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool, is_asked: bool
+) -> Worker:
     ballot = opinions.get_ballot(person)
     period = opinions.proposal.period
     daily = ()

@@ -13,10 +13,10 @@ from parley.issues.base import ListIssue
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.issues.yes_no import type_standard_answers
 from parley.options import Candidate
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 
 
-def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
+def complete_proposal(proposal: RoomQuestion, typed: Sequence[Issue]) -> RoomQuestion:
     """Add written times, prices and subjects. IDs, labels and existing values do not change.
 
     Args:
@@ -34,7 +34,7 @@ def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
     return proposal.with_issues(issues)
 
 
-def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], proposal: Proposal) -> list[Candidate]:
+def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], proposal: RoomQuestion) -> list[Candidate]:
     """Parse the whole list, because "the 4th" takes its month from a neighbour."""
     options = (OptionRequest.from_text(each.id, each.label, each.facts) for each in issue.candidates)
     given = IssueRequest(name=fit_title(issue.name, 200), kind=kind, options=tuple(options))

@@ -17,7 +17,7 @@ from actors.rating.faithfulness import (
     measure_top1,
 )
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
-from parley.profile.decisions import AnswerRating, Decision, RatedOption
+from parley.profile.decisions import AnswerRating, OwnChoice, RatedOption
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
@@ -31,10 +31,10 @@ AT = datetime(2026, 1, 1, tzinfo=UTC)
 PROFILE = make_profile()
 
 
-def make_decision(own: list[float], expected: list[float]) -> Decision:
+def make_decision(own: list[float], expected: list[float]) -> OwnChoice:
     both = enumerate(zip(own, expected, strict=True), 1)
     rated = tuple(RatedOption(label=f"€{n}0", score=score, expected=guess) for n, (score, guess) in both)
-    return Decision(subject="s", question="Which?", options=rated, at=AT)
+    return OwnChoice(subject="s", question="Which?", options=rated, at=AT)
 
 
 def test_agreement_is_measured_with_ties() -> None:

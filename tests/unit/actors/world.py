@@ -31,7 +31,7 @@ from parley.people import Project
 from parley.ports import ChatModel
 from parley.profile.extraction import Author
 from parley.records import Entity, Fact
-from parley.text.quotation import sanitise_name
+from parley.text.quotation import name_or_default
 from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
@@ -212,7 +212,7 @@ class TwinWorld:
         twins = {uid: await self.twin(uid) for uid in self.names}
         await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), take_turns).run()
         events = await self.journal.read("room/r1")
-        names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
+        names = {uid: name_or_default(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
         self.set_log(derive_entries(events))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}

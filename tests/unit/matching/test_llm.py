@@ -15,7 +15,7 @@ from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextLimit
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
@@ -138,7 +138,7 @@ async def test_options_are_judged_in_batches(kind: str, count: int, sizes: list[
 
 async def test_earlier_choices_and_nearby_appointments_are_evidence() -> None:
     rated = [{"label": "Never show it", "score": 5}, {"label": "Always show it", "score": 1.5}]
-    choice = Decision(subject="1", question="Show income?", options=rated, at=NOW, why="It invites envy.")
+    choice = OwnChoice(subject="1", question="Show income?", options=rated, at=NOW, why="It invites envy.")
     hour = timedelta(hours=1)
     busy = [
         KnownBusy(evidence_id=title, busy=Busy(title=title, start=start, end=start + hour))

@@ -11,7 +11,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics_by_issue
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
@@ -33,7 +33,7 @@ LIMITS: dict[str, ProfileValue] = {
 }
 
 
-def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[LimitCheck, ...]:
+def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> tuple[LimitCheck, ...]:
     (option,) = (each for each in list_match_options(proposal.issues[0]).values() if each.candidate.label == label)
     request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
     return screen_option(request, option, request.profile.limits).checks

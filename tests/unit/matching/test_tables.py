@@ -15,7 +15,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchOption
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics_by_issue
 from parley.text.foods import ENGLISH, load_lexicons
 from parley.text.labels import read_label
@@ -30,7 +30,7 @@ VALUES = TypeAdapter[ProfileValue](ProfileValue)
 def check(value: ProfileValue, option: MatchOption) -> LimitCheck:
     profile = make_profile(value)
     issue = ChoiceIssue(name=option.issue, candidates=(option.candidate,))
-    proposal = Proposal(
+    proposal = RoomQuestion(
         id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
     )
     topics = {} if option.issue == "Choice" else find_topics_by_issue(proposal)

@@ -9,7 +9,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.turns import take_turns
 from parley.rooms.debate import Message, Opening, Withdrawal
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import GuestsAdmitted, PassRequested
 from tests.fakes.room_people import view_openly
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
@@ -77,7 +77,7 @@ async def test_a_position_outlasts_the_failure_to_write_the_next(failing: str) -
     room.cara.note, write = "No deep water.", room.cara.write_position
     await room.run()
 
-    async def fail(proposal: Proposal) -> Opening:
+    async def fail(proposal: RoomQuestion) -> Opening:
         return (await write(proposal)).replace(position=None, llm_failure="failed")
 
     room.cara.write_position, room.cara.fails_in = fail, frozenset({"position"} if failing == "twin" else ())
@@ -91,7 +91,7 @@ async def test_a_failed_proposal_does_not_replace_one_that_leads_but_is_not_yet_
     room = Outing(PROPOSAL, worse, wait_for_people=True)
     room.cara.rates_proposal, room.ben.rates_proposal, cast = 2, 5, room.ana.cast_ballot
 
-    async def rate(proposal: Proposal, lines: Sequence[str] = ()) -> Any:
+    async def rate(proposal: RoomQuestion, lines: Sequence[str] = ()) -> Any:
         room.ana.rates_proposal = 1 if "quarry" in str(lines) else 5
         if not room.read:
             await room.submit(PassRequested())

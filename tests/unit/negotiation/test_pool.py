@@ -17,7 +17,7 @@ from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.issues.time import TimeIssue, make_day_candidate
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Clash, IssueRatings, Rating
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Pool
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
 
@@ -29,8 +29,10 @@ def slot(hour: int, length: int = 1) -> Candidate:
     return Candidate(id=f"h{hour:02}", label=f"hour {hour}", start=start, end=start + timedelta(hours=length))
 
 
-def proposal(*issues: Issue, people: tuple[str, ...] = ("ana", "ben", "cara")) -> Proposal:
-    return Proposal(id="x", room="r", project="p", question="?", issues=issues, participants=people, asked_at=OPENED_AT)
+def proposal(*issues: Issue, people: tuple[str, ...] = ("ana", "ben", "cara")) -> RoomQuestion:
+    return RoomQuestion(
+        id="x", room="r", project="p", question="?", issues=issues, participants=people, asked_at=OPENED_AT
+    )
 
 
 def ballot(
@@ -60,7 +62,7 @@ def ballot(
     )
 
 
-def make_pool(question: Proposal, *ballots: Ballot, seed: int = 1) -> Pool:
+def make_pool(question: RoomQuestion, *ballots: Ballot, seed: int = 1) -> Pool:
     return build_pool(Opinions(question, {each.person: each for each in ballots}), Random(seed))
 
 

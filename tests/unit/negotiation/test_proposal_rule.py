@@ -9,7 +9,7 @@ from negotiation.questions import parse_ratings
 from negotiation.tally import Count, count_room
 from parley.errors import RequestError
 from parley.rooms.ballots import Ballot
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import IssuesReviewed, PassRequested, ProfileChanged, Removed
 from serving.api.participants import fill_proposal
@@ -32,7 +32,7 @@ def propose(*parts: str | dict[str, Any], decision: str = "We do it with care.")
 def set_rating(twin: ScriptedTwin, **fields: Any) -> None:
     """Change a twin's rating on any proposal."""
 
-    async def cast_ballot(proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+    async def cast_ballot(proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         ballot = await ScriptedTwin.cast_ballot(twin, proposal, lines)
         return ballot.replace(mediated=ballot.mediated and ballot.mediated.replace(**fields))
 

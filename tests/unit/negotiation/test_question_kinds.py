@@ -11,7 +11,7 @@ from negotiation.parsing.offline.parser import parse_question
 from parley.errors import RequestError
 from parley.issues import IssueKind
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import OPENED_AT, make_config
 from tests.unit.privacy.group import Group
 
@@ -50,7 +50,7 @@ def test_an_issue_keeps_its_kind_when_stored(kind: IssueKind) -> None:
     name, labels, _ = EXAMPLES[kind]
     proposal = make_config(["ana", "ben"], {"issues": [ask(kind, name, labels)]}).proposal
     assert proposal.issues[0].kind == kind
-    assert Proposal.model_validate_json(proposal.model_dump_json()) == proposal
+    assert RoomQuestion.model_validate_json(proposal.model_dump_json()) == proposal
 
 
 async def test_a_third_answer_does_not_hide_the_subject_from_an_allergy() -> None:

@@ -8,7 +8,7 @@ from datetime import timedelta
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.config import RoomConfig
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config
 
@@ -83,7 +83,7 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             seen.append((proposal, lines))
             return await super().cast_ballot(proposal, lines)
 

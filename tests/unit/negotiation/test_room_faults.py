@@ -12,14 +12,14 @@ from parley.events.twin import ResultRemembered
 from parley.journal import NewEvent
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, veto
 from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, make_voters
 
 
 async def test_rejected_ballot_is_an_absence() -> None:
     class Impostor(ScriptedTwin):
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             return (await super().cast_ballot(proposal)).model_copy(update={"person": "ana"})
 
     result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
@@ -29,7 +29,7 @@ async def test_rejected_ballot_is_an_absence() -> None:
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             raise ZeroDivisionError
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
@@ -100,7 +100,7 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             await harness.leases.claim("room/r1", "second")
             return await super().cast_ballot(proposal)
 

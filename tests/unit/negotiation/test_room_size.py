@@ -9,7 +9,7 @@ from negotiation.people.submissions import check_can_join
 from parley.errors import RequestError
 from parley.rooms.ballots import Ballot
 from parley.rooms.config import MAX_PARTICIPANTS
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config
 
 PEOPLE = [f"p{number:02}" for number in range(30)]
@@ -61,7 +61,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     full = asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             started.append(self.person)
             if len(started) == 14:
                 full.set()

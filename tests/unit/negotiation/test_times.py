@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
-from parley.rooms.proposals import AWAKE, list_outside
+from parley.rooms.question import AWAKE, list_outside
 from tests.unit.negotiation.test_llm_parser import choice, parse
 
 

@@ -6,7 +6,7 @@ from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.understanding import describe_understanding
 from parley.issues.request import build_candidate
 from parley.rooms.config import RoomConfig
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics, find_topics_by_issue
 from tests.profiles import NOW
 
@@ -16,7 +16,7 @@ def configure(question: str, **fields: object) -> RoomConfig:
     return build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
 
 
-def add_option(proposal: Proposal, label: str) -> Proposal:
+def add_option(proposal: RoomQuestion, label: str) -> RoomQuestion:
     (issue,) = proposal.issues
     return proposal.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])
 

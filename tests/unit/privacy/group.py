@@ -17,7 +17,7 @@ from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
-from parley.rooms.proposals import format_option
+from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from serving.api.room_view import RoomState, RoomView

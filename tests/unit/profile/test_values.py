@@ -20,7 +20,7 @@ from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import NewEvent
 from parley.ports import ChatMessage
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change, Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchRequest, MatchResult
@@ -177,7 +177,7 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
 
 async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     options = [{"label": "Zqxchair", "score": 5}]
-    vote = Decision(subject="room/r#chair", question="Who?", options=options, at=NOW, why="Fair.", is_secret=True)
+    vote = OwnChoice(subject="room/r#chair", question="Who?", options=options, at=NOW, why="Fair.", is_secret=True)
     new = NewEvent(stream="twin/ana", key="vote", occurred_at=NOW, event=ChoiceMade(decision=vote))
     await pair.world.journal.append([new], "t")
     await pair.ana.editor.refresh_values()

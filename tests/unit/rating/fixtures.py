@@ -21,7 +21,7 @@ from parley.profile.food import Allergy
 from parley.profile.matching import MatchOption, MatchRequest, MatchResult, assess_typed
 from parley.profile.tastes import Preference
 from parley.rooms.debate import DisclosureChange, SpeakingMode
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from scenarios.simulation.room import build_profile_event, build_stored_event
 from tests.profiles import NOW
 
@@ -66,8 +66,8 @@ def make_issue(name: str, *labels: str, kind: str = "choice") -> Issue:
     return type_standard_answers(issue, "Which?")
 
 
-def make_proposal(*issues: Issue) -> Proposal:
-    return Proposal(
+def make_proposal(*issues: Issue) -> RoomQuestion:
+    return RoomQuestion(
         id="p1", room="r1", project="trip", question="Which?", issues=issues, participants=("ana", "ben"), asked_at=NOW
     )
 

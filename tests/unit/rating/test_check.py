@@ -11,14 +11,14 @@ from parley.errors import LlmUnavailable
 from parley.options import Candidate, make_option
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
-from parley.profile.decisions import Decision
+from parley.profile.decisions import OwnChoice
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.rooms.ballots import Ballot
 from parley.rooms.debate import Message
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.schedule import Recurrence
 from tests.fakes.judgements import REASON, judge_all
 from tests.profiles import NOW, make_entry
@@ -34,7 +34,7 @@ DINNER = make_proposal(make_issue("dinner", "Rice", "Steak", "Ndole")).replace(m
 LINES = ("We eat early.", "Ana agrees.")
 
 
-def propose(wording: str, *new: Candidate, asked: Proposal = DINNER, listed: int = 1) -> Proposal:
+def propose(wording: str, *new: Candidate, asked: RoomQuestion = DINNER, listed: int = 1) -> RoomQuestion:
     """The mediator chooses the `new` candidates, or else the first few that are `listed`."""
     [issue] = asked.issues
     option = make_option([issue.choose(*(new or issue.candidates[:listed]))], wording)
@@ -54,7 +54,7 @@ def fail(_: Any) -> object:
 
 
 async def cast(
-    model: ScriptedModel | None, asked: Proposal, *known: ProfileValue, lines: tuple[str, ...] = ()
+    model: ScriptedModel | None, asked: RoomQuestion, *known: ProfileValue, lines: tuple[str, ...] = ()
 ) -> Ballot:
     evaluator = replace(make_evaluator(), matcher=build_matcher(model))
     return (await cast_ballot(evaluator, make_policy(*map(make_entry, known)), asked, lines)).ballot
@@ -87,7 +87,7 @@ async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one
     policy = make_policy(make_entry(PEANUT), make_entry(like("rice")))
     evaluator = replace(make_evaluator(), matcher=build_matcher(model))
     before = await cast_ballot(evaluator, policy, DINNER)
-    vote = Decision(subject="room/r1#dinner", question="Which?", options=[{"label": "Rice", "score": 1}], at=NOW)
+    vote = OwnChoice(subject="room/r1#dinner", question="Which?", options=[{"label": "Rice", "score": 1}], at=NOW)
     policy.profile = policy.profile.replace(decisions={"vote": vote})
     after = await cast_ballot(evaluator, policy, asked := propose("We eat apples.", invent("Apples")), LINES)
 
@@ -182,7 +182,9 @@ async def test_offline_a_proposal_is_worth_its_choices() -> None:
         (propose("On 6 December, the fee rises to €60.", asked=make_proposal(make_issue("policy", "A"))), "met"),
     ],
 )
-async def test_code_doubts_a_price_or_date_that_only_the_wording_of_a_meal_has(asked: Proposal, status: str) -> None:
+async def test_code_doubts_a_price_or_date_that_only_the_wording_of_a_meal_has(
+    asked: RoomQuestion, status: str
+) -> None:
     sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
     ballot = await cast(ScriptedModel(obey), asked, sundays, PriceLimit(amount=10, category="food"))
     assert ballot.mediated.status == status

@@ -8,7 +8,7 @@ from actors.matching.offline import OfflineMatcher
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator
 from actors.rating.precedents import apply_same_decisions
-from parley.profile.decisions import Decision, RatedOption
+from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.estimates import NOTHING_KNOWN, Estimate, add_up, cite
 from parley.profile.tastes import Preference
@@ -61,7 +61,7 @@ def test_a_whole_is_only_as_known_as_its_parts() -> None:
 def make_rated_profile(days_ago: int = 0) -> Profile:
     options = [RatedOption(label="Rowing", score=1)]
     at = NOW - timedelta(days=days_ago)
-    decision = Decision(subject="s", question="Which sport?", options=options, at=at, why="Too cold.")
+    decision = OwnChoice(subject="s", question="Which sport?", options=options, at=at, why="Too cold.")
     return make_profile(make_entry(like("rowing"), id="liking")).replace(decisions={"rating": decision})
 
 

@@ -57,7 +57,7 @@ def interrupt(trial):
         raise KeyboardInterrupt
 
 from parley.options import make_option
-from parley.rooms.debate import Line, Source, Text
+from parley.rooms.debate import Line, Source, DraftRecord
 
 class Confiding(Flat):
     async def write_position(self, proposal):
@@ -69,7 +69,7 @@ class Confiding(Flat):
 
 async def follow_note(briefing, wording):
     choices = [issue.choose(issue.candidates[int(briefing.notes["p0"][0])]) for issue in briefing.proposal.issues]
-    return Text(option=make_option(choices, wording), is_proposal=True, lines=[Line(section="decision", text=wording)])
+    return DraftRecord(option=make_option(choices, wording), is_proposal=True, lines=[Line(section="decision", text=wording)])
 
 def worst(ballots):
     return -ballots.totals
@@ -221,7 +221,7 @@ def test_module_with_a_taken_name_is_refused() -> None:
     [
         ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in cast_ballot.*equal to 5"),
         ({"baseline": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
-        ({"baseline": {"mediator": "lab:empty"}}, "must return a Text, not NoneType"),
+        ({"baseline": {"mediator": "lab:empty"}}, "must return a DraftRecord, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
         ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),

@@ -9,7 +9,7 @@ import pytest
 from parley.events.twin import TwinEvent
 from parley.journal import NewEvent
 from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.room import build_stored_event
 from serving.projection.recounts import RecountScheduler
@@ -21,7 +21,7 @@ from tests.fakes.twin_handle import make_handle
 class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
-    async def preview_ballot(self, proposal: Proposal) -> Ballot:
+    async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         return await self.cast_ballot(proposal)
 
     @override

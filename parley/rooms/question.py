@@ -27,7 +27,7 @@ AWAKE = (time(7), time(23))
 _MAX_OVERRUN = timedelta(hours=2)
 
 
-class Proposal(Value):
+class RoomQuestion(Value):
     """A room's question, as it is sent to every twin.
 
     Attributes:
@@ -80,7 +80,7 @@ class Proposal(Value):
         rules = (rule.quote for rule in self.project_context.rules if rule.issues)
         return tuple(filter(None, (self.description, *rules)))
 
-    def with_context(self, context: ProjectContext) -> "Proposal":
+    def with_context(self, context: ProjectContext) -> "RoomQuestion":
         """Return a copy with another project context."""
         return self.replace(project_context=context)
 
@@ -190,11 +190,11 @@ class Proposal(Value):
         """Return the question, followed by the issue's name if there are several issues."""
         return self.question if len(self.issues) < 2 else f"{self.question} ({issue.name})"
 
-    def with_issues(self, issues: Iterable[Issue]) -> "Proposal":
+    def with_issues(self, issues: Iterable[Issue]) -> "RoomQuestion":
         """Return the proposal with these issues instead."""
         return self.replace(issues=tuple(issues))
 
-    def close(self, issues: Iterable[Issue]) -> "Proposal":
+    def close(self, issues: Iterable[Issue]) -> "RoomQuestion":
         """Return the proposal with those of `issues` that have candidates, and with none of them open."""
         rules = self.rules.replace(other_options_welcome=False)
         return self.replace(issues=tuple(each for each in issues if each.candidates), rules=rules)
@@ -214,7 +214,7 @@ def format_option(option: Option, issues: Iterable[Issue]) -> str:
     return " · ".join(labels)
 
 
-def list_sittings(candidate: Candidate, proposal: Proposal) -> list[Interval]:
+def list_sittings(candidate: Candidate, proposal: RoomQuestion) -> list[Interval]:
     """List a candidate's times, without days and stays. A bare "at 11:00" is placed on the day of the question."""
     zone = ZoneInfo(proposal.timezone)
     times = candidate.list_times(zone, proposal.asked_at)
