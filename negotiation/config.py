@@ -1,14 +1,15 @@
 """Validate a request for a room, and build its configuration."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from math import ceil
-from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from negotiation.goals import apply_goal
+from negotiation.names import distinguish_names, quote_unsafe_name
 from negotiation.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import apply_budget
@@ -39,22 +40,9 @@ from parley.schedule import Period
 from parley.text.words import find_duplicate
 
 MAX_QUESTION_LENGTH = 2000
-MAX_NAME_LENGTH = 60
-_NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
-"""Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
 DEADLINE_S, LLM_DEADLINE_S = 600.0, 3600.0
 """The time for one count. With an LLM, it includes queueing behind other rooms under the provider's limits."""
 _CALLS_PER_TWIN = 4  # that may need an LLM: a position, a ballot and two checks
-
-_ASSUMED = {
-    "choice": "Assumed: the best-liked option wins.",
-    "subset": "Assumed: the best-liked options win.",
-    "yes_no": "Assumed: whoever likes what the question names says yes.",
-}
-_REVERSED = {
-    "subset": "This decides what to drop: the least-liked options go.",
-    "yes_no": "Here, yes means doing without what the question names.",
-}
 
 
 class RoomRequest(RoomTerms):
@@ -258,14 +246,6 @@ def _name_participants(request: RoomRequest, environment: RoomEnvironment) -> di
     return {uid: names[uid] for uid in sorted(request.participants)}
 
 
-def quote_unsafe_name(name: str) -> str:
-    """Make a name safe to insert into a result: one line, quoted if it could pass for a sentence."""
-    line = " ".join("".join(char if char.isprintable() else " " for char in name).split())
-    if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):
-        return line
-    return f"“{re.sub(r'[“”„«»\"]', '', line)[:MAX_NAME_LENGTH].strip()}”"
-
-
 def _resolve_quorum(request: RoomRequest) -> int:
     people = len(request.participants)
     if request.quorum is not None and not 1 <= request.quorum <= people:
@@ -322,70 +302,3 @@ def _check_question(parse_request: ParseRequest, timezone: str) -> None:
         raise RequestError(
             f"{timezone!r} is not a time zone", what_to_do="give an IANA name such as Europe/Berlin"
         ) from cause
-
-
-def apply_goal(issues: Sequence[Issue], goal: Goal | None) -> tuple[Issue, ...]:
-    """Return the issues as they are put to the vote.
-
-    Args:
-        goal: For the whole question. Dates are given up only if nothing else can be. None keeps each issue's own.
-
-    Raises:
-        RequestError: Nothing can be given up (400).
-    """
-    if goal != "give_up":
-        return tuple(issue.with_goal(goal or issue.goal) for issue in issues)
-    reversible = [issue for issue in issues if issue.is_reversible]
-    if not reversible:
-        raise RequestError("this question lists nothing that could be dropped", what_to_do="list the options first")
-    reversed_issues = list(filter(_depends_on_taste, reversible)) or reversible
-    return tuple(issue.with_goal(goal if issue in reversed_issues else issue.goal) for issue in issues)
-
-
-def describe_assumption(issues: Sequence[Issue], *, is_guessed: bool) -> str:
-    """Return one line on what winning means, or "" if that goes without saying.
-
-    Args:
-        is_guessed: Twins' tastes count, and the question was read or judged without an LLM.
-    """
-    given_up = [issue for issue in issues if issue.goal == "give_up"]
-    if given_up and len(issues) > 1:
-        names = ", ".join(f"“{issue.name}”" for issue in given_up)
-        return f"For {names}, what is liked least is dropped."
-    if given_up:
-        return _REVERSED.get(given_up[0].kind, "This decides what to drop: the least-liked option goes.")
-    for issue in issues:
-        if is_guessed and _depends_on_taste(issue):
-            return _ASSUMED[issue.kind]
-    return ""
-
-
-def _depends_on_taste(issue: Issue) -> bool:
-    subjects = [each.original for each in issue.list_subjects() if each.is_choice]
-    are_times = bool(subjects) and all(each.is_only_a_time(issue.subject_kind) for each in subjects)
-    return issue.kind in _ASSUMED and not are_times
-
-
-def distinguish_names(names: Mapping[str, str], taken: Iterable[str] = ()) -> dict[str, str]:
-    """Return display names by person ID, with a number on each repeated one: "Ana", "Ana (2)".
-
-    Args:
-        names: Names by person ID. Of two equal ones, the first stays as it is.
-        taken: The names of other people, who came earlier.
-    """
-    seen = set(map(_fold_name, taken))
-    distinct = dict[str, str]()
-    for person, name in names.items():
-        shown = name
-        number = 1
-        while _fold_name(shown) in seen:
-            number += 1
-            shown = f"{name} ({number})"
-        seen.add(_fold_name(shown))
-        distinct[person] = shown
-    return distinct
-
-
-def _fold_name(name: str) -> str:
-    """Case, spacing, punctuation and invisible characters do not tell people apart."""
-    return "".join(filter(str.isalnum, normalize("NFKC", name).casefold())) or name

@@ -10,8 +10,8 @@ from itertools import chain
 from string import digits
 from zoneinfo import ZoneInfo
 
-from negotiation.config import describe_assumption
 from negotiation.context.supersession import describe_effects
+from negotiation.goals import describe_assumption
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import find_answer
 from negotiation.rules.registry import describe_win

@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.config import describe_assumption
 from negotiation.context.supersession import list_warnings
+from negotiation.goals import describe_assumption
 from negotiation.parsing.offline.times import only_mentions_past
 from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks

@@ -27,16 +27,10 @@ from ingestion.folders import list_files
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import make_embedder
 from negotiation.audit import AuditedParticipant
-from negotiation.config import (
-    LLM_DEADLINE_S,
-    RoomEnvironment,
-    RoomRequest,
-    build_room_config,
-    make_parse_request,
-    quote_unsafe_name,
-)
+from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
+from negotiation.names import quote_unsafe_name
 from negotiation.parsing.job import build_parser
 from negotiation.record import build_record, format_markdown
 from negotiation.room import Room

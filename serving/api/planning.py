@@ -11,7 +11,8 @@ from pydantic import ConfigDict, Field, model_validator
 from actors.brief import COMPARE_VIEWS, BriefPoint, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
-from negotiation.config import RoomRequest, distinguish_names
+from negotiation.config import RoomRequest
+from negotiation.names import distinguish_names
 from parley.attributes import Price, Topic
 from parley.context import ProjectDecision
 from parley.decisions import ExplainedDecision, LoggedDecision

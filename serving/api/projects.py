@@ -12,8 +12,8 @@ from memory.journal.listings import list_invitees
 from memory.journal.membership import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
-from negotiation.config import distinguish_names
 from negotiation.journal import build_submission_event
+from negotiation.names import distinguish_names
 from negotiation.state import RoomHistory
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import ClosingConflict, RequestError

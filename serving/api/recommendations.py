@@ -12,8 +12,8 @@ from actors.profile.citations import contains_words
 from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.config import describe_assumption
 from negotiation.context.reader import build_context
+from negotiation.goals import describe_assumption
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import LimitCheck, LimitStatus

@@ -9,10 +9,11 @@ from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.accounts.links import SeatRequest
 from memory.journal.events import EventQuery
-from negotiation.config import apply_goal, distinguish_names, quote_unsafe_name
 from negotiation.corrections import read_correction
+from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events, write_comment
+from negotiation.names import distinguish_names, quote_unsafe_name
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.ballot_form import BallotAnswer, BallotForm, CardAnswer, mark_mediated

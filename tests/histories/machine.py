@@ -14,8 +14,8 @@ from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
-from negotiation.config import apply_goal
 from negotiation.corrections import read_correction
+from negotiation.goals import apply_goal
 from negotiation.lifecycle import has_begun
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.questions import parse_ratings

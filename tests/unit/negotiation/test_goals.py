@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 
 from actors.matching.job import build_matcher
-from negotiation.config import RoomEnvironment, RoomRequest, apply_goal, build_room_config, make_parse_request
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.corrections import read_correction
+from negotiation.goals import apply_goal
 from negotiation.journal import RoomJournal
 from negotiation.parsing.job import build_parser
 from negotiation.room import Room
