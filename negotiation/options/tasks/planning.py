@@ -1,38 +1,30 @@
 """Share out a room's tasks: the best splits, or with a period the one best plan with dates."""
 
-from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from math import inf
-from time import monotonic
 
 from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.diagnosis import Diagnosis
 from negotiation.options.tasks.problem import (
     DatedSplit,
     Owners,
     Problem,
-    Worker,
     build_problem,
     date_tasks,
     find_working_hours,
     narrow_windows,
     spread_tasks,
 )
-from negotiation.options.tasks.search import Found, Search
+from negotiation.options.tasks.search import Search
 from parley.identity import derive_id
-from parley.issues.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
 from parley.options import Choice, derive_option_id
-from parley.profile.hours import FULL_DAY_HOURS
 from parley.rooms.question import RoomQuestion
-from parley.rooms.results import Pool, Shortfall, TaskReport
-from parley.schedule import SERIES_HORIZON, Period, load_zone
+from parley.rooms.results import Pool, TaskReport
+from parley.schedule import Period, load_zone
 
 _STABILITY_BONUS = 0.1
 """Points for leaving a task with its owner in a recount."""
-_EXTRA_HOURS = (*range(1, 20), *range(20, 100, 5), *range(100, 501, 50))
-_MAX_SECONDS = 60.0
-_SECONDS_PER_TRY = 5.0
 
 
 @dataclass(frozen=True)
@@ -161,154 +153,3 @@ def _build_choices(plan: DatedSplit, proposal: RoomQuestion) -> tuple[Choice, ..
         owner = next(each for each in task.candidates if each.id == plan.owners[task.name])
         choices.append(Choice(issue=task.name, candidates=(owner,), dates=dates))
     return tuple(choices)
-
-
-# --- Why tasks do not fit, and the smallest changes with which they do. Each is verified by solving again. A change
-# with a size is looked for with secret hours rounded down. It fits the true hours without revealing them.
-
-
-class Diagnosis:
-    """Examines a `problem` that is proven to have no plan. After a minute, it makes do with what it has found."""
-
-    def __init__(self, opinions: Opinions, problem: Problem) -> None:
-        self._opinions = opinions
-        self._proposal = opinions.proposal
-        self._problem = problem
-        self._deadline = monotonic() + _MAX_SECONDS
-        self._is_cut_short = False
-
-    def explain(self) -> Shortfall:
-        """Return the bottleneck, and the smallest change of each kind."""
-        ballots = {person: self._opinions.get_ballot(person) for person in self._problem.workers}
-        if self._fits(self._lift_hours(person for person in ballots if ballots[person].needs_period)):
-            return Shortfall(
-                bottleneck="No period was given, so only one week's or month's hours count.", lacks_period=True
-            )
-        bottleneck = self._name_bottleneck()
-        if self._is_cut_short:
-            bottleneck = "No plan keeps every rule and limit. The search stopped before it found which is in the way."
-        changes = (
-            self._find_extra_hours(),
-            self._find_later_end(),
-            self._find_rule_to_lift(),
-            self._find_task_to_drop(),
-        )
-        return Shortfall(bottleneck=bottleneck, changes=tuple(filter(None, changes)))
-
-    def _fits(self, problem: Problem) -> bool:
-        result = Found(None, inf)
-        if monotonic() <= self._deadline:
-            result = Search(problem, is_scored=False, seconds=_SECONDS_PER_TRY).run()
-        self._is_cut_short |= result.plan is None and not result.is_impossible
-        return result.plan is not None
-
-    def _fits_coarsely(self, tasks: Iterable[AssignmentIssue]) -> bool:
-        return self._fits(build_problem(self._opinions, self._proposal.with_issues(tasks), is_coarse=True))
-
-    def _lift_hours(self, people: Iterable[str]) -> Problem:
-        lifted = {x: replace(self._problem.workers[x], max_hours=self._proposal.hours.get(x, inf)) for x in people}
-        return replace(self._problem, workers={**self._problem.workers, **lifted})
-
-    def _name_bottleneck(self) -> str:
-        """Lift one kind of rule after another. The last one that it takes is the bottleneck."""
-        for name, window in self._problem.windows.items():
-            if window.first > window.last:
-                return f"No day is left for “{name}”, given the period and the tasks before and after it."
-        problem = replace(self._problem, apart=())
-        if self._fits(problem):
-            return "Too few people can take on the tasks that need different people."
-        workers = {person: replace(each, max_tasks=inf) for person, each in problem.workers.items()}
-        problem = replace(problem, workers=workers, min_tasks=0)
-        if self._fits(problem):
-            return "The tasks do not fit into the limits on tasks per person."
-        if self._fits(replace(problem, order=())):
-            return f"The tasks cannot be done in time in their order. The longest chain is {_describe_chain(problem)}."
-        hours = sum(task.hours for task in problem.tasks.values())
-        when = " by the time they are due" if any(task.due for task in self._proposal.tasks) else ""
-        return f"The tasks ({hours:g} h) do not fit into the hours of those who can do them{when}."
-
-    def _find_later_end(self) -> str:
-        period = self._proposal.period
-        if period is None or len(period.list_days()) <= 2:  # A longer one may have other working days.
-            return ""
-
-        def fits(weeks: int) -> bool:
-            end = period.end + timedelta(weeks=weeks)
-            return self._fits_coarsely(task.extend_period(period.end, end) for task in self._proposal.tasks)
-
-        delays = range(1, min(MAX_EXTRA_WEEKS, (period.start + SERIES_HORIZON - period.end).days // 7) + 1)
-        index = bisect_left(delays, True, key=fits)
-        if index == len(delays):
-            return ""
-        end = period.end + timedelta(weeks=delays[index])
-        return f"the period ended {delays[index]} {'weeks' if index else 'week'} later, on {end.day} {end:%B %Y}"
-
-    def _find_rule_to_lift(self) -> str:
-        for change, proposal in _list_relaxations(self._proposal):
-            if self._fits(build_problem(self._opinions, proposal)):
-                return change
-        return ""
-
-    def _find_task_to_drop(self) -> str:
-        """A task for which another waits is needed."""
-        tasks = self._proposal.tasks
-        awaited = {name for task in tasks for name in task.after}
-        for task in sorted(tasks, key=lambda each: each.hours or 0):
-            others = [each for each in tasks if each is not task]
-            if others and task.name not in awaited and self._fits_coarsely(others):
-                return f"“{task.name}” were dropped"
-        return ""
-
-    def _find_extra_hours(self) -> str:
-        """Everybody gets the same, so that the answer points to nobody."""
-        problem = build_problem(self._opinions, self._proposal, is_coarse=True)
-        days = len(self._proposal.period.list_days()) if self._proposal.period else 0
-
-        def fits(hours: int) -> bool:
-            longer = {person: _add_hours(worker, hours, days) for person, worker in problem.workers.items()}
-            return self._fits(replace(problem, workers=longer))
-
-        index = bisect_left(_EXTRA_HOURS, True, key=fits)
-        return f"everybody had {_EXTRA_HOURS[index]} h more in all" if index < len(_EXTRA_HOURS) else ""
-
-
-def _add_hours(worker: Worker, hours: float, days: int) -> Worker:
-    """Spread more hours over the working days among the first `days`, without going beyond a full day."""
-    daily = list(worker.daily)
-    working_days = [day for day in range(days) if daily[day]]
-    for day in working_days:
-        daily[day] = max(daily[day], min(FULL_DAY_HOURS, daily[day] + hours / len(working_days)))
-    return replace(worker, daily=tuple(daily), max_hours=worker.max_hours + hours)
-
-
-def _list_relaxations(proposal: RoomQuestion) -> Iterator[tuple[str, RoomQuestion]]:
-    """Yield the proposal without each of the organiser's rules in turn, with a clause that says so."""
-
-    def change(task: AssignmentIssue, **fields: object) -> RoomQuestion:
-        return proposal.with_issues(task.replace(**fields) if each is task else each for each in proposal.tasks)
-
-    rules = proposal.rules
-    if rules.max_tasks_each:
-        raised = rules.replace(max_tasks_each=rules.max_tasks_each + 1)
-        yield f"one person could have {raised.max_tasks_each} tasks", proposal.replace(rules=raised)
-    if rules.min_tasks_each:
-        yield "there were no minimum of tasks per person", proposal.replace(rules=rules.replace(min_tasks_each=None))
-    for task in proposal.tasks:
-        if task.due:
-            yield f"“{task.name}” were not due until the end", change(task, due=None)
-        for name in task.not_same_person:
-            others = [each for each in task.not_same_person if each != name]
-            yield f"one person could do both “{name}” and “{task.name}”", change(task, not_same_person=others)
-    for task in proposal.tasks:
-        for name in task.after:
-            others = [each for each in task.after if each != name]
-            yield f"“{task.name}” did not wait for “{name}”", change(task, after=others)
-
-
-def _describe_chain(problem: Problem) -> str:
-    chains = dict[str, tuple[float, list[str]]]()
-    for name, earlier in problem.predecessors.items():
-        hours, names = max((chains[each] for each in earlier), default=(0.0, list[str]()))
-        chains[name] = hours + problem.tasks[name].hours, [*names, f"“{name}”"]
-    hours, names = max(chains[later] for _, later in problem.order)
-    return f"{', then '.join(names)} ({hours:g} h)"

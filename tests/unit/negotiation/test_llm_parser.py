@@ -6,8 +6,9 @@ from datetime import UTC, datetime
 
 import pytest
 
+from negotiation.parsing.ability import check_ability
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.job import build_parser, check_ability
+from negotiation.parsing.job import build_parser
 from parley.errors import LlmError, LlmTooLarge, LlmUnusable
 from parley.ports import ChatMessage
 from parley.profile.money import PriceLimit

@@ -158,7 +158,7 @@ async def test_a_search_that_is_cut_short_blames_nobody(monkeypatch: pytest.Monk
 
 
 async def test_a_diagnosis_that_is_cut_short_does_not_blame_hours(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("negotiation.options.tasks.planning._MAX_SECONDS", -1)
+    monkeypatch.setattr("negotiation.options.tasks.diagnosis._MAX_SECONDS", -1)
     tasks = task("a", 1, "ana"), task("b", 1, "ana", not_same_person=["a"])
     state = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
     assert "The search stopped" in format_markdown(state.record)
