@@ -7,14 +7,9 @@ from decimal import Decimal
 from functools import partial
 from zoneinfo import ZoneInfo
 
+from negotiation.context.prompts import PLAN_CONTEXT_PROMPT, QUESTION_CONTEXT_PROMPT
 from negotiation.context.supersession import find_precedents, judge_answers
-from negotiation.parsing.context_output import (
-    CONTEXT_PROMPT,
-    PLAN_CONTEXT_PROMPT,
-    ContextOutput,
-    RuleOutput,
-    write_sources,
-)
+from negotiation.parsing.context_output import ContextOutput, RuleOutput, write_sources
 from negotiation.parsing.llm import check_citations
 from parley.attributes import OptionAttributes, Price
 from parley.context import (
@@ -131,8 +126,8 @@ def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
 async def _request_rules(
     model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
-    prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
-    messages = compose_prompt(PLAN_CONTEXT_PROMPT if proposal.plan else prompt, _write_input(proposal, sources, labels))
+    prompt = PLAN_CONTEXT_PROMPT if proposal.plan else QUESTION_CONTEXT_PROMPT
+    messages = compose_prompt(prompt, _write_input(proposal, sources, labels))
 
     def read(output: ContextOutput) -> Sequence[RuleOutput]:
         check_citations(output.context, sources, len(proposal.issues))
