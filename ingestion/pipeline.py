@@ -37,7 +37,7 @@ from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import AfterAppend, EventQuery, PostgresJournal
 from memory.journal.file_queries import AnsweredFile, FileQueries
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.journal.text_queue import TextQueue, add_texts
 from memory.journal.uploads import FileContents, FileJob, FileKey
 from memory.postgres import Connection

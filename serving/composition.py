@@ -24,8 +24,8 @@ from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
+from memory.journal.registry import Registry
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams

@@ -10,8 +10,9 @@ from actors.directory import TwinHandle
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore
-from memory.journal.listings import FeedbackStore, ReceiptStore
+from memory.journal.feedback import FeedbackStore
 from memory.journal.membership import MembershipStore
+from memory.journal.receipts import ReceiptStore
 from memory.redis_streams import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser

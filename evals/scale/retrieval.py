@@ -40,7 +40,7 @@ from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import LocalEmbedder
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases, PostgresSnapshots
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.postgres import Connection, Postgres
 from memory.retrieval.mem0_store import Mem0Store, build_metadata
 from parley.clock import SystemClock

@@ -1,4 +1,4 @@
-"""People and projects: their registry, membership, planners and access checks.
+"""A project's members, guests and invitations, and what they may access.
 
 Members can call each other's twins into rooms, which reveals preferences. People therefore join only by accepting an
 invitation, or as guests whom the owner promotes.
@@ -7,12 +7,10 @@ invitation, or as guests whom the owner promotes.
 from collections.abc import Collection, Sequence
 from typing import Literal, LiteralString
 
-from pydantic import Field
-
-from memory.postgres import SQL, Connection, PostgresStore, parse_row
+from memory.postgres import SQL, Connection, PostgresStore
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS, new_transaction
-from parley.people import Person, Project
+from parley.people import Project
 from parley.records import Value
 
 type ResourceType = Literal[
@@ -47,7 +45,6 @@ _ACCESS_CONDITIONS: dict[ResourceType, LiteralString] = {
     "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || resource_id))",
     "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = resource_id)",
 }
-MAX_PLANNERS = 20
 
 
 class Invitation(Value):
@@ -188,126 +185,3 @@ async def _add_members(connection: Connection, project: str, people: Sequence[st
     row = await (await connection.execute(SQL["project"], values)).fetchone()
     if row and len(row[2]) > MAX_MEMBERS:
         raise RequestError(f"This project is full: it takes {MAX_MEMBERS} people.", 409, "Its owner can make room.")
-
-
-class Planner(Value):
-    """A program or a person that may open and read a project's rooms without being a member."""
-
-    id: str = Field(description="`planner_id` in the planner's own GET /me")
-    admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
-
-
-class PlannerStore(PostgresStore):
-    """Stores planner admissions. All methods raise `SyncError` if Postgres fails."""
-
-    async def list_admitted(self, project: str) -> list[Planner]:
-        """List a project's planners, ordered by ID."""
-        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.fetch_all("planners", id=project)]
-
-    async def filter_projects(self, planner: str, projects: Collection[str]) -> frozenset[str]:
-        """Return those of `projects` that have admitted the planner."""
-        rows = await self._postgres.fetch_all("admitting_projects", planner=planner)
-        return frozenset(project for (project,) in rows if project in projects)
-
-    async def admit(self, project: str, planner: str, by: str | None) -> None:
-        """Admit a planner, or take over its admission from another member.
-
-        Args:
-            project: The ID of an existing project.
-            planner: Any planner ID. Whether such a planner exists is neither checked nor revealed.
-            by: The admitting member, or None for the local owner.
-
-        Raises:
-            RequestError: 403 if `by` is no longer a member, 409 if the project has too many planners.
-        """
-        values = {"id": project, "planner": planner, "by": by, "transaction_id": new_transaction()}
-
-        async def work(connection: Connection) -> None:
-            await connection.execute(SQL["lock_project"], values)
-            admitted = await (await connection.execute(SQL["planners"], values)).fetchall()
-            if sum(id != planner for id, _ in admitted) >= MAX_PLANNERS:
-                raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
-            if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
-                raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
-
-        await self._postgres.run(work)
-
-    async def remove(self, project: str, planner: str) -> None:
-        """End an admission, if there is one, and delete the planner's webhooks with their waiting deliveries."""
-        await self._postgres.execute("remove_planner", id=project, planner=planner)
-
-
-class Registry(PostgresStore):
-    """Stores people and projects. All methods raise `SyncError` if Postgres fails."""
-
-    async def put_person(self, person: Person, transaction_id: str) -> None:
-        """Create a person, or replace their details."""
-        values = person.model_dump() | {"aliases": list(person.aliases)}
-        await self._postgres.execute("put_person", **values, transaction_id=transaction_id)
-
-    async def get_person(self, uid: str) -> Person:
-        """Return a person by ID.
-
-        Raises:
-            RequestError: 404 for an unknown person.
-        """
-        matches = await self._postgres.fetch_batched("person", uid=uid)
-        if not matches:
-            raise RequestError(f"There is no person {uid!r}.", 404, f"Create them first: PUT /people/{uid}.")
-        return parse_row(Person, matches[0])
-
-    async def list_people(self, uids: list[str] | None = None) -> list[Person]:
-        """List everyone, or those of `uids` who exist, ordered by ID."""
-        return await self._postgres.fetch_records(Person, "people", uids=uids)
-
-    async def put_project(self, project: Project, transaction_id: str) -> list[str]:
-        """Create or update a project, and add its members without invitations.
-
-        Returns:
-            All its members, followed by earlier ones who are not listed. Nobody is removed.
-
-        Raises:
-            RequestError: 422 if a member does not exist.
-        """
-        members = list(dict.fromkeys(project.members))
-        values = {"id": project.id, "title": project.title, "transaction_id": transaction_id}
-
-        async def work(connection: Connection) -> list[str]:
-            rows = await (await connection.execute(SQL["people"], {"uids": members})).fetchall()
-            unknown = sorted(set(members) - {uid for uid, *_ in rows})
-            if unknown:
-                raise RequestError(
-                    f"Project {project.id!r} names members that do not exist: {', '.join(unknown)}.",
-                    422,
-                    "Create them first: PUT /people/{uid}.",
-                )
-            await connection.execute(SQL["put_project"], values)
-            [(_, _, earlier)] = await (await connection.execute(SQL["project"], values)).fetchall()
-            everybody = list(dict.fromkeys([*members, *earlier]))
-            await connection.execute(SQL["put_members"], values | {"members": everybody})
-            return everybody
-
-        return await self._postgres.run(work)
-
-    async def get_project(self, id: str) -> Project:
-        """Return a project by ID.
-
-        Raises:
-            RequestError: 404 for an unknown project.
-        """
-        matches = await self._postgres.fetch_records(Project, "project", id=id)
-        if not matches:
-            raise RequestError(f"There is no project {id!r}.", 404, f"Create it first: PUT /projects/{id}.")
-        return matches[0]
-
-    async def list_projects(self) -> list[Project]:
-        """List all projects, ordered by ID."""
-        return await self._postgres.fetch_records(Project, "projects")
-
-    async def list_person_projects(self, person: str) -> list[Project]:
-        """List the projects that a person is a member of, ordered by ID."""
-        return await self._postgres.fetch_records(Project, "projects_of", person=person)
-
-    async def get_memberships(self, person: str) -> frozenset[str]:
-        """Return the IDs of the projects that a person is a member of."""
-        return frozenset(project for (project,) in await self._postgres.fetch_batched("memberships", person=person))

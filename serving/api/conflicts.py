@@ -8,7 +8,7 @@ from functools import partial
 from itertools import batched
 
 from actors.twin import Twin
-from memory.notifications.inbox import ConflictStore
+from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.outcomes.conflicts import RoomConflict
 from parley.errors import RequestError, ServerError

@@ -7,7 +7,9 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from memory.notifications.inbox import NOTIFICATION_KINDS, AddressStore, ConflictStore, InboxStore, NotificationKind
+from memory.notifications.addresses import AddressStore
+from memory.notifications.conflicts import ConflictStore
+from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore, NotificationKind
 from parley.errors import RequestError, VoteError
 from parley.identity import UID_PATTERN, parse_owner
 from parley.people import Person

@@ -19,7 +19,7 @@ from actors.rating.faithfulness import Faithfulness, describe_tendencies, measur
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.privacy import is_private_entry
-from memory.journal.listings import FeedbackStore
+from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, SelftestResult
 from memory.postgres import Postgres
 from parley.attributes import Phrase

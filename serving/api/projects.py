@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from memory.journal.events import EventQuery
 from memory.journal.listings import list_invitees
-from memory.journal.membership import MAX_PLANNERS, Planner, PlannerStore
+from memory.journal.planners import MAX_PLANNERS, Planner, PlannerStore
 from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from memory.notifications.subscriptions import Webhook, WebhookStore
 from negotiation.journal import build_submission_event

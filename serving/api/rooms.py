@@ -12,8 +12,8 @@ from typing import Annotated, Self
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from actors.twin import Twin
-from memory.journal.listings import RoomTask
 from memory.journal.project_context import MessageStore
+from memory.journal.receipts import RoomTask
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_guest_seats, build_opening
 from negotiation.lifecycle import has_begun

@@ -13,7 +13,7 @@ from pydantic import ConfigDict, Field, ValidationError
 
 from memory.accounts.sessions import SignInToken
 from memory.journal.membership import Invitation
-from memory.notifications.inbox import AddressStore
+from memory.notifications.addresses import AddressStore
 from negotiation.rules.registry import list_rules
 from parley.errors import RequestError
 from parley.identity import PersonId, Title, derive_id

@@ -6,7 +6,9 @@ from dataclasses import dataclass, replace
 
 from memory.accounts.accounts import AccountRights, AccountStore
 from memory.accounts.sessions import SessionStore, build_suspension_error
-from memory.journal.membership import MembershipStore, PlannerStore, Registry, ResourceType
+from memory.journal.membership import MembershipStore, ResourceType
+from memory.journal.planners import PlannerStore
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.errors import RequestError
 from parley.people import Person, Project

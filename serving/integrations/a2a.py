@@ -42,7 +42,7 @@ from a2a.utils.task import validate_page_size
 from fastapi import Request, Response
 from pydantic_core import from_json
 
-from memory.journal.listings import RoomTask
+from memory.journal.receipts import RoomTask
 from negotiation.record import format_markdown
 from parley.errors import RequestError, ServerError
 from parley.identity import UID_PATTERN, derive_id

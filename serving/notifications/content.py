@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
 from parley.identity import sanitize_title
 from parley.profile.description import describe_interval

@@ -7,8 +7,9 @@ from datetime import UTC, date, datetime
 from email.message import EmailMessage
 
 from memory.journal.events import PostgresJournal
-from memory.journal.membership import Registry
-from memory.notifications.inbox import AddressStore, EmailSettings, InboxStore, Notification
+from memory.journal.registry import Registry
+from memory.notifications.addresses import AddressStore, EmailSettings
+from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened

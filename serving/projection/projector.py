@@ -19,8 +19,8 @@ from graph.projection import build_personal_facts, build_project_facts, build_pr
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox, OutboxBatch
+from memory.journal.registry import Registry
 from parley.errors import ServerError, SyncError
 from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn, NoteAdded
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed

@@ -17,7 +17,7 @@ from actors.directory import TwinHandle
 from actors.rating.conflicts import may_cause_conflict
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from memory.notifications.inbox import ConflictStore
+from memory.notifications.conflicts import ConflictStore
 from negotiation.journal import build_submission_events
 from negotiation.outcomes.conflicts import ANY_TIME, add_margin
 from negotiation.state import RoomHistory

@@ -21,7 +21,7 @@ from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import NewJob
 from memory.journal.connections import POLL_TASK
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
-from memory.journal.listings import FeedbackStore
+from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from memory.postgres import Postgres
 from negotiation.journal import find_opening

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from actors.directory import Directory
 from memory.jobs import NewJob
 from memory.journal.text_queue import TextQueue
-from memory.notifications.inbox import ConflictStore
+from memory.notifications.conflicts import ConflictStore
 from parley.identity import parse_owner
 from parley.journal import StoredEvent
 from serving.composition import Adapters

@@ -5,7 +5,7 @@ from functools import partial
 
 from memory.erasure.export import export_shared_events
 from memory.journal.events import PostgresJournal
-from memory.journal.listings import FeedbackStore
+from memory.journal.feedback import FeedbackStore
 from memory.postgres import Postgres
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade

@@ -5,7 +5,7 @@ from collections import Counter
 from uuid import uuid4
 
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.people import Person
 from parley.records import Fence

@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 from websockets.exceptions import InvalidStatus
 
-from memory.journal.membership import MAX_PLANNERS
+from memory.journal.planners import MAX_PLANNERS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_tool, connect_mcp
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options

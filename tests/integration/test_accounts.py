@@ -15,7 +15,7 @@ from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import NewFile, NewUpload
-from memory.notifications.inbox import AddressStore
+from memory.notifications.addresses import AddressStore
 from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.errors import RequestError

@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.llm import ModelLedger
 from memory.postgres import Postgres
 from parley.clock import FixedClock

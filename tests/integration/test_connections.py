@@ -17,7 +17,7 @@ from memory.files.originals import FolderStore, OriginalStore
 from memory.jobs import count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import RequestError

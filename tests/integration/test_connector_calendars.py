@@ -10,7 +10,7 @@ from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.events import PostgresJournal
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import IngestionError

@@ -11,7 +11,7 @@ import pytest
 
 from memory.files.originals import FolderStore, OriginalStore
 from memory.journal.documents import DocumentStore
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey, NewFile, NewUpload
 from memory.postgres import Connection, Postgres
 from parley.clock import FixedClock

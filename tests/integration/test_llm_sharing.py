@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams

@@ -16,8 +16,10 @@ from aiosmtpd.smtp import AuthResult
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import MembershipStore, Registry
-from memory.notifications.inbox import AddressStore, InboxStore
+from memory.journal.membership import MembershipStore
+from memory.journal.registry import Registry
+from memory.notifications.addresses import AddressStore
+from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended

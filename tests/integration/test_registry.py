@@ -3,7 +3,7 @@
 import pytest
 from pydantic import ValidationError
 
-from memory.journal.membership import Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.errors import RequestError
 from parley.people import Person, Project

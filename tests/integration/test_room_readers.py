@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from memory import embedded_postgres
-from memory.notifications.inbox import ConflictStore
+from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.outcomes.conflicts import RoomConflict, build_decision_query

@@ -21,8 +21,8 @@ from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.membership import Registry
 from memory.journal.outbox import Outbox
+from memory.journal.registry import Registry
 from memory.journal.uploads import NewUpload
 from memory.llm import ModelLedger
 from memory.postgres import Connection, Postgres

@@ -8,7 +8,9 @@ import pytest
 from standardwebhooks import Webhook
 
 from memory.journal.events import PostgresJournal
-from memory.journal.membership import MembershipStore, PlannerStore, Registry
+from memory.journal.membership import MembershipStore
+from memory.journal.planners import PlannerStore
+from memory.journal.registry import Registry
 from memory.notifications.subscriptions import WebhookStore
 from memory.postgres import Postgres
 from parley import settings

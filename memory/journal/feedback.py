@@ -1,0 +1,50 @@
+"""Reads choices, ratings, disclosures and recommendations from the journal, without activating a twin."""
+
+from datetime import datetime
+
+from memory.journal.rows import parse_valid_events
+from memory.postgres import PostgresStore
+from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
+from parley.identity import twin_address
+from parley.journal import StoredEvent, select
+
+_MAX_ROOMS = _MAX_FEEDBACK = 200
+
+
+class FeedbackStore(PostgresStore):
+    """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
+
+    async def list_feedback(self, person: str) -> list[StoredEvent]:
+        """List a person's latest 200 choices and 200 ratings of answers, oldest first."""
+        rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person), most=_MAX_FEEDBACK)
+        return list(parse_valid_events(rows))
+
+    async def save_faithfulness(self, person: str, revision: int, report: str) -> None:
+        """Store the JSON that was measured from this revision of a person's feedback, unless that has changed."""
+        await self._postgres.execute("put_faithfulness", person=person, revision=revision, report=report)
+
+    async def list_disclosures(self, person: str, limit: int, offset: int) -> list[StoredEvent[Disclosed]]:
+        """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""
+        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)
+
+    async def list_answers(self, person: str, room: str) -> list[StoredEvent[ChoiceMade]]:
+        """Return a person's answers about their limits in the room with this ID."""
+        return await self._fetch(ChoiceMade, "answers_in_room", stream=twin_address(person), room=room)
+
+    async def get_last_input(self, person: str) -> datetime | None:
+        """Return the time of a person's latest chat turn, choice or post, if any."""
+        return await self._postgres.fetch_value("last_input", person=person)
+
+    async def find_recommendation(self, id: str) -> StoredEvent[Recommended] | None:
+        """Return the event that recorded a recommendation, or None if the ID is unknown."""
+        return next(iter(await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")), None)
+
+    async def list_twin_scores(self, person: str) -> list[dict[str, dict[str, float]]]:
+        """Return the twins' first scores, by person and option, for each of a person's latest rooms."""
+        rooms: dict[str, dict[str, dict[str, float]]] = {}
+        for room, voter, scores in await self._postgres.fetch_all("twin_scores", person=person, most=_MAX_ROOMS):
+            rooms.setdefault(room, {})[voter] = scores or {}
+        return list(rooms.values())
+
+    async def _fetch[E: TwinEvent](self, kind: type[E], query: str, /, **parameters: object) -> list[StoredEvent[E]]:
+        return select(parse_valid_events(await self._postgres.fetch_all(query, **parameters)), kind)

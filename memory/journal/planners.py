@@ -1,0 +1,59 @@
+"""The planners that each project has admitted."""
+
+from collections.abc import Collection
+
+from pydantic import Field
+
+from memory.postgres import SQL, Connection, PostgresStore
+from parley.errors import RequestError
+from parley.identity import new_transaction
+from parley.records import Value
+
+MAX_PLANNERS = 20
+
+
+class Planner(Value):
+    """A program or a person that may open and read a project's rooms without being a member."""
+
+    id: str = Field(description="`planner_id` in the planner's own GET /me")
+    admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
+
+
+class PlannerStore(PostgresStore):
+    """Stores planner admissions. All methods raise `SyncError` if Postgres fails."""
+
+    async def list_admitted(self, project: str) -> list[Planner]:
+        """List a project's planners, ordered by ID."""
+        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.fetch_all("planners", id=project)]
+
+    async def filter_projects(self, planner: str, projects: Collection[str]) -> frozenset[str]:
+        """Return those of `projects` that have admitted the planner."""
+        rows = await self._postgres.fetch_all("admitting_projects", planner=planner)
+        return frozenset(project for (project,) in rows if project in projects)
+
+    async def admit(self, project: str, planner: str, by: str | None) -> None:
+        """Admit a planner, or take over its admission from another member.
+
+        Args:
+            project: The ID of an existing project.
+            planner: Any planner ID. Whether such a planner exists is neither checked nor revealed.
+            by: The admitting member, or None for the local owner.
+
+        Raises:
+            RequestError: 403 if `by` is no longer a member, 409 if the project has too many planners.
+        """
+        values = {"id": project, "planner": planner, "by": by, "transaction_id": new_transaction()}
+
+        async def work(connection: Connection) -> None:
+            await connection.execute(SQL["lock_project"], values)
+            admitted = await (await connection.execute(SQL["planners"], values)).fetchall()
+            if sum(id != planner for id, _ in admitted) >= MAX_PLANNERS:
+                raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
+            if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
+                raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
+
+        await self._postgres.run(work)
+
+    async def remove(self, project: str, planner: str) -> None:
+        """End an admission, if there is one, and delete the planner's webhooks with their waiting deliveries."""
+        await self._postgres.execute("remove_planner", id=project, planner=planner)
