@@ -4,7 +4,6 @@ import asyncio
 import logging
 from collections.abc import Awaitable
 from datetime import UTC, date, datetime
-from email.message import EmailMessage
 
 from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
@@ -15,8 +14,13 @@ from memory.postgres import Postgres
 from parley.events.room import RoomOpened
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
-from serving.notifications.calendar_events import FeedEvent, RoomCalendar, build_icalendar
+from serving.notifications.calendar_events import FeedEvent, RoomCalendar
 from serving.notifications.content import NotificationContent, describe_notification
+from serving.notifications.emails import (
+    attach_invitation,
+    compose_address_change,
+    compose_notification,
+)
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
@@ -37,25 +41,6 @@ _ORPHANED = NotificationContent(
     text="Its room was deleted, or you no longer take part. This message removes it from your calendar.",
     link="#/projects",
 )
-_MAX_SUBJECT_LENGTH = 120
-_BODY = """{content.title}
-
-{content.text}
-
-Open it in Parley:
-{base_url}/{content.link}
-
-Choose what you receive: {base_url}/#/inbox
-Unsubscribe: {unsubscribe_url}
-"""
-_ADDRESS_CHANGE = """The e-mail address of your Parley account ({person}) was {change}.
-This address gets no more notifications, and can no longer be used to sign in.
-
-If that was not you, choose "Sign out everywhere else" on your account page, and enter your address again:
-{base_url}/#/account
-
-If you cannot sign in, ask the operator of that server.
-"""
 
 
 class NotificationWorker:
@@ -97,7 +82,7 @@ class NotificationWorker:
     async def _warn(self, former: FormerAddress) -> None:
         """Tell an address that it no longer belongs to its account. This message cannot be muted."""
         try:
-            await self._mailer.deliver(_compose_address_change(self._mailer, former, find_base_url(self._settings)))
+            await self._mailer.deliver(compose_address_change(self._mailer, former, find_base_url(self._settings)))
         except MailError as error:
             log.warning("a former address was not warned", extra={"error": str(error), "attempts": former.attempts})
             if not error.permanent and former.attempts < MAX_ATTEMPTS:
@@ -140,8 +125,8 @@ class NotificationWorker:
             changed_at=now,
             sequence=stored.sequence,
         )
-        message = _compose_notification(self._mailer, _ORPHANED, recipient, find_base_url(self._settings))
-        await asyncio.to_thread(_attach_invitation, message, event)
+        message = compose_notification(self._mailer, _ORPHANED, recipient, find_base_url(self._settings))
+        await asyncio.to_thread(attach_invitation, message, event)
         return await self._track(self._mailer.deliver(message), orphan)
 
     async def _track(self, delivery: Awaitable[None], notification: Notification | OrphanedEvent) -> float | None:
@@ -164,10 +149,10 @@ class NotificationWorker:
         if (content := await describe_notification(notification, room, self._registry, person.timezone)) is None:
             return
         if not (events := await self._list_unsent_events(notification, room)):
-            await self._mailer.deliver(_compose_notification(self._mailer, content, recipient, base_url))
+            await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
         for event in events:
-            message = _compose_notification(self._mailer, content, recipient, base_url)
-            await asyncio.to_thread(_attach_invitation, message, event)
+            message = compose_notification(self._mailer, content, recipient, base_url)
+            await asyncio.to_thread(attach_invitation, message, event)
             cancellation = _prepare_cancellation(event)  # stored first, so that a crash cannot lose it
             await self._outbox.record_mailed_event(notification, event.uid, None, cancellation)
             await self._mailer.deliver(message)
@@ -190,41 +175,3 @@ def _prepare_cancellation(event: FeedEvent) -> EventCancellation:
     start = event.start.astimezone(UTC) if isinstance(event.start, datetime) else event.start
     last_day = None if event.rrule else date.fromordinal((event.end or event.start).toordinal())
     return EventCancellation(start=start, last_day=last_day, sequence=event.sequence + 1)
-
-
-# --- Builds notification e-mails and their calendar invitations (iTIP, RFC 5546, over iMIP, RFC 6047).
-
-
-def _compose_address_change(mailer: Mailer, former: FormerAddress, base_url: str) -> EmailMessage:
-    """Build the warning to an account's former address. It holds nothing that an intruder could have written."""
-    change = "changed" if former.is_replaced else "removed"
-    body = _ADDRESS_CHANGE.format(person=former.person, change=change, base_url=base_url)
-    return mailer.compose(former.address, f"Your e-mail address for Parley was {change}", body)
-
-
-def _compose_notification(
-    mailer: Mailer, content: NotificationContent, recipient: EmailSettings, base_url: str
-) -> EmailMessage:
-    """Build the message to a person with a confirmed address, with one-click unsubscription (RFC 8058)."""
-    assert recipient.address is not None
-    unsubscribe_url = f"{base_url}/email/unsubscribe/{recipient.unsubscribe_token}"
-    subject = f"{content.heading}: {content.title}"
-    if len(subject) > _MAX_SUBJECT_LENGTH:
-        subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
-    body = _BODY.format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
-    message = mailer.compose(recipient.address, subject, body)
-    message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")  # Folding would turn a long URL into encoded words.
-    message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
-    return message
-
-
-def _attach_invitation(message: EmailMessage, event: FeedEvent) -> None:
-    """Add a REQUEST or CANCEL for an event. The recipient is its only attendee, so no address is disclosed."""
-    method = "CANCEL" if event.status == "CANCELLED" else "REQUEST"
-    calendar = build_icalendar([event])
-    calendar.add("method", method)
-    [component] = calendar.events
-    [sender] = message["From"].addresses
-    component.add("organizer", f"mailto:{sender.addr_spec}", {"CN": sender.display_name})
-    component.add("attendee", f"mailto:{message['To']}", {"PARTSTAT": "NEEDS-ACTION", "RSVP": "FALSE"})
-    message.add_alternative(calendar.to_ical().decode(), "calendar", params={"method": method})

@@ -10,10 +10,9 @@ import zlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
 from functools import partial
 from itertools import batched, groupby
-from typing import IO, Any
+from typing import IO
 from zipfile import BadZipFile, ZipFile
 
 from pydantic_core import from_json, to_json
@@ -29,8 +28,7 @@ from memory.postgres import Connection
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
-from parley.events.imports import ChunkImported, ItemImported, TextImported
-from parley.events.project import CONVERSATION
+from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -45,9 +43,13 @@ from parley.events.twin import (
 )
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
-from parley.profile.withheld import fingerprint_sentence
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
+from serving.portability.older_exports import (
+    convert_stored_event,
+    find_text_state,
+    rename_tags,
+)
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -69,7 +71,6 @@ _LOCAL_KINDS = {
 }
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
-type Payload = dict[str, Any]
 
 _FORMAT_0_2 = 2
 """The `format` in the manifest of an export of version 0.2.0."""
@@ -267,70 +268,3 @@ def _validate_events(person: str, events: Sequence[StoredEvent]) -> None:
         ProfileFold(person, person, "UTC").read([stored])
     build_memories(person, events)
     build_personal_facts(person, person, events)
-
-
-# --- Read the events in an export of version 0.2.0. Fields that were removed since are ignored. Its entries have no
-# audience, so they get the default: `self`, or `mediator` for a hard limit.
-
-
-def rename_tags(line: bytes) -> bytes:
-    """A result was called a verdict, and a limit a constraint. Quotes in a text are escaped, so no text changes."""
-    line = re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
-    return line.replace(b'"type":"constraint"', b'"type":"limit"')
-
-
-def convert_stored_event(stored: Payload) -> StoredEvent | None:
-    """Return a line of the exported journal in today's form, or None if nothing of it remains.
-
-    Raises:
-        ValueError, LookupError, TypeError, AttributeError: It is malformed.
-    """
-    event = stored["event"]
-    if event["kind"] == "interview_answered":  # It only counted steps. The answers are messages and choices.
-        return None
-    if event["kind"] in ("consent_changed", "entries_reviewed", "position_drafted", "draft_discarded"):
-        return None  # They concern the projects of that server.
-    if event["kind"] == "preference_stated":
-        event["statement"] = _convert_statement(event["statement"])
-    if event["kind"] == "recommended":
-        for advice in event["recommendation"]["advice"]:
-            advice["rating"] = advice.pop("stance")
-    if event["kind"] == "item_imported":
-        event["is_bulk"] = event.get("deferred", False)
-    if event["kind"] == "corrected":
-        event["change"] = "use" if event["change"] == "not_private" else event["change"]
-        ending = {"was_ended": event["change"] == "not_any_more"}
-        event["statements"] = {id: _convert_statement(each | ending) for id, each in event["statements"].items()}
-    return StoredEvent.model_validate_json(to_json(stored), extra="ignore")
-
-
-def find_text_state(text: TextImported, reader: str | None) -> TextState | None:
-    """Return a text's state in the queue, if it belongs there. `reader` is its value in the manifest's `backlog`."""
-    if isinstance(text, ChunkImported):
-        return "offline" if not text.is_calendar and any(each.own for each in text.passages) else None
-    if not text.is_own_writing or reader == "llm":
-        return None
-    return "waiting" if text.deferred and reader != "offline" else "offline"
-
-
-def _convert_statement(statement: Payload) -> Payload:
-    if statement.get("source_file") == "a shared chat":
-        # Another member uploaded these words. Like a project's message, they must never end an allergy.
-        statement = statement | {"source_file": CONVERSATION}
-    if statement.get("only_for") is not None:  # It was meant for one decision on that server, so it has expired.
-        start = datetime.fromisoformat(statement["stated_at"])
-        period: Payload = {"valid_from": start, "valid_until": start + timedelta(microseconds=1), "was_ended": False}
-        statement = dict(statement, supersedes=[], **period)
-    if not _is_suspected_limit(statement):
-        return statement
-    value = statement["value"]
-    if value["topic"] in ("food", "access") and statement["valid_until"] is None:
-        return statement | {"value": {"type": "unread", "fingerprint": fingerprint_sentence(value["text"])}}
-    return statement | {"value": {"type": "fact", "text": value["text"]}}
-
-
-def _is_suspected_limit(statement: Payload) -> bool:
-    """0.2.0 kept a sentence that sounded like a limit as one, although it had not understood it."""
-    value = statement["value"]
-    is_unconfirmed = (statement.get("origin"), statement.get("status")) == ("offline", "suggested")
-    return is_unconfirmed and value["type"] == "limit" and not value["excludes"]

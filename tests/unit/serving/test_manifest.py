@@ -3,7 +3,7 @@
 from unittest.mock import Mock
 
 from serving.portability.export import Manifest
-from serving.portability.importer import find_text_state
+from serving.portability.older_exports import find_text_state
 
 
 def test_the_unread_messages_of_an_older_export_wait_again() -> None:
