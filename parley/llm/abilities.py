@@ -7,6 +7,7 @@ from typing import Literal
 
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
 from parley.llm.job import AbilityTest
+from parley.llm.prompts import CONTEXT_TEST, CONTEXT_TEST_FILLER
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -31,6 +32,7 @@ async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) ->
     misses = 0
     has_unusable_job = False
     is_complete = True
+
     for name, test in tests.items():
         title = f"model, {name}"
         try:
@@ -47,6 +49,7 @@ async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) ->
                 yield DoctorFinding("weak", title, f"It {'; '.join(failures)}.")
             else:
                 yield DoctorFinding("ok", title, "passed")
+
     if has_unusable_job or misses > _TOLERATED_MISSES:
         yield DoctorFinding("weak", "model, overall", _TOO_WEAK)
     elif is_complete:
@@ -58,11 +61,12 @@ async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) ->
 
 async def check_context(model: ChatModel, tokens: int) -> list[str]:
     """Raise `LlmError` unless the model reads a whole prompt of this size. Ollama cuts one without an error."""
-    filler = "The tent is green. " * (tokens // 5)
-    question = ChatMessage(role="user", content=f"The word is {_CONTEXT_WORD}. {filler}Which word did I name first?")
+    filler = CONTEXT_TEST_FILLER * (tokens // 5)
+    question = ChatMessage(role="user", content=CONTEXT_TEST.format(word=_CONTEXT_WORD, filler=filler))
     with suppress(_CutOff):
         if _CONTEXT_WORD in (await model.complete([question])).lower():
             return []
+
     raise LlmError(
         f"It refused {tokens:,} tokens or lost their start. It needs a context window of 16,000 tokens or more. "
         "For Ollama, set OLLAMA_CONTEXT_LENGTH=16384."
@@ -80,6 +84,7 @@ class _WithoutSplitting:
     model: ChatModel
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the model's response. Raises `_CutOff` in place of `LlmTooLarge`."""
         try:
             return await self.model.complete(messages, schema=schema)
         except LlmTooLarge as cause:

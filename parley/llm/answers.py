@@ -8,6 +8,7 @@ from functools import partial
 from parley.errors import LlmUnusable, RequestError
 from parley.llm.cached import CachedModel
 from parley.llm.parser import describe_problem, make_storable, parse_answer
+from parley.llm.prompts import EMPTY_ANSWER, REPAIR_REQUEST
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -42,6 +43,7 @@ async def ask_and_read[S: Value, R](
     """
 
     def interpret(text: str) -> R:
+        """Parse and read an answer. Raises ValueError for anything that is wrong with it."""
         try:
             return read(parse_answer(text, schema))
         except (ArithmeticError, RequestError) as error:  # from code that also checks what people enter
@@ -69,10 +71,10 @@ def require_numbers(numbers: Iterable[int], shown: Container[int], noun: str) ->
 def request_repair(messages: Sequence[ChatMessage], answer: str, error: ValueError) -> list[ChatMessage]:
     """Extend a conversation with a rejected answer, and a request to correct it."""
     log.warning("the LLM's answer needs a repair")
-    complaint = f"That does not fit: {describe_problem(error)}. Send the whole answer again, corrected, and no more."
+    complaint = REPAIR_REQUEST.format(problem=describe_problem(error))
     return [
         *messages,
-        ChatMessage(role="assistant", content=make_storable(answer).strip() or "(nothing)"),
+        ChatMessage(role="assistant", content=make_storable(answer).strip() or EMPTY_ANSWER),
         ChatMessage(role="user", content=make_storable(complaint)),
     ]
 
@@ -80,11 +82,13 @@ def request_repair(messages: Sequence[ChatMessage], answer: str, error: ValueErr
 async def _request_usable[R](
     model: ChatModel, messages: Sequence[ChatMessage], schema: type[Value], interpret: Callable[[str], R]
 ) -> tuple[str, R]:
+    """Ask the model, with one repair, and return the text that `interpret` accepts and what it makes of it."""
     text = await model.complete(messages, schema=schema)
     try:
         return text, interpret(text)
     except ValueError as error:
         repair = request_repair(messages, text, error)
+
     text = await model.complete(repair, schema=schema)
     try:
         return text, interpret(text)

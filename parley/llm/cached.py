@@ -34,7 +34,10 @@ def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> Ch
 
 
 class _PromptErased(Exception):
-    """Not an `LlmError`, which would count against the endpoint."""
+    """The person's data was erased while a request waited for its turn.
+
+    Not an `LlmError`, which would count against the endpoint.
+    """
 
 
 class CachedModel:
@@ -72,14 +75,17 @@ class CachedModel:
         if (person := current_scope().twin) is None:
             _, result = await request()
             return result
-        prompt = [self._name, [each.model_dump() for each in messages], get_json_schema(schema)]
+
+        prompt = [self._name, [message.model_dump() for message in messages], get_json_schema(schema)]
         key = hashlib.sha256(json.dumps(prompt).encode()).hexdigest()
+
         abandoned = asyncio.Future[None]()
         context = copy_context()
         context.run(ABANDONED.set, abandoned)
         call = asyncio.create_task(self._load_or_call(person, key, interpret, request), context=context)
         _calls.add(call)
         call.add_done_callback(_forget_call)
+
         try:
             return await asyncio.shield(call)
         finally:
@@ -88,6 +94,7 @@ class CachedModel:
     async def _load_or_call[R](
         self, person: str, key: str, interpret: Callable[[str], R], request: Callable[[], Awaitable[tuple[str, R]]]
     ) -> R:
+        """Interpret the answer cached under `key`, or request and cache one. Equal calls wait for each other."""
         # An urgent call must not wait for an equal one that is further back in the queue.
         async with _locks.setdefault((person, key, current_cause().priority), asyncio.Lock()):
             if answer := await self._ledger.load_response(person, key):
@@ -95,6 +102,7 @@ class CachedModel:
                     result = interpret(answer)
                     await self._ledger.record(Cost(cached=1))
                     return result
+
             await self._ledger.expect_response(person, key)
             RECHECK.set(partial(self._require_expected, person, key))
             try:
@@ -105,11 +113,13 @@ class CachedModel:
             return result
 
     async def _require_expected(self, person: str, request: str) -> None:
+        """Raise `_PromptErased` if an erasure has removed the cache's placeholder for a request hash."""
         if await self._ledger.load_response(person, request) is None:
             raise _PromptErased
 
 
 def _forget_call(call: asyncio.Task[Any]) -> None:
+    """Stop tracking a finished call, and mark its exception as retrieved."""
     _calls.discard(call)
     if not call.cancelled():
         call.exception()  # Otherwise asyncio logs the failure of an abandoned call, with the provider's text.

@@ -92,6 +92,7 @@ async def wait_for_llm[R](work: Awaitable[R]) -> R:
     timer = asyncio.timeout(None)
 
     async def expire_early() -> None:
+        """Let the timer expire as soon as the caller leaves."""
         await caller_left.wait()
         timer.reschedule(0)
 

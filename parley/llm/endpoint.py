@@ -11,6 +11,7 @@ from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable, Syn
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import Permit, TrafficStore
 from parley.llm.metered import UsageMeter
+from parley.llm.prompts import PROBE
 from parley.llm.provider_errors import LlmThrottled, parse_limits
 from parley.llm.queued import RequestQueue, estimate_tokens
 from parley.llm.traffic import LlmState
@@ -23,7 +24,7 @@ from parley.settings.model_choice import ModelChoice
 if TYPE_CHECKING:
     from parley.llm.provider import Exchange, ProviderClient
 
-_PROBE = (ChatMessage(role="user", content="Reply with the word OK."),)
+_PROBE = (ChatMessage(role="user", content=PROBE),)
 _CUT_OFF = "The LLM's answer was cut off at its token limit."
 _PROBE_INTERVAL_S = 15.0
 _MAX_THROTTLED_S = 100.0  # well over the minute after which a request that fits the rate limit is accepted
@@ -46,10 +47,12 @@ class LlmEndpoint:
         self._choice = choice
         self._settings = settings
         self._patience_s = patience_s
+
         base_url, key = choice.account
         identity = (choice.provider, base_url, choice.name, key.get_secret_value() if key else None)
         self._queue = RequestQueue(identity, settings.model, store, settings.pause_scale)
         self._limiter = self._queue.limiter
+
         self._client: ProviderClient | None = None
         self._connecting = asyncio.Lock()
         self._largest_accepted = 0  # in tokens
@@ -69,6 +72,7 @@ class LlmEndpoint:
         pieces = asyncio.Queue[str | None]()
         call = asyncio.create_task(self._call(messages, pieces.put_nowait))
         call.add_done_callback(lambda _: pieces.put_nowait(None))
+
         try:
             while piece := await pieces.get():
                 yield piece
@@ -109,33 +113,41 @@ class LlmEndpoint:
             await self._client.close()
 
     def _build_client(self) -> "ProviderClient":
+        """Import and construct the provider's client, which is slow enough to need a thread."""
         from parley.llm.provider import ProviderClient
 
         return ProviderClient(self._choice, self._settings.model)
 
     async def _probe_quietly(self, meter: UsageMeter | None) -> None:
+        """Probe the endpoint to update its shared state, and ignore a failure. `meter` counts the cost."""
         with suppress(LlmError, SyncError):
             async with meter.count() if meter else nullcontext():
                 await self.probe()
 
     async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> "Exchange":
-        """HTTP 400 or an endless 429 may be about this request or about all. A probe and a second try tell which."""
+        """Send a request, and try once more after a probe if its rejection is ambiguous.
+
+        HTTP 400 or an endless 429 may be about this request or about all. The probe and the second try tell which.
+        """
         try:
             return await self._send_in_turn(messages, on_text)
         except (LlmRefusal, LlmTooLarge) as error:
             if not error.context.get("is_ambiguous"):
                 raise
+
         await self.probe()
         return await self._send_in_turn(messages, on_text)
 
     async def _send_in_turn(self, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
-        tokens = estimate_tokens(each.content for each in messages) + _USUAL_OUTPUT_TOKENS
+        """Queue a request, and send it with retries when its turn comes. With `on_text`, it is streamed there."""
+        tokens = estimate_tokens(message.content for message in messages) + _USUAL_OUTPUT_TOKENS
         throttled_at = math.inf
         patience_s = self._patience_s
         if current_cause().priority is Priority.INTERACTIVE:
             patience_s = min(patience_s, self._settings.model.timeout_s)
 
         async def attempt(permit: Permit) -> "Exchange":
+            """Send the request once. Endless throttling means that it is too large, and a refused probe an outage."""
             nonlocal throttled_at
             try:
                 return await self._send(permit, messages, on_text)
@@ -155,10 +167,12 @@ class LlmEndpoint:
         return exchange
 
     async def _send(self, permit: Permit, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
+        """Send one request within its timeout, and note the provider's rate limits on the permit."""
         client = await self.connect()
         from parley.llm.provider import Exchange  # `connect` has imported it without blocking the event loop.
 
         def pass_on(piece: str) -> None:
+            """Forward a streamed piece, and restart the timeout."""
             assert on_text is not None
             self._limiter.restart_timer(permit)
             on_text(piece)

@@ -93,12 +93,15 @@ class EndpointLimiter:
         self._store = store
         self._configured = {"tokens": settings.tokens_per_minute, "requests": settings.requests_per_minute}
         self._cooldown_s = _COOLDOWN_S * pause_scale
+
         self._id = uuid4().hex
         self._traffic = EndpointTraffic()  # as last seen
         self._clock_offset: float | None = None
+
         self._waiting: list[Permit] = []
         self._running: list[Permit] = []
         self._ended: list[Permit] = []
+
         self._changed = asyncio.Event()
         self._syncing = asyncio.Lock()
         self._dispatcher: asyncio.Task[None] | None = None
@@ -126,6 +129,7 @@ class EndpointLimiter:
         abandoned = ABANDONED.get() or asyncio.Future[None]()
         self._waiting.append(permit)
         self._wake()
+
         try:
             await asyncio.wait([permit.granted, abandoned], return_when=asyncio.FIRST_COMPLETED)
             if abandoned.done():
@@ -177,6 +181,7 @@ class EndpointLimiter:
             await self._dispatcher
 
     def _wake(self) -> None:
+        """Tell the dispatcher that something has changed, and start it if it is not running."""
         self._changed.set()
         if self._dispatcher is None or self._dispatcher.done():
             self._dispatcher = asyncio.create_task(self._dispatch(), context=Context())
@@ -190,6 +195,7 @@ class EndpointLimiter:
                 wait_s = await self._sync()
                 if not (self._waiting or self._running):
                     continue
+
                 if self._store and not watcher and (self._waiting or len(self._traffic.processes) > 1):
                     watcher = asyncio.create_task(self._store.watch(self._name, self._changed.set))
                 with suppress(TimeoutError):
@@ -211,20 +217,22 @@ class EndpointLimiter:
                 for permit in ended:
                     self._record_end(traffic, permit)
                 self._apply_settings(traffic)
-                failed = [each for each in self._waiting if traffic.has_failed_since(each.place.arrived_at)]
+                failed = [permit for permit in self._waiting if traffic.has_failed_since(permit.place.arrived_at)]
                 self._reject(failed, traffic)
                 starting, wait_s = self._select(traffic)
                 if await self._save(stored, traffic):
                     break
+
             del self._ended[: len(ended)]
             for permit in starting:
                 if permit in self._waiting:
                     self._waiting.remove(permit)
                     self._running.append(permit)
                     permit.granted.set_result(None)
+
             self._restart_timers(traffic)
             self._traffic = traffic
-            self._reject([each for each in self._waiting if self._is_late(each)], traffic)
+            self._reject([permit for permit in self._waiting if self._is_late(permit)], traffic)
             return wait_s
 
     async def _load(self) -> tuple[str | None, EndpointTraffic]:
@@ -234,6 +242,7 @@ class EndpointLimiter:
             if self._clock_offset is None:
                 self._clock_offset = time.time() - self.now
             return None, EndpointTraffic.model_validate(self._traffic.model_dump(exclude={"processes"}))
+
         stored, now = loaded
         self._clock_offset = now - asyncio.get_running_loop().time()
         traffic = EndpointTraffic.model_validate_json(stored or "{}")
@@ -241,13 +250,14 @@ class EndpointLimiter:
         return stored, traffic
 
     async def _save(self, stored: str | None, traffic: EndpointTraffic) -> bool:
-        """Return False if another process has changed the state since it was loaded."""
+        """Write the state to the store, if any. Return False if another process has changed it since `stored`."""
         text = traffic.model_dump_json(exclude_defaults=True)
         if self._store is None or stored is None or text == stored:
             return True
         return await self._store.swap(self._name, stored, text, max(0, traffic.paused_until - self.now)) is not False
 
     def _apply_settings(self, traffic: EndpointTraffic) -> None:
+        """Impose the configured concurrency and rate limits on the shared state."""
         traffic.concurrency = min(traffic.concurrency, self._settings.concurrency)
         for unit, bucket in traffic.buckets.items():
             bucket.limit = self._configured[unit] or bucket.limit
@@ -256,17 +266,20 @@ class EndpointLimiter:
         """Enter this process's load. Return the calls that start now, and the seconds until the next one may."""
         now = self.now
         waiting = list(self._waiting)
-        starting = list[Permit]()
+        starting: list[Permit] = []
         wait_s = math.inf
+
         load = traffic.processes.setdefault(self._id, ProcessLoad(running=0, waiting=0, first=None, expires_at=0))
         load.running = len(self._running)
         load.first = None
+
         while waiting:
-            permit = min(waiting, key=lambda each: traffic.rank(each.place))
+            permit = min(waiting, key=lambda waiter: traffic.rank(waiter.place))
             if (due_s := traffic.compute_wait(permit.place, permit.units, self._cooldown_s, now)) > _RESOLUTION_S:
                 load.first = permit.place
                 wait_s = due_s
                 break
+
             traffic.record_start(permit.place, permit.units, now)
             permit.started_at = now
             permit.answered_before = traffic.answered
@@ -274,6 +287,7 @@ class EndpointLimiter:
             waiting.remove(permit)
             starting.append(permit)
             load.running += 1
+
         load.waiting = len(waiting)
         if load.expires_at - now <= LEASE_S - _HEARTBEAT_S:  # Not every time: each write wakes the other processes.
             load.expires_at = now + LEASE_S
@@ -284,9 +298,11 @@ class EndpointLimiter:
         return starting, wait_s
 
     def _record_end(self, traffic: EndpointTraffic, permit: Permit) -> None:
+        """Update the shared rate limits, health and concurrency from how a request ended."""
         for unit, (limit, remaining) in permit.reported.items():
             if limit <= (self._configured[unit] or limit):
                 traffic.buckets[unit].correct(limit, remaining, permit.started_at, permit.spent[unit])
+
         match error := permit.error:
             case None | LlmTooLarge() | LlmRefusal():
                 traffic.record_answer()
@@ -302,12 +318,17 @@ class EndpointLimiter:
                     traffic.last_failure = str(error)
             case _:  # A cancelled request says nothing about the endpoint.
                 return
+
         self._adapt_concurrency(traffic, permit)
 
     def _adapt_concurrency(self, traffic: EndpointTraffic, permit: Permit) -> None:
-        """Keep the latency below the timeout. By Little's law, concurrency is throughput times latency."""
+        """Raise or lower the concurrency after a request, to keep the latency below the timeout.
+
+        By Little's law, concurrency is throughput times latency.
+        """
         latency_s = self.now - permit.started_at
         timeout_s = self._settings.timeout_s
+
         if latency_s > timeout_s and permit.error is None and permit.peers:
             throughput = (traffic.answered - permit.answered_before) / latency_s
             traffic.concurrency = max(1, min(traffic.concurrency, int(throughput * timeout_s / 2)))
@@ -317,6 +338,7 @@ class EndpointLimiter:
             traffic.concurrency += 1
 
     def _restart_timers(self, traffic: EndpointTraffic) -> None:
+        """After a new answer, restart the timeouts of requests that may be queued at the endpoint itself."""
         has_progressed = traffic.answered > self._traffic.answered
         for permit in self._running:
             permit.peers = max(permit.peers, traffic.running - 1)
@@ -326,12 +348,14 @@ class EndpointLimiter:
                 self.restart_timer(permit)
 
     def _is_late(self, permit: Permit) -> bool:
+        """Return whether a waiting call can no longer start in time. In an outage, interactive calls give up early."""
         deadline = permit.deadline
         if self._traffic.is_down and permit.place.priority is Priority.INTERACTIVE:
             deadline = min(deadline, permit.place.arrived_at + _PATIENCE_WHEN_DOWN_S)
         return max(self.now, self._traffic.paused_until) > deadline
 
     def _reject(self, permits: list[Permit], traffic: EndpointTraffic) -> None:
+        """Take waiting calls out of the queue, and fail them with `LlmUnavailable`."""
         reason = traffic.last_failure if traffic.is_down else "The LLM is busy."
         for permit in permits:
             self._waiting.remove(permit)

@@ -52,7 +52,7 @@ class UsageMeter:
             LlmOverBudget: A budget is spent, or reserved by requests in progress.
         """
         call = uuid4()
-        costs = list[Cost]()
+        costs: list[Cost] = []
         try:
             await self.ledger.reserve(call, estimate_tokens(prompt) + _OVERHEAD_TOKENS)
             yield costs
@@ -65,7 +65,7 @@ class UsageMeter:
     @asynccontextmanager
     async def count(self) -> AsyncGenerator[None]:
         """Record the usage of an unmetered client in a block or a decorated function. No budget stops it."""
-        costs = list[Cost]()
+        costs: list[Cost] = []
         try:
             with collect_costs(costs):
                 yield
@@ -74,11 +74,12 @@ class UsageMeter:
                 await self._record(costs)
 
     async def _record(self, costs: Sequence[Cost], call: UUID | None = None) -> None:
-        cost = sum(costs, Cost())
-        report_cost(cost)
-        prices = [each.dollars for each in costs if isinstance(each, PricedCost)]
+        """Report the total cost, and charge it in place of the call's reservation, even if the task is cancelled."""
+        total = sum(costs, Cost())
+        report_cost(total)
+        prices = [cost.dollars for cost in costs if isinstance(cost, PricedCost)]
         dollars = None if None in prices else sum(filter(None, prices))
-        await asyncio.shield(self.ledger.record(cost, dollars, call))
+        await asyncio.shield(self.ledger.record(total, dollars, call))
 
 
 class MeteredModel:
@@ -90,14 +91,14 @@ class MeteredModel:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the response and record its usage."""
-        async with self._meter.charge(each.content for each in messages) as costs:
+        async with self._meter.charge(message.content for message in messages) as costs:
             with collect_costs(costs):
                 return await self._model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Stream the response and record its usage, also if the stream is abandoned."""
         async with (
-            self._meter.charge(each.content for each in messages) as costs,
+            self._meter.charge(message.content for message in messages) as costs,
             aclosing(self._model.stream(messages)) as pieces,
         ):
             while True:

@@ -23,6 +23,7 @@ from pydantic_ai.usage import RequestUsage
 from parley.cost import PricedCost, report_cost
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.prices import price_request
+from parley.llm.prompts import OMITTED_MESSAGES
 from parley.llm.provider_errors import NO_CREDIT, TOO_LARGE, classify_error, parse_retry_after
 from parley.llm.queued import estimate_tokens
 from parley.ports import ChatMessage
@@ -72,6 +73,7 @@ class ProviderClient:
             self._model = _build_model(choice, self._http)
         except (exceptions.UserError, ValueError, TypeError, ImportError) as cause:
             raise LlmUnavailable("The LLM is not set up correctly.") from cause
+
         thinking = False if settings.thinking == "off" else settings.thinking
         self._settings: Any = {"max_tokens": settings.max_tokens, "thinking": thinking}
         if choice.provider in ("openai", "openai-responses"):
@@ -85,6 +87,7 @@ class ProviderClient:
         """
         _EXCHANGE.set(exchange)
         prompt = _convert_messages(exchange.messages)
+
         with _translate_errors(), self._charge(exchange):
             if on_text is None:
                 response = await direct.model_request(self._model, prompt, model_settings=self._settings)
@@ -99,6 +102,7 @@ class ProviderClient:
             exchange.text = _get_answer(response)
             exchange.usage = response.usage
             exchange.is_cut_off = response.finish_reason == "length"
+
         if response.finish_reason == "content_filter":
             raise LlmRefusal("The LLM refused to answer.")
         if response.finish_reason == "error" or response.state == "incomplete":
@@ -113,6 +117,7 @@ class ProviderClient:
             notice = _JANUARY_NOTICE
         if notice is None:
             return None
+
         when = f"for {notice.retirement_date}" if notice.retirement_date else "without a date"
         advice = f"Change to {notice.replacement or 'another model'}. See {notice.source_url}"
         return f"The provider has announced the shutdown of {self._choice.name} {when}. {advice}"
@@ -135,10 +140,12 @@ class ProviderClient:
                 self._report_usage(exchange)
 
     def _report_usage(self, exchange: Exchange) -> None:
+        """Report and log the tokens and the price of a request. Tokens that were not counted are estimated."""
         usage = exchange.usage
         if not usage.input_tokens:  # The response was interrupted, or the endpoint does not count.
-            read = estimate_tokens(each.content for each in exchange.messages)
+            read = estimate_tokens(message.content for message in exchange.messages)
             usage = RequestUsage(input_tokens=read, output_tokens=estimate_tokens([exchange.text]))
+
         cost = PricedCost(
             calls=1,
             tokens_read=usage.input_tokens,
@@ -147,17 +154,20 @@ class ProviderClient:
             dollars=price_request(self._choice, usage),
         )
         report_cost(cost)
+
         tokens = cost.model_dump(include={"tokens_read", "tokens_written"})
         log.info("the model was asked", extra={"model": self._choice.name, **tokens})
 
 
 def _build_model(choice: ModelChoice, http: httpx2.AsyncClient) -> Model[Any]:
+    """Build Pydantic AI's model for a choice. Without a provider, it speaks OpenAI's chat protocol."""
     base_url, key = choice.account
     arguments: dict[str, Any] = {"http_client": http}
     if base_url:  # The SDKs require a key, and would otherwise send this address one from the environment.
         arguments |= {"base_url": base_url, "api_key": "no-key"}
     if key:
         arguments["api_key"] = key.get_secret_value()
+
     provider: Any = infer_provider_class(choice.provider or "openai")(**arguments)
     if hasattr(provider.client, "max_retries"):
         provider.client.max_retries = 0  # Our queue retries, for all processes together.
@@ -174,18 +184,23 @@ def _build_model(choice: ModelChoice, http: httpx2.AsyncClient) -> Model[Any]:
 
 
 async def _keep_headers(response: httpx2.Response) -> None:
+    """Store a response's headers on the current `Exchange`, for the rate limits in them."""
     _EXCHANGE.get().headers = response.headers
 
 
 def _convert_messages(messages: Sequence[ChatMessage]) -> list[parts.ModelMessage]:
-    """Give strict chat templates what they need: one system message, then user and assistant in turn."""
-    instructions = [each for each in messages if each.role == "system"]
-    turns = [each for each in messages if each.role != "system" and each.content.strip()]
+    """Convert messages for Pydantic AI: one system message, then user and assistant in turn.
+
+    Strict chat templates accept no other order.
+    """
+    instructions = [message for message in messages if message.role == "system"]
+    turns = [message for message in messages if message.role != "system" and message.content.strip()]
     if turns and turns[0].role == "assistant":
-        turns.insert(0, ChatMessage(role="user", content="(Earlier messages are omitted.)"))
+        turns.insert(0, ChatMessage(role="user", content=OMITTED_MESSAGES))
+
     converted: list[parts.ModelMessage] = []
-    for role, group in groupby([*instructions, *turns], lambda each: each.role):
-        text = "\n\n".join(each.content for each in group).encode(errors="replace").decode()
+    for role, group in groupby([*instructions, *turns], lambda message: message.role):
+        text = "\n\n".join(message.content for message in group).encode(errors="replace").decode()
         if role == "system":
             converted.append(parts.ModelRequest([parts.SystemPromptPart(text)]))
         elif role == "user":
@@ -196,11 +211,15 @@ def _convert_messages(messages: Sequence[ChatMessage]) -> list[parts.ModelMessag
 
 
 def _get_answer(response: parts.ModelResponse) -> str:
-    """Pydantic AI takes thinking for text if the chat template has put its opening tag in the prompt."""
+    """Return a response's text without the model's thinking.
+
+    Pydantic AI takes thinking for text if the chat template has put its opening tag in the prompt.
+    """
     return (response.text or "").rpartition("</think>\n")[2].lstrip()
 
 
 def _get_new_text(event: parts.ModelResponseStreamEvent) -> str:
+    """Return the text that a streamed event adds to the answer, or "" if it adds none."""
     match event:
         case parts.PartStartEvent(part=parts.TextPart(content=text)):
             return text
@@ -212,6 +231,7 @@ def _get_new_text(event: parts.ModelResponseStreamEvent) -> str:
 
 @contextmanager
 def _translate_errors() -> Generator[None]:
+    """Turn the exceptions of Pydantic AI and the providers' SDKs into the matching `LlmError`."""
     try:
         yield
     except exceptions.ContentFilterError as cause:

@@ -59,6 +59,7 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
         with suppress(KeyError, ValueError):
             if 0 < (seconds := float(headers[name]) * unit_s) < math.inf:
                 return seconds
+
     with suppress(KeyError, ValueError):
         now = parsedate_to_datetime(headers["date"]).timestamp() if "date" in headers else time.time()
         return max(0.0, parsedate_to_datetime(headers["retry-after"]).timestamp() - now)
@@ -69,6 +70,7 @@ def classify_error(status: int, cause: Exception, retry_after_s: float | None) -
     """Build the error for an HTTP response. It leaves out the provider's words, which can repeat a prompt or a key."""
     text = read_error_text(cause)
     message = f"The LLM's provider answered with HTTP {status}."
+
     if "insufficient_quota" in text or "credits are depleted" in text:  # OpenAI and Gemini, both with HTTP 429
         return LlmError(NO_CREDIT, status=status)
     if status in _LASTING_STATUSES:
@@ -77,11 +79,13 @@ def classify_error(status: int, cause: Exception, retry_after_s: float | None) -
         return LlmTooLarge(TOO_LARGE, status=status)
     if status in (400, 422):
         return LlmRefusal("The LLM's provider refused the request.", status=status, is_ambiguous=True)
+
     kind = LlmThrottled if status == 429 else LlmError
     return kind(message, retryable=True, status=status, retry_after=retry_after_s)
 
 
 def _flatten(body: Any) -> str:
+    """Join all values of a JSON error body into one text, except those that echo the request or the output."""
     if isinstance(body, dict):
         body = [value for key, value in body.items() if key not in _ECHOED_FIELDS]
     return " ".join(map(_flatten, body)) if isinstance(body, list) else str(body)

@@ -54,6 +54,7 @@ class RequestQueue:
         place = await self.limiter.take_place()
         failures = 0
         deadline = place.arrived_at + patience_s
+
         while True:
             try:
                 async with self.limiter.admit(place, tokens, deadline) as permit:

@@ -41,12 +41,19 @@ def copy_quote(quote: str, text: str) -> str:
 
 
 def _search(pattern: str, texts: Sequence[str]) -> list[QuoteMatch]:
+    """Return all matches of a regular expression in the texts, including overlapping ones."""
     overlapping = re.compile(f"(?=({pattern}))", re.DOTALL)
-    return [QuoteMatch(index, *each.span(1)) for index, text in enumerate(texts) for each in overlapping.finditer(text)]
+    matches: list[QuoteMatch] = []
+    for index, text in enumerate(texts):
+        matches += (QuoteMatch(index, *match.span(1)) for match in overlapping.finditer(text))
+    return matches
 
 
 def _build_loose_pattern(quote: str) -> str:
-    """Only letters and digits count. Only Latin words must be whole, because some scripts have no spaces."""
+    """Build a regular expression for a quote's letters and digits, with a gap for each ellipsis.
+
+    Only Latin words must be whole, because some scripts have no spaces.
+    """
     spellings = [r"[\W_]*+".join(filter(str.isalnum, part)) for part in _ELLIPSIS.split(quote)]
     parts = [f"{_BORDER}{letters}{_BORDER}" for letters in spellings if letters]
     first, *rest = parts or [re.escape(quote)]
@@ -57,5 +64,5 @@ def _fold_letters(text: str) -> str:
     """Remove case and accents, and keep each character's position."""
     if text.isascii():
         return text.lower()
-    folded = {ord(each): fold_text(each) for each in set(text)}
-    return text.translate({code: each for code, each in folded.items() if len(each) == 1})
+    folded = {ord(character): fold_text(character) for character in set(text)}
+    return text.translate({code: plain for code, plain in folded.items() if len(plain) == 1})

@@ -103,6 +103,7 @@ class MinuteBucket(BaseModel):
             self._drain(max(0, limit - remaining + self.spent - spent_then), started_at)
 
     def _drain(self, units: int, now: float) -> None:
+        """Remove units from the bucket without counting them as `spent`. Do nothing while its limit is unknown."""
         if self.limit is not None:
             unbounded = Rate(self.limit, Duration.MINUTE, burst=2**53)
             self.level, _ = GCRA().step([unbounded], self.level, round(now * 1000), units)
@@ -139,12 +140,12 @@ class EndpointTraffic(BaseModel):
     @property
     def running(self) -> int:
         """The number of calls in progress."""
-        return sum(each.running for each in self.processes.values())
+        return sum(load.running for load in self.processes.values())
 
     @property
     def waiting(self) -> int:
         """The number of calls in the queue."""
-        return sum(each.waiting for each in self.processes.values())
+        return sum(load.waiting for load in self.processes.values())
 
     @property
     def is_down(self) -> bool:
@@ -177,9 +178,10 @@ class EndpointTraffic(BaseModel):
             units: What the call takes from each bucket.
             cooldown_s: The pause before a trial call. An interactive call does not wait for it.
         """
-        is_behind = any(each.first and self.rank(each.first) < self.rank(place) for each in self.processes.values())
+        is_behind = any(load.first and self.rank(load.first) < self.rank(place) for load in self.processes.values())
         if is_behind or self.running >= (1 if self.is_down else self.concurrency):
             return math.inf
+
         waits = [bucket.compute_wait(units[unit], place.priority, now) for unit, bucket in self.buckets.items()]
         if self.is_down and place.priority is not Priority.INTERACTIVE:
             waits.append(self.failed_at + cooldown_s - now)

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
+from parley.llm.prompts import ANSWER_FORMAT
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -26,13 +27,15 @@ def get_json_schema(schema: type[Value]) -> dict[str, Any]:
 
 
 def _simplify(schema: JsonSchema, *, keep_null: bool) -> dict[str, Any]:
+    """Copy a schema without bounds and null alternatives. With `keep_null`, it and its own fields stay nullable."""
     plain: dict[str, Any] = {}
     for keyword, value in schema.items():
         if keyword in ("properties", "$defs"):
             is_top = keep_null and keyword == "properties"
-            plain[keyword] = {name: _simplify(each, keep_null=is_top) for name, each in value.items()}
+            plain[keyword] = {name: _simplify(child, keep_null=is_top) for name, child in value.items()}
         elif keyword in ("anyOf", "oneOf"):
-            choices = [_simplify(each, keep_null=False) for each in value if keep_null or each != {"type": "null"}]
+            members = [member for member in value if keep_null or member != {"type": "null"}]
+            choices = [_simplify(member, keep_null=False) for member in members]
             plain |= {"anyOf": choices} if len(choices) > 1 else choices[0]
         elif keyword == "items":
             plain[keyword] = _simplify(value, keep_null=False)
@@ -48,10 +51,7 @@ def describe_schema(schema: type[Value]) -> ChatMessage:
     """Build a system message with the schema. It asks for every top-level field, so that none is overlooked."""
     json_schema = get_json_schema(schema)
     types = _render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
-    instruction = (
-        f"Answer with one JSON object and nothing else, on one line, of the type {schema.__name__}. "
-        'Leave out a field marked "?" if it would be its default: unless stated, null, false or empty.'
-    )
+    instruction = ANSWER_FORMAT.format(type_name=schema.__name__)
     return ChatMessage(role="system", content=f"{instruction}\n{types}")
 
 
@@ -69,11 +69,12 @@ def _render_types(name: str, schema: JsonSchema) -> str:
 
 
 def _render_type(schema: JsonSchema) -> str:
+    """Write a schema as a TypeScript-like type, such as `string[]` or `"yes"|"no"`."""
     match schema:
         case {"$ref": reference}:
             return reference.removeprefix("#/$defs/")
         case {"enum": values}:
-            return "|".join(map(_encode, values))
+            return "|".join(map(_to_json, values))
         case {"anyOf": choices}:
             return "|".join(map(_render_commented, choices))
         case {"items": item}:
@@ -86,6 +87,7 @@ def _render_type(schema: JsonSchema) -> str:
 
 
 def _render_object(schema: JsonSchema) -> str:
+    """Write an object's schema as `{name: type, optional?: type}`."""
     fields: list[str] = []
     for name, field in schema["properties"].items():
         mark = "" if name in schema.get("required", ()) else "?"
@@ -94,18 +96,20 @@ def _render_object(schema: JsonSchema) -> str:
 
 
 def _render_commented(schema: JsonSchema) -> str:
+    """Write a schema as a type, followed by any description, format and default in a comment."""
     notes = _describe(schema)
     return f"{_render_type(schema)} /* {notes} */" if notes else _render_type(schema)
 
 
 def _describe(schema: JsonSchema) -> str:
+    """Join a schema's description, format and default into one line, which is empty if it has none."""
     notes = [" ".join(schema.get("description", "").split())]
     if "format" in schema:
         notes.append(f"format {schema['format']}")
     if schema.get("default"):
-        notes.append(f"default {_encode(schema['default'])}")
+        notes.append(f"default {_to_json(schema['default'])}")
     return "; ".join(filter(None, notes))
 
 
-def _encode(value: object) -> str:
+def _to_json(value: object) -> str:
     return json.dumps(value, ensure_ascii=False)

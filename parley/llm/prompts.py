@@ -1,0 +1,25 @@
+"""The instructions that this package adds to any job's prompt, and those with which it tests a model."""
+
+ANSWER_FORMAT = (
+    "Answer with one JSON object and nothing else, on one line, of the type {type_name}. "
+    'Leave out a field marked "?" if it would be its default: unless stated, null, false or empty.'
+)
+"""Precedes the schema in every job with a typed answer, which `parley.llm.parser` reads."""
+
+REPAIR_REQUEST = "That does not fit: {problem}. Send the whole answer again, corrected, and no more."
+"""Follows a rejected answer in any job, which then reads the corrected one."""
+
+EMPTY_ANSWER = "(nothing)"
+"""Stands in for a rejected answer that was blank."""
+
+OMITTED_MESSAGES = "(Earlier messages are omitted.)"
+"""Opens a conversation that would otherwise start with the assistant's turn."""
+
+PROBE = "Reply with the word OK."
+"""Tests whether an endpoint works at all. Nobody reads the answer."""
+
+CONTEXT_TEST = "The word is {word}. {filler}Which word did I name first?"
+"""Tests for `parley doctor` whether a model reads the start of a long prompt. Only code reads the answer."""
+
+CONTEXT_TEST_FILLER = "The tent is green. "
+"""About five tokens, which are repeated to give `CONTEXT_TEST` its size."""
