@@ -15,7 +15,8 @@ from parley.options import NO_OPINION, Candidate, Option
 from parley.rooms.ballots import Absence, Ballot, CountedBallot, Objection, Rating
 from parley.rooms.config import RoomConfig
 from parley.rooms.context_checks import list_joint_violations
-from parley.rooms.outcomes import Blocker, Outcome
+from parley.rooms.outcomes import Outcome
+from parley.rooms.plan_findings import Blocker
 from parley.rooms.question import RoomQuestion, format_option
 from parley.rooms.results import Pool
 

@@ -27,7 +27,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.rooms.ballots import Objection, ObjectionKind
 from parley.rooms.context_checks import check_choices
-from parley.rooms.outcomes import PlanAdvice, Suggestion
+from parley.rooms.plan_findings import PlanAdvice, Suggestion
 from parley.rooms.public import (
     BlockCause,
     DecisionRecord,

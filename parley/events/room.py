@@ -10,7 +10,7 @@ from parley.options import Candidate
 from parley.rooms.ballots import Absence, Ballot, CountedBallot
 from parley.rooms.config import CloseReason, RoomConfig
 from parley.rooms.debate import DraftRecord, Message, Opening
-from parley.rooms.outcomes import PlanAdvice
+from parley.rooms.plan_findings import PlanAdvice
 from parley.rooms.results import Pool, Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary

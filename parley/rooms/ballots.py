@@ -78,7 +78,9 @@ class BaseRating(Value):
     @property
     def status(self) -> LimitStatus:
         """The worst status of the person's hard limits."""
-        return "violated" if self.veto else "unknown" if self.unknown_limits else "met"
+        if self.veto:
+            return "violated"
+        return "unknown" if self.unknown_limits else "met"
 
     @property
     def violations(self) -> frozenset[str]:
@@ -133,12 +135,14 @@ class BaseRating(Value):
             score: From 0 to 5.
             has_clash: The parts do not fit together, so the option scores 0.
         """
-        ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
+        ranked = sorted(parts, key=lambda part: (not part.veto, part.is_disputed, -abs(part.score - NO_OPINION)))
         veto = ranked[0].veto if ranked else None
         score = 0.0 if veto or has_clash else round(score, 3)
-        unknown = {id for each in parts for id in each.unknown_limits}
+
+        unknown_limits = {id for part in parts for id in part.unknown_limits}
         if veto and not ranked[0].is_disputed:
-            unknown.discard(veto.evidence_id)
+            unknown_limits.discard(veto.evidence_id)
+
         basis = _merge_bases(parts)
         confidence = _merge_confidences(parts, score)
         if veto:
@@ -147,24 +151,25 @@ class BaseRating(Value):
         elif has_clash:
             basis = "stated"
             confidence = VIOLATION_CONFIDENCE
+
         return cls(
             option=option,
             score=score,
             confidence=confidence,
             basis=basis,
-            has_stated_part=any(each.basis == "stated" or each.has_stated_part for each in parts),
-            evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
-            unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
+            has_stated_part=any(part.basis == "stated" or part.has_stated_part for part in parts),
+            evidence=tuple(dict.fromkeys(id for part in ranked for id in part.evidence)),
+            unknowns=tuple(dict.fromkeys(unknown for part in ranked for unknown in part.unknowns)),
             veto=veto,
-            predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
-            unknown_limits=tuple(sorted(unknown)),
+            predicted=any(part.predicted for part in parts) and not any(part.is_opinion for part in parts),
+            unknown_limits=tuple(sorted(unknown_limits)),
             has_clash=has_clash,
         )
 
 
 def _merge_bases(parts: Sequence[BaseRating]) -> Basis:
-    """A whole is stated, or unknown, only if all of its parts are."""
-    bases = {each.basis for each in parts}
+    """Return the basis of a whole option: stated or unknown if all of its parts are, and otherwise inferred."""
+    bases = {part.basis for part in parts}
     if bases <= {"unknown"}:
         return "unknown"
     return "stated" if bases == {"stated"} else "inferred"
@@ -174,13 +179,14 @@ def _merge_confidences(parts: Sequence[BaseRating], score: float) -> float:
     """Average, by importance, the chance that the person is on the side of `score` about each part."""
     if not parts:
         return EVEN_ODDS
-    if all(each.confidence == 1 for each in parts):  # their own scores leave no doubt about the sum
+    if all(part.confidence == 1 for part in parts):  # their own scores leave no doubt about the sum
         return 1.0
+
     chances = []
     for part in parts:
         agrees = (part.score > NO_OPINION) == (score > NO_OPINION)
         chances.append(part.confidence if agrees else 1 - part.confidence)
-    return round(max(EVEN_ODDS, fmean(chances, [each.importance for each in parts])), 3)
+    return round(max(EVEN_ODDS, fmean(chances, [part.importance for part in parts])), 3)
 
 
 class PrivateRating(BaseRating):
@@ -301,7 +307,7 @@ class Ballot(Value):
 
     def index_ratings(self) -> dict[tuple[str, str], Rating]:
         """Return the ratings by issue name and candidate ID."""
-        return {(each.issue, rating.option): rating for each in self.ratings for rating in each.ratings}
+        return {(group.issue, rating.option): rating for group in self.ratings for rating in group.ratings}
 
 
 class CountedBallot(Value):
@@ -340,8 +346,9 @@ def round_down_to_scale(amount: float) -> float:
     """Round an upper limit down to a mark of the scale, so that keeping the mark keeps the limit."""
     if amount == 0:
         return 0.0
+
     exponent = Decimal(str(amount)).adjusted() - 1
-    marks = [float(Decimal(each).scaleb(exponent)) for each in _MARKS]
+    marks = [float(Decimal(mark).scaleb(exponent)) for mark in _MARKS]
     if amount >= 1:  # a count must stay whole
-        marks = [each for each in marks if each.is_integer()]
-    return max(each for each in marks if each <= amount)
+        marks = [mark for mark in marks if mark.is_integer()]
+    return max(mark for mark in marks if mark <= amount)

@@ -91,7 +91,7 @@ class RoomTerms(Value):
 
     def find_majority(self, participants: Iterable[str]) -> int:
         """Return the default quorum: more than half of the participants who are required."""
-        return sum(each not in self.optional for each in participants) // 2 + 1
+        return sum(person not in self.optional for person in participants) // 2 + 1
 
 
 class RoomConfig(RoomTerms):
@@ -195,6 +195,7 @@ class RoomConfig(RoomTerms):
         """
         if self.redacted_from:
             return self.redacted_from
+
         terms = self.model_dump(
             mode="json",
             exclude={
@@ -214,6 +215,7 @@ class RoomConfig(RoomTerms):
             },
         )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
+
         defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that a new term changes no hash.
         return _sha256(dict(term for term in terms.items() if term not in defaults))
 
@@ -224,6 +226,7 @@ class RoomConfig(RoomTerms):
 
 
 def _sha256(value: object) -> str:
+    """Return the hex SHA-256 of a value's canonical JSON."""
     canonical = json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     return hashlib.sha256(canonical.encode()).hexdigest()
 

@@ -1,4 +1,4 @@
-"""What is said in a room: messages, positions, notes, the mediator's text, and how a person lets their twin speak."""
+"""What is said in a room: messages, positions, notes, the mediator's draft, and how a person lets their twin speak."""
 
 from collections.abc import Mapping
 from enum import IntEnum
@@ -119,7 +119,7 @@ class Line(Value):
 
 
 class DraftRecord(Value):
-    """A decision and its record, as the mediator wrote them.
+    """The mediator's draft of a record, with the result that it is about.
 
     Attributes:
         option: The result that it words. None if there is no agreement.
@@ -140,8 +140,10 @@ class DraftRecord(Value):
     def list_checked(self) -> list[Line]:
         """Return all that the mediator wrote, including new options. Twins number these lines from 1."""
         lines = list(self.lines)
-        for choice in self.option.choices if self.option and self.is_proposal else ():
-            lines += [Line(section="decision", text=each.words) for each in choice.candidates if each.is_mediated]
+        if self.option and self.is_proposal:
+            for choice in self.option.choices:
+                added = [candidate for candidate in choice.candidates if candidate.is_mediated]
+                lines += [Line(section="decision", text=candidate.words) for candidate in added]
         return lines
 
 

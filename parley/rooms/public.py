@@ -65,7 +65,8 @@ class PublicMessage(Public):
 
     def describe(self) -> str:
         """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
-        return f"{self.label}: " + "\n    ".join(["(withdrawn)"] if self.is_withdrawn else self.text.splitlines())
+        lines = ["(withdrawn)"] if self.is_withdrawn else self.text.splitlines()
+        return f"{self.label}: " + "\n    ".join(lines)
 
 
 class OwnPart(Public):

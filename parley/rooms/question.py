@@ -1,4 +1,4 @@
-"""What a room decides. A proposal has issues, each issue has candidates, and an option chooses among them."""
+"""What a room decides. A question has issues, each issue has candidates, and an option chooses among them."""
 
 from collections.abc import Iterable
 from datetime import datetime, time, timedelta
@@ -98,12 +98,13 @@ class RoomQuestion(Value):
 
     def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
         """Return the candidate with this ID in the issue with this name, or None."""
-        listed = (each for one in self.issues if one.name == issue for each in one.candidates)
-        return next((each for each in listed if each.id == candidate), None)
+        issues = (named for named in self.issues if named.name == issue)
+        candidates = (listed for named in issues for listed in named.candidates)
+        return next((listed for listed in candidates if listed.id == candidate), None)
 
     def list_labels(self) -> list[str]:
         """Return the tasks, and the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
-        labels = [each.label for issue in self.lists for each in issue.candidates]
+        labels = [candidate.label for issue in self.lists for candidate in issue.candidates]
         return labels + [task.name for task in self.tasks]
 
     def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
@@ -122,7 +123,7 @@ class RoomQuestion(Value):
         periods = [task.period for task in self.tasks if task.period]
         if not periods:
             return None
-        return Period(start=min(each.start for each in periods), end=max(each.end for each in periods))
+        return Period(start=min(period.start for period in periods), end=max(period.end for period in periods))
 
     @property
     def is_left_to_solver(self) -> bool:
@@ -169,13 +170,18 @@ class RoomQuestion(Value):
         """Return the rooms whose whole result it replaces: a plan's first version, or those of these precedents."""
         if self.plan and self.plan.first_version:
             return (self.plan.first_version,)
-        return tuple(each.room for each in overturned if each.room and each.item is None)
+        return tuple(precedent.room for precedent in overturned if precedent.room and precedent.item is None)
 
     def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
         """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""
-        chosen = {x.issue: x.dates for x in choices if x.dates and x.candidates[0].id == person}
+        chosen = {
+            choice.issue: choice.dates for choice in choices if choice.dates and choice.candidates[0].id == person
+        }
+
         work = []
-        for task in (each for each in self.tasks if each.name in chosen):
+        for task in self.tasks:
+            if task.name not in chosen:
+                continue
             if not task.is_fixed:
                 work.append((chosen[task.name], task.hours or ASSUMED_TASK_HOURS))
             elif task.hours and self.period:
@@ -184,20 +190,23 @@ class RoomQuestion(Value):
 
     def list_over_budget(self) -> list[Candidate]:
         """Return the candidates that cost more than the budget of their issue."""
-        return [each for issue in self.lists for each in issue.candidates if not issue.is_affordable(each)]
+        over_budget: list[Candidate] = []
+        for issue in self.lists:
+            over_budget += (candidate for candidate in issue.candidates if not issue.is_affordable(candidate))
+        return over_budget
 
     def format_question(self, issue: Issue) -> str:
         """Return the question, followed by the issue's name if there are several issues."""
         return self.question if len(self.issues) < 2 else f"{self.question} ({issue.name})"
 
     def with_issues(self, issues: Iterable[Issue]) -> "RoomQuestion":
-        """Return the proposal with these issues instead."""
+        """Return the question with these issues instead."""
         return self.replace(issues=tuple(issues))
 
     def close(self, issues: Iterable[Issue]) -> "RoomQuestion":
-        """Return the proposal with those of `issues` that have candidates, and with none of them open."""
+        """Return the question with those of `issues` that have candidates, and with none of them open."""
         rules = self.rules.replace(other_options_welcome=False)
-        return self.replace(issues=tuple(each for each in issues if each.candidates), rules=rules)
+        return self.replace(issues=tuple(issue for issue in issues if issue.candidates), rules=rules)
 
     def may_miss(self, person: str, issue: Issue) -> bool:
         """Return whether a time may be chosen at which the person is not free. Nobody may miss their own task."""
@@ -220,7 +229,7 @@ def list_sittings(candidate: Candidate, proposal: RoomQuestion) -> list[Interval
     times = candidate.list_times(zone, proposal.asked_at)
     if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
         times = [span_hours(proposal.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
-    return [each for each in times if each.end - each.start <= MAX_SITTING]
+    return [interval for interval in times if interval.end - interval.start <= MAX_SITTING]
 
 
 def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: ZoneInfo) -> list[Interval]:
@@ -229,4 +238,7 @@ def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: Zone
     def is_inside(at: datetime) -> bool:
         return hours[0] <= at.astimezone(zone).time() < hours[1]
 
-    return [x for x in times if not (is_inside(x.start) and is_inside(max(x.start, x.end - _MAX_OVERRUN)))]
+    def fits(interval: Interval) -> bool:
+        return is_inside(interval.start) and is_inside(max(interval.start, interval.end - _MAX_OVERRUN))
+
+    return [interval for interval in times if not fits(interval)]

@@ -74,7 +74,7 @@ class Advice(Value):
     @property
     def is_ruled_out(self) -> bool:
         """Whether the person's limits or the project's context make it impossible."""
-        return self.rating.veto is not None or any(each.status == "violated" for each in self.context)
+        return self.rating.veto is not None or any(check.status == "violated" for check in self.context)
 
 
 class RecommendationRecord(Value):
@@ -87,13 +87,14 @@ class RecommendationRecord(Value):
     @property
     def recommended(self) -> Advice | None:
         """The first option, unless it is ruled out or nothing known about the person puts it before the next."""
-        possible = [each for each in self.advice if not each.is_ruled_out]
+        possible = [advice for advice in self.advice if not advice.is_ruled_out]
         if not possible:
             return None
+
         first, *others = possible
         if self.request.options is None:  # Among equals, the twin has put its best proposal first.
             return first
-        if all(each.rating.basis == "unknown" for each in self.advice[:2]):
+        if all(advice.rating.basis == "unknown" for advice in self.advice[:2]):
             return None
         if others and others[0].rating.score == first.rating.score:
             return None
@@ -102,7 +103,7 @@ class RecommendationRecord(Value):
     @property
     def needs_rating(self) -> bool:
         """Whether some option is possible, but the twin cannot choose."""
-        return self.recommended is None and not all(each.is_ruled_out for each in self.advice)
+        return self.recommended is None and not all(advice.is_ruled_out for advice in self.advice)
 
     @property
     def subject(self) -> str:

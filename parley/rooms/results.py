@@ -10,7 +10,6 @@ from parley.rooms.ballots import Absence, Veto
 from parley.rooms.outcomes import (
     Attendance,
     Awaited,
-    Blocker,
     Ineligible,
     Member,
     MissedTime,
@@ -19,6 +18,7 @@ from parley.rooms.outcomes import (
     Question,
     Turnout,
 )
+from parley.rooms.plan_findings import Blocker
 
 Rule = str
 """The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
@@ -118,7 +118,7 @@ class Result(Value):
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
         """Return who must not be booked for a part of the winner, given its issue's name and its ID."""
-        missed = (each.people for each in self.missed if (each.issue, each.candidate) == (issue, candidate))
+        missed = (time.people for time in self.missed if (time.issue, time.candidate) == (issue, candidate))
         return set(self.not_attending).union(*missed)
 
     @property
@@ -126,7 +126,7 @@ class Result(Value):
         """What the count lacked, apart from people. With an LLM, the room does not close by itself meanwhile."""
         if self.llm_failure == "unavailable":
             return "llm"
-        return "text" if any(each.kind == "import" for each in self.pending) else None
+        return "text" if any(check.kind == "import" for check in self.pending) else None
 
 
 class Shortfall(Value):

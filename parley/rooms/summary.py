@@ -40,14 +40,19 @@ class Closing(Value):
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
         """Return who stays away from a part of the winner, given its issue's name and its ID."""
-        missed = (each.people for each in self.missed if (each.issue, each.candidate) == (issue, candidate))
+        missed = (time.people for time in self.missed if (time.issue, time.candidate) == (issue, candidate))
         return set(self.not_attending).union(*missed)
 
     def list_attended(self, person: str) -> list[Choice]:
         """Return the parts of the winner that a person takes part in."""
+        if self.winner is None:
+            return []
+
         choices = []
-        for choice in self.winner.choices if self.winner else ():
-            attended = tuple(x for x in choice.candidates if person not in self.list_absent(choice.issue, x.id))
+        for choice in self.winner.choices:
+            attended = tuple(
+                part for part in choice.candidates if person not in self.list_absent(choice.issue, part.id)
+            )
             choices.append(Choice(issue=choice.issue, candidates=attended))
         return choices
 

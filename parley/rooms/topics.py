@@ -31,6 +31,7 @@ def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
         return proposal.topics
     if not proposal.shared_issues:  # nobody eats or visits a task
         return ()
+
     found = {*proposal.topics, *_read_question(proposal.question)}
     for issue in proposal.issues:
         found |= _read_issue(issue, proposal.question)
@@ -46,7 +47,8 @@ def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]
     """
     topics = find_topics(proposal)
     own = {issue.name: _read_issue(issue, proposal.question).intersection(topics) for issue in proposal.issues}
-    found = dict[str, tuple[Topic, ...]]()
+
+    found: dict[str, tuple[Topic, ...]] = {}
     for issue in proposal.issues:
         elsewhere = set(chain(*own.values())) - own[issue.name] if own[issue.name] else set()
         if "food" in own[issue.name] and not any(map(_is_dish, _list_options(issue))):
@@ -57,7 +59,10 @@ def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]
 
 @lru_cache(maxsize=4096)
 def _read_question(question: str) -> frozenset[Topic]:
-    """What follows "for" is only the occasion: "A name for the quiz team" does not ask for an activity."""
+    """Return the topics that the words of a question suggest.
+
+    What follows "for" is only the occasion: "A name for the quiz team" does not ask for an activity.
+    """
     heading = read_heading(question)
     asked, _, _ = heading.partition(" for ")
     topics = _select_topics(find_categories(heading)) | _read_name(asked)
@@ -67,9 +72,11 @@ def _read_question(question: str) -> frozenset[Topic]:
 
 
 def _read_issue(issue: Issue, question: str) -> set[Topic]:
+    """Return the topics that an issue's name and candidates suggest. A task has none."""
     if issue.subject_kind == "task":
         return set()
-    topics = set[Topic](() if isinstance(issue, PlanIssue) else _read_question(issue.name))
+
+    topics: set[Topic] = set() if isinstance(issue, PlanIssue) else set(_read_question(issue.name))
     for option in _list_options(issue):
         attributes = option.attributes
         topics |= _select_topics(attributes.categories) | _read_name(option.description)
@@ -77,6 +84,7 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
             topics.add("food")
         if attributes.access:
             topics.add("place")
+
     asked = find_issue_categories(issue.name, question)
     if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
         topics.discard("food")
@@ -85,18 +93,25 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
 
 @lru_cache(maxsize=4096)
 def _read_name(text: str) -> frozenset[Topic]:
-    """Only a term that ends a phrase says what something is: "Hyde Park" is a park, but "park fees" are not."""
+    """Return the topics that a short label suggests. Prose suggests none.
+
+    Only a term that ends a phrase says what something is: "Hyde Park" is a park, but "park fees" are not.
+    """
     tables = load_tables()
     label = read_label(text)
     if label.is_prose:
         return frozenset()
-    barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}
-    topics = set[Topic]()
+
+    topics: set[Topic] = set()
     for part in label.parts:
-        for term in () if part.phrase.doubtful else part.phrase.terms[-1:]:
+        if part.phrase.doubtful:
+            continue
+        for term in part.phrase.terms[-1:]:
             # "Sage" and "mint" may well be colours, and say little about a meal if they are not.
             if tables.sections[term] != "ingredient" or tables.is_tracked(term):
                 topics |= _select_topics(categorise_terms([term]))
+
+    barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}
     for part in label.parts[1:]:  # details such as "upstairs" or "no lift"
         stated = part.contents.certain.union(*(tables.expand(term).certain for term in part.phrase.absent))
         if stated & barriers:
@@ -111,12 +126,14 @@ def _may_be_restaurants(proposal: RoomQuestion) -> bool:
 
 
 def _list_options(issue: Issue) -> list[Candidate]:
+    """Return the subjects of an issue that can have a topic: neither tasks nor mere times."""
     if issue.subject_kind == "task":
         return []
-    return [each for each in issue.list_subjects() if not each.is_only_a_time(issue.subject_kind)]
+    return [subject for subject in issue.list_subjects() if not subject.is_only_a_time(issue.subject_kind)]
 
 
 def _is_dish(option: Candidate) -> bool:
+    """Return whether an option is something to eat, by its categories or its words."""
     text = ", ".join((option.description, *option.attributes.contains))
     is_stated = _select_topics(option.attributes.categories) == {"food"}
     return is_stated or _names_dish(text) or _read_name(text) == {"food"}
@@ -124,11 +141,13 @@ def _is_dish(option: Candidate) -> bool:
 
 @lru_cache(maxsize=4096)
 def _names_dish(text: str) -> bool:
+    """Return whether a text mentions a dish from the food tables."""
     return any(load_tables().sections[term] == "dish" for term in read_label(text).terms)
 
 
 def _select_topics(categories: Iterable[str]) -> set[Topic]:
-    topics = set[Topic]()
+    """Map categories to topics: meals to "food", and outings to "place"."""
+    topics: set[Topic] = set()
     for category in categories:
         if category in MEALS:
             topics.add("food")
