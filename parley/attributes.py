@@ -13,7 +13,7 @@ _MAX_DECIMALS = 6
 
 
 def _round_amount(amount: Decimal) -> Decimal:
-    """Bound the exponent: written out, 1e-999999999 takes a gigabyte."""
+    """Round an amount to at most six decimals. Written out, 1e-999999999 would take a gigabyte."""
     return round(amount, _MAX_DECIMALS) if int(amount.as_tuple().exponent) < -_MAX_DECIMALS else amount
 
 
@@ -91,7 +91,7 @@ class OptionAttributes(Value):
 
     @override
     def __hash__(self) -> int:
-        """Candidates are used as keys, and dictionaries cannot be hashed."""
+        """Hash all but the dictionaries, which cannot be hashed, and `stands_for`. Candidates are used as keys."""
         return hash((self.categories, self.prices, self.recurrence, self.contains, self.free_from))
 
 

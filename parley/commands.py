@@ -49,8 +49,10 @@ def parse_command(text: str) -> Command | None:
     """Find a command at the start of a sentence in the first line, outside quotation marks. It has no `question`."""
     masked = QUOTATION.sub(_mask_punctuation, text.partition("\n")[0].rstrip())
     for action, pattern in _COMMANDS:
-        if (match := pattern.search(masked)) is None or ": " in masked[: match.start()]:
+        match = pattern.search(masked)
+        if match is None or ": " in masked[: match.start()]:
             continue
+
         quote = text[match.start() : match.end()]
         topic = match.groupdict().get("topic") or ""
         if topic and not match["explicit"] and quote != text:
@@ -70,4 +72,5 @@ def find_named_secret(text: str) -> Command | None:
 
 
 def _mask_punctuation(quotation: re.Match[str]) -> str:
+    """Replace a quotation's punctuation with spaces, so that no sentence seems to start or end inside it."""
     return quotation[0].translate(str.maketrans(".!?,;", "     "))

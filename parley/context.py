@@ -53,6 +53,7 @@ class ProjectExclusion(Value):
 
     @model_validator(mode="after")
     def _check(self) -> Self:
+        """Require options or days, and the days in order."""
         if not (self.options or self.first_day or self.last_day):
             raise ValueError("give the options or the days that are ruled out")
         if (self.first_day or date.min) > (self.last_day or date.max):
@@ -200,9 +201,9 @@ class ProjectContext(Value):
     def confirm(self, decision: str, item: int | None, *, replaces: bool) -> Self:
         """Return the context with the organiser's answer to whether the question replaces a precedent."""
         precedents = list(self.precedents)
-        for position, each in enumerate(precedents):
-            if (each.decision, each.item) == (decision, item):
-                precedents[position] = each.replace(is_revisited=replaces, is_confirmed=True)
+        for position, precedent in enumerate(precedents):
+            if (precedent.decision, precedent.item) == (decision, item):
+                precedents[position] = precedent.replace(is_revisited=replaces, is_confirmed=True)
         return self.replace(precedents=precedents)
 
 
@@ -235,43 +236,53 @@ _SENTENCES: dict[ContextStatus, str] = {
 def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
     """Return sentences that cite the checks, the most important first."""
     checks = list(checks)
-    sentences = list[str]()
-    cited = set[str]()
-    for status, sentence in _SENTENCES.items():
-        quotes = defaultdict[str, dict[str, None]](dict)
-        labels = defaultdict[str, list[str]](list)
-        for check in (each for each in checks if each.status == status):
+    sentences: list[str] = []
+    cited: set[str] = set()
+    for status, template in _SENTENCES.items():
+        quotes_by_label: dict[str, dict[str, None]] = defaultdict(dict)  # the values are ordered sets
+        for check in checks:
+            if check.status != status:
+                continue
             quote = f"“{check.quote}”" + (f" ({check.source_file})" if check.source_file else "")
-            if "{labels}" in sentence:
-                quotes[check.label][quote] = None
+            if "{labels}" in template:
+                quotes_by_label[check.label][quote] = None
             elif quote not in cited:
-                quotes[""][quote] = None
+                quotes_by_label[""][quote] = None
             cited.add(quote)
-        for label, own in quotes.items():
-            labels[" and ".join(own)].append(label)
-        sentences += (sentence.format(labels=", ".join(names), quotes=text) for text, names in labels.items())
-    return [each.removesuffix(".") if each.endswith(".”.") else each for each in sentences]
+
+        labels_by_quotes: dict[str, list[str]] = defaultdict(list)
+        for label, quotes in quotes_by_label.items():
+            labels_by_quotes[" and ".join(quotes)].append(label)
+
+        for joined_quotes, labels in labels_by_quotes.items():
+            sentence = template.format(labels=", ".join(labels), quotes=joined_quotes)
+            sentences.append(sentence.removesuffix(".") if sentence.endswith(".”.") else sentence)
+    return sentences
 
 
 def describe_context_value(value: ContextValue) -> str:
     """Return a typed entry in words, such as "Budget for hotel: at most 90 EUR per night"."""
     match value:
         case ProjectBudget():
-            return f"Budget{f' for {value.topic}' if value.topic else ''}: at most {_describe_price(value.limit)}"
+            topic = f" for {value.topic}" if value.topic else ""
+            return f"Budget{topic}: at most {_describe_price(value.limit)}"
         case ProjectShortlist():
-            return f"Shortlist{f' for {value.topic}' if value.topic else ''}: {', '.join(value.options)}"
+            topic = f" for {value.topic}" if value.topic else ""
+            return f"Shortlist{topic}: {', '.join(value.options)}"
         case ProjectDecision():
             return f"Decided on {value.topic}: {value.choice}"
         case ProjectExclusion():
-            days = (f" {word} {day}" for word, day in (("from", value.first_day), ("until", value.last_day)) if day)
-            return f"Not possible: {', '.join(value.options) or 'anything'}{''.join(days)}"
+            start = f" from {value.first_day}" if value.first_day else ""
+            end = f" until {value.last_day}" if value.last_day else ""
+            return f"Not possible: {', '.join(value.options) or 'anything'}{start}{end}"
         case ProjectFact():
             known = value.attributes
-            parts = [*map(_describe_price, known.prices), *known.contains, *(f"no {each}" for each in known.free_from)]
+            parts = [*map(_describe_price, known.prices), *known.contains, *(f"no {name}" for name in known.free_from)]
             parts += (name if holds else f"not {name}" for name, holds in (*known.diets.items(), *known.access.items()))
             return f"{value.option}: {', '.join(parts).replace('_', '-')}"
 
 
 def _describe_price(price: Price) -> str:
+    """Write a price such as "90 EUR per night" or "500 EUR in total"."""
     unit = "in total" if price.per == "group" else price.per and f"per {price.per}"
     return " ".join(filter(None, (f"{price.amount.normalize():f}", price.currency, unit)))

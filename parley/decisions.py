@@ -120,6 +120,7 @@ class LogEntry(Value):
             return f"The accepted plan {question}"
         if item is None:
             return f"{question} {decision.status}: {decision.result}"
+
         question = shorten(question, _MAX_REPEATED_CHARS, placeholder="…")
         if self.first_version:
             return f"Accepted as part of the plan {question}: {decision.items[item]}"
@@ -161,16 +162,18 @@ class LinkedDecision(Value):
         decision = self.entry.decision
         if not (self.earlier or self.later):
             return decision
+
         end = decision.invalid_at or END_OF_TIME
         successor = None
         gaps = []
-        for later in reversed([each.entry.decision for each in self.later if each.item is None]):
+        for later in reversed([link.entry.decision for link in self.later if link.item is None]):
             later_end = later.invalid_at or END_OF_TIME
             if later.valid_at <= end <= later_end:
                 end = later.valid_at
                 successor = later.id
             elif later.valid_at < later_end < end:
                 gaps.append((later.valid_at, later_end))
+
         decision = decision.replace(
             invalid_at=None if end == END_OF_TIME else end,
             superseded_by=successor,
@@ -193,38 +196,43 @@ class LinkedDecision(Value):
     def describe_sequel(self, related: Sequence[LogEntry], *, with_quotes: bool) -> str:
         """Say what later decisions have done to it, if anything, given the standing ones that may contradict it."""
         decision = self.resolve()
-        standing = [each for each in self.later if each.stands]
+        standing = [link for link in self.later if link.stands]
         if decision.superseded_by:
             text = "This no longer holds. A later decision has replaced it"
-            later = [each.entry for each in standing if each.entry.decision.id == decision.superseded_by]
+            later = [link.entry for link in standing if link.entry.decision.id == decision.superseded_by]
         elif decision.overturned:
             text = "Parts of this no longer hold. Later decisions have replaced them"
-            later = [each.entry for each in standing if each.item is not None]
+            later = [link.entry for link in standing if link.item is not None]
         elif related:
             text = "A later decision is related, and both stand"
-            later = [each for each in related if self.id in each.related]
+            later = [entry for entry in related if self.id in entry.related]
         else:
             return ""
-        quotes = [f"“{each.describe()}”" for each in dict.fromkeys(later)]
+
+        quotes = [f"“{entry.describe()}”" for entry in dict.fromkeys(later)]
         return f"{text}: {' and '.join(quotes[-_MAX_QUOTED:])}." if quotes and with_quotes else f"{text}."
 
     def _list_predecessors(self) -> list[str]:
-        """Leave out what another predecessor had already replaced."""
-        replaced = [each.entry for each in self.earlier if each.item is None]
-        indirect = {each.decision for entry in replaced for each in entry.replaces if each.item is None}
-        return [each.decision.id for each in replaced if each.decision.id not in indirect]
+        """Return the IDs of the decisions that it replaces whole, except those that another of them had replaced."""
+        replaced = [link.entry for link in self.earlier if link.item is None]
+        indirect: set[str] = set()
+        for entry in replaced:
+            indirect.update(earlier.decision for earlier in entry.replaces if earlier.item is None)
+        return [entry.decision.id for entry in replaced if entry.decision.id not in indirect]
 
     def _remove_overturned(self, decision: LoggedDecision, at: datetime) -> LoggedDecision:
+        """Return the decision without the items that later ones had replaced at a time. With none left, it ends."""
         overturned = {}
-        for each in self.later:
-            later = each.entry.decision
-            if each.item is not None and each.item not in overturned and later.holds_at(at):
-                overturned[each.item] = OverturnedItem(item=decision.items[each.item], by=later.id, at=later.valid_at)
+        for link in self.later:
+            later = link.entry.decision
+            if link.item is not None and link.item not in overturned and later.holds_at(at):
+                overturned[link.item] = OverturnedItem(item=decision.items[link.item], by=later.id, at=later.valid_at)
         if not overturned:
             return decision
+
         items = [item for position, item in enumerate(decision.items) if position not in overturned]
         if not items:
-            last = max(overturned.values(), key=lambda each: each.at)
+            last = max(overturned.values(), key=lambda item: item.at)
             return decision.replace(invalid_at=min(last.at, decision.invalid_at or END_OF_TIME), superseded_by=last.by)
         if not self.entry.first_version:
             decision = decision.replace(result="; ".join(items))

@@ -58,6 +58,7 @@ class ServerError(Exception):
 
 
 def _unpickle(kind: type[ServerError], message: str, retryable: bool, context: dict[str, object]) -> ServerError:
+    """Rebuild a pickled `ServerError`, whose keyword arguments pickle cannot pass by itself."""
     return kind(message, retryable=retryable, **context)
 
 

@@ -30,10 +30,12 @@ _JOINERS = "\u200c\u200d"  # invisible, but needed in Persian and Indic names an
 
 
 def _is_printable(char: str) -> bool:
+    """Return whether a character may be in a title: it is no control, format or line break, or it is a joiner."""
     return category(char) not in _INVISIBLE_CATEGORIES or char in _JOINERS
 
 
 def _validate_title(text: str) -> str:
+    """Return a title with single spaces. Raises ValueError unless it is one printable line with visible text."""
     if not (text.isprintable() or all(map(_is_printable, text))):
         raise ValueError("write it on one line, without control or direction characters")
     if not any(category(char)[0] in "LNPS" for char in text):
@@ -56,8 +58,10 @@ def fit_title(text: str, max_length: int) -> str:
 
 def sanitize_title(title: str, default: str) -> str:
     """Convert any text to a valid `Title`, or `default` if nothing visible remains."""
+    if not title.isprintable():
+        title = "".join(char if _is_printable(char) else " " for char in title)
     try:
-        return _validate_title(title if title.isprintable() else "".join(x if _is_printable(x) else " " for x in title))
+        return _validate_title(title)
     except ValueError:
         return default
 
@@ -141,7 +145,9 @@ def make_chat_key(session_id: str, message_id: str, role: str) -> str:
         role: Who speaks: "person" (the twin's owner), "guest" or "twin".
     """
     key = make_message_key(session_id, message_id)
-    return f"chat:{key if len(key) <= 480 else derive_id('chat', session_id, message_id).hex}:{role}"
+    if len(key) > 480:
+        key = derive_id("chat", session_id, message_id).hex
+    return f"chat:{key}:{role}"
 
 
 def derive_id(kind: str, *key: object) -> UUID:

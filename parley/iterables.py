@@ -24,7 +24,7 @@ def batch_by_size[Item](
     items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
 ) -> Iterator[list[Item]]:
     """Group consecutive items whose sizes add up to at most `max_size`. A larger item gets a batch of its own."""
-    batch = list[Item]()
+    batch: list[Item] = []
     total = 0
     for item in items:
         size = measure(item)
@@ -34,5 +34,6 @@ def batch_by_size[Item](
             total = 0
         batch.append(item)
         total += size
+
     if batch:
         yield batch

@@ -73,7 +73,7 @@ def select[Selected: JournalEvent](
 ) -> "list[NewEvent[Selected]]": ...
 def select(records: Iterable[NewEvent], *types: type[JournalEvent]) -> Sequence[NewEvent]:
     """Return the new or stored events that have one of these types, in their order."""
-    return [each for each in records if isinstance(each.event, types)]
+    return [record for record in records if isinstance(record.event, types)]
 
 
 def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected]) -> TypeGuard["StoredEvent[Selected]"]:
@@ -83,4 +83,4 @@ def has_event[Selected: JournalEvent](stored: StoredEvent, type: type[Selected])
 
 def select_events[Selected: JournalEvent](records: Iterable[NewEvent], *types: type[Selected]) -> list[Selected]:
     """Like `select`, but return the bare events."""
-    return [each.event for each in select(records, *types)]
+    return [record.event for record in select(records, *types)]

@@ -110,7 +110,8 @@ class Candidate(Value):
     @property
     def fingerprint(self) -> str:
         """A hash of the description that ignores case and punctuation and is stable across rooms."""
-        return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex
+        letters = "".join(filter(str.isalnum, self.description.casefold()))
+        return derive_id("candidate", letters or self.description).hex
 
     @property
     def series(self) -> Recurrence | None:
@@ -125,7 +126,7 @@ class Candidate(Value):
 
     @property
     def timing(self) -> tuple[datetime | None, datetime | None, Recurrence | None]:
-        """What is equal for candidates at the same time."""
+        """Its start, end and series, which are equal for candidates at the same time."""
         return self.start, self.end, self.series
 
     @property
@@ -197,19 +198,19 @@ class Option(Value):
     @property
     def is_choice(self) -> bool:
         """Whether no part of it is an abstention or "none of these"."""
-        return all(each.is_choice for choice in self.choices for each in choice.candidates)
+        return all(candidate.is_choice for choice in self.choices for candidate in choice.candidates)
 
     @property
     def parts(self) -> frozenset[tuple[str, str]]:
         """The issue name and the ID of each chosen candidate."""
-        return frozenset((choice.issue, each.id) for choice in self.choices for each in choice.candidates)
+        return frozenset((choice.issue, candidate.id) for choice in self.choices for candidate in choice.candidates)
 
 
 def derive_option_id(choices: Iterable[Choice]) -> str:
     """Hash choices into an option ID that is independent of the order of choices and candidates."""
     settled = []
     for choice in choices:
-        ids = [each.id for each in choice.candidates]
+        ids = [candidate.id for candidate in choice.candidates]
         settled.append(f"{choice.issue}={','.join(sorted(ids))}")
     return derive_id("option", *sorted(settled)).hex
 
@@ -233,14 +234,21 @@ def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: i
     is_total = price.per in ("person", "group", None)
     if price.per == unit or not price.amount or (price.per is None and wants_total):
         return price.amount, price.amount
+
     amount = price.amount * (people if unit == "group" else 1) / (people if price.per == "group" else 1)
-    paid, wanted = (_count_units(each, candidate, price.nights) for each in (price.per, unit))
+    paid = _count_units(price.per, candidate, price.nights)
+    wanted = _count_units(unit, candidate, price.nights)
     if paid and wanted:
         return amount * paid / wanted, amount * paid / wanted
+
     if price.per in _UNIT_DAYS and unit in _UNIT_DAYS:
         amount = amount * _UNIT_DAYS[unit] / _UNIT_DAYS[price.per]
-        return (amount if _UNIT_DAYS[unit] <= _UNIT_DAYS[price.per] else price.amount), amount
-    return (amount if wants_total else Decimal(0)), (amount if is_total else Decimal("Infinity"))
+        lowest = amount if _UNIT_DAYS[unit] <= _UNIT_DAYS[price.per] else price.amount
+        return lowest, amount
+
+    lowest = amount if wants_total else Decimal(0)
+    highest = amount if is_total else Decimal("Infinity")
+    return lowest, highest
 
 
 def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | None) -> Decimal | None:
@@ -249,13 +257,14 @@ def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | Non
         return Decimal(1)
     if unit == "night" and nights:
         return Decimal(nights)
-    if (
-        candidate.start is None
-        or candidate.end is None
-        or (length := candidate.end - candidate.start) > MAX_FIXED_PERIOD
-    ):
+    if candidate.start is None or candidate.end is None:
+        return None
+
+    length = candidate.end - candidate.start
+    if length > MAX_FIXED_PERIOD:
         return None
     if unit == "hour":
         return Decimal(str(length / timedelta(hours=1))) if timedelta() < length < WHOLE_DAY else None
+
     days = (candidate.end.date() - candidate.start.date()).days + (candidate.end.time() != time())
     return max(Decimal(1), Decimal(days - (unit == "night")) / _UNIT_DAYS[unit])

@@ -14,7 +14,7 @@ _Name = Annotated[Title, Field(max_length=200)]
 
 @cache
 def _list_timezones() -> set[str]:
-    """Cache the IANA names, since `zoneinfo` scans the disk on every call."""
+    """Return the IANA names of all time zones. It is cached, since `zoneinfo` scans the disk on every call."""
     return available_timezones()
 
 

@@ -318,7 +318,7 @@ class Participant(Protocol):
         """Return the person's position and confidential note. The twin reads none of the debate for them."""
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
-        """Reply to the proposal's messages, if there is anything to add. Offline, that is likes for its open issues."""
+        """Reply to the question's messages, if there is anything to add. Offline, that is likes for its open issues."""
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""

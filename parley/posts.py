@@ -56,6 +56,7 @@ def build_message_events(
     posted = NewEvent(stream=project_address(project), key=f"message:{said.id}", occurred_at=at, event=message)
     if message.by is None:
         return [posted]
+
     words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=tuple(pasted))
     key = _make_post_key(str(posted.id))
     return [posted, NewEvent(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
@@ -70,6 +71,7 @@ def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> l
     withdrawn = NewEvent(stream=message.stream, key=key, occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
+
     forgotten = Forgotten(ids=(derive_post_id(person, id),))  # and with the copy, all that was learned from it
     return [withdrawn, NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
 
@@ -95,4 +97,5 @@ def derive_post_id(person: str, message: str) -> str:
 
 
 def _make_post_key(message: str) -> str:
+    """Return the journal key of a twin's copy of the message with this journal ID."""
     return f"post:{message}"

@@ -33,6 +33,7 @@ _RULE_PARTS = {"FREQ", "INTERVAL", "COUNT", "UNTIL", "WKST", "BYMONTH", "BYWEEKN
 
 
 def _check_zone(name: str) -> str:
+    """Return the name of a time zone. Raises ValueError unless it is an IANA name."""
     try:
         return ZoneInfo(name).key
     except (KeyError, ValueError, OSError):
@@ -63,6 +64,7 @@ class Period(Value):
 
     @model_validator(mode="after")
     def _check_days(self) -> Self:
+        """Require an end within a year of the start, and a start in `SUPPORTED_YEARS`."""
         if not timedelta() <= self.end - self.start <= SERIES_HORIZON:
             raise ValueError("`end` must be on or after `start`, and at most a year later")
         if self.start.year not in SUPPORTED_YEARS:
@@ -101,16 +103,21 @@ class Recurrence(Value):
     @field_validator("rrule")
     @classmethod
     def _normalize_rule(cls, rule: str) -> str:
+        """Write a rule in upper case, without spaces, its "RRULE:" prefix or outer semicolons."""
         return "".join(rule.split()).upper().removeprefix("RRULE:").strip(";")
 
     @field_validator("start_time", "end_time")
     @classmethod
     def _drop_offset(cls, value: time | None) -> time | None:
-        """JSON Schema's `time` format requires an offset, so clients add one to local times."""
+        """Remove the UTC offset from a time of day.
+
+        JSON Schema's `time` format requires an offset, so clients add one to local times.
+        """
         return value and value.replace(tzinfo=None)
 
     @model_validator(mode="after")
     def _check_days(self) -> Self:
+        """Require a supported first day, a last day that is not before it, and a valid rule."""
         if self.first_day and self.first_day.year not in SUPPORTED_YEARS:
             raise ValueError("`first_day` must be between 1900 and 2199")
         if self.first_day and self.last_day and self.last_day < self.first_day:
@@ -175,17 +182,19 @@ def expand(recurrence: Recurrence, window: Interval, zone: ZoneInfo) -> list[Int
     years = (window.start.year, window.end.year)
     if any(year not in SUPPORTED_YEARS for year in years) or window.end - window.start > MAX_WINDOW:
         return None
+
     zone = recurrence.get_zone(zone)
     first = window.start.astimezone(zone).date() - _DAY  # yesterday's hours may run past midnight
     last = min(window.end.astimezone(zone).date(), recurrence.last_day or date.max)
     parts = _split_rule(recurrence.rrule)
     is_unplaced = recurrence.first_day is None and _needs_first_day(parts)
     days = _select_days(_widen_rule(parts) if is_unplaced else parts, recurrence.first_day, first, last)
+
     occurrences = (span_hours(day, recurrence.start_time, recurrence.end_time, zone) for day in days)
     clipped = [
-        Interval(start=max(each.start, window.start), end=min(each.end, window.end))
-        for each in occurrences
-        if each.start < window.end and window.start < each.end
+        Interval(start=max(occurrence.start, window.start), end=min(occurrence.end, window.end))
+        for occurrence in occurrences
+        if occurrence.start < window.end and window.start < occurrence.end
     ]
     return None if is_unplaced and clipped else clipped
 
@@ -213,14 +222,16 @@ def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneI
     """
     if recurrence.first_day is None:
         return []
+
     zone = recurrence.get_zone(zone)
     parts = _split_rule(recurrence.rrule)
     first = max(recurrence.first_day, after.astimezone(zone).date() - _DAY if after else date.min)
     has_end = recurrence.last_day or "COUNT" in parts or "UNTIL" in parts
     last = min(first + (MAX_WINDOW if has_end else SERIES_HORIZON), recurrence.last_day or date.max)
+
     days = _select_days(parts, recurrence.first_day, first, last)
     occurrences = (span_hours(day, recurrence.start_time, recurrence.end_time, zone) for day in days)
-    return [each for each in occurrences if after is None or each.end > after]
+    return [occurrence for occurrence in occurrences if after is None or occurrence.end > after]
 
 
 def write_rule(recurrence: Recurrence, zone: ZoneInfo) -> str:
@@ -235,13 +246,20 @@ def write_rule(recurrence: Recurrence, zone: ZoneInfo) -> str:
 
 
 def _select_days(parts: dict[str, str], first_day: date | None, first: date, last: date) -> list[date]:
-    years = range(first.year, last.year + 1)
-    return [day for year in years for day in _list_year(tuple(parts.items()), first_day, year) if first <= day <= last]
+    """Return the days from `first` to `last`, inclusive, that a rule selects if it counts from `first_day`."""
+    rule = tuple(parts.items())
+    days: list[date] = []
+    for year in range(first.year, last.year + 1):
+        days += (day for day in _list_year(rule, first_day, year) if first <= day <= last)
+    return days
 
 
 @lru_cache(maxsize=1024)
 def _list_year(rule: tuple[tuple[str, str], ...], first_day: date | None, year: int) -> tuple[date, ...]:
-    """Cached, because a rule may count from a century ago, and a room asks about hundreds of days."""
+    """Return the days that a rule selects in one year.
+
+    Cached, because a rule may count from a century ago, and a room asks about hundreds of days.
+    """
     parts = dict(rule)
     if first_day is None or not _needs_first_day(parts):
         first_day = max(first_day or date.min, date(year, 1, 1) - 7 * _DAY)
@@ -250,21 +268,26 @@ def _list_year(rule: tuple[tuple[str, str], ...], first_day: date | None, year: 
 
 
 def _iterate_rule(parts: dict[str, str], start: date) -> Iterable[date]:
+    """Parse a rule, and return an iterator over its days from `start` on, which may be endless."""
     from dateutil.rrule import rrulestr  # The standalone client imports this module without dateutil.
 
     rule = _join_rule(parts)
-    return (each.date() for each in rrulestr(rule, dtstart=datetime.combine(start, time()), ignoretz=True))
+    return (moment.date() for moment in rrulestr(rule, dtstart=datetime.combine(start, time()), ignoretz=True))
 
 
 def _join_rule(parts: dict[str, str]) -> str:
+    """Write a rule's parts as RRULE text, such as "FREQ=WEEKLY;BYDAY=MO"."""
     return ";".join(f"{name}={value}" for name, value in parts.items())
 
 
 def _split_rule(rule: str) -> dict[str, str]:
-    return {name: value for name, _, value in (part.partition("=") for part in rule.split(";"))}
+    """Split RRULE text into its parts by name, such as `{"FREQ": "WEEKLY"}`."""
+    parts = (part.partition("=") for part in rule.split(";"))
+    return {name: value for name, _, value in parts}
 
 
 def _needs_first_day(parts: dict[str, str]) -> bool:
+    """Return whether a rule's days depend on the day that it counts from, as with "every other week"."""
     names_days = parts["FREQ"] == "DAILY" or not _DAY_SELECTORS.isdisjoint(parts)
     return not names_days or "COUNT" in parts or parts.get("INTERVAL", "1") != "1"
 
@@ -277,9 +300,11 @@ def _widen_rule(parts: dict[str, str]) -> dict[str, str]:
 
 @lru_cache(maxsize=1024)
 def _check_rule(rule: str, first_day: date | None) -> None:
+    """Raise ValueError unless a rule is valid, uses only supported parts, and selects at least one day."""
     parts = _split_rule(rule)
     if parts.get("FREQ") not in _FREQUENCIES or parts.keys() - _RULE_PARTS:
         raise ValueError("`rrule` must select days, such as FREQ=WEEKLY;BYDAY=MO,TH; put hours in `start_time`")
+
     counts = (parts.get("INTERVAL", "1"), parts.get("COUNT", "1"))
     if not all(count.isdecimal() and 1 <= int(count) <= 9999 for count in counts):
         raise ValueError("INTERVAL and COUNT in `rrule` must be from 1 to 9999")
@@ -287,20 +312,25 @@ def _check_rule(rule: str, first_day: date | None) -> None:
         raise ValueError("give only one of COUNT and UNTIL in `rrule`")
     if "BYSETPOS" in parts and (parts["FREQ"] == "DAILY" or parts["BYSETPOS"].count(",") >= 5):
         raise ValueError("BYSETPOS in `rrule` takes at most 5 positions in a week, a month or a year")
+
     weeks = 53 if parts["FREQ"] == "YEARLY" and "BYMONTH" not in parts else 5
     ordinals = (day[:-2].lstrip("+-") for day in parts.get("BYDAY", "").split(","))
-    if not all(not each or (each.isdecimal() and int(each) <= weeks) for each in ordinals):
+    if not all(not ordinal or (ordinal.isdecimal() and int(ordinal) <= weeks) for ordinal in ordinals):
         raise ValueError(f"BYDAY in `rrule` takes weekdays such as MO, 2MO or -1MO, counted up to {weeks}")
+
     try:
-        selects_days = _selects_days(parts if first_day else _widen_rule(parts), first_day or date(2000, 1, 1))
+        selects_days = _selects_any_day(parts if first_day else _widen_rule(parts), first_day or date(2000, 1, 1))
     except (ValueError, IndexError, OverflowError):
         raise ValueError("`rrule` must be an RFC 5545 rule such as FREQ=WEEKLY;BYDAY=MO,TH") from None
     if not selects_days:
         raise ValueError("`rrule` selects no day; check that its parts do not contradict each other")
 
 
-def _selects_days(parts: dict[str, str], start: date) -> bool:
-    """Try the rule in a year with the same calendar shortly before 9999, which is where dateutil stops searching."""
+def _selects_any_day(parts: dict[str, str], start: date) -> bool:
+    """Return whether a rule selects any day from `start` on, if its UNTIL is ignored.
+
+    It is tried in a year with the same calendar shortly before 9999, which is where dateutil stops searching.
+    """
     _iterate_rule(parts, start)  # parses UNTIL too
     year = next(year for year in range(9970, 9940, -1) if monthrange(year, 2) == monthrange(start.year, 2))
     endless = {name: value for name, value in parts.items() if name != "UNTIL"}

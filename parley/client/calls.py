@@ -42,7 +42,9 @@ class Problem(ClientError):
     def __init__(self, request: str, status: int, body: Mapping[str, Any]) -> None:
         super().__init__(request, status, body)
         self.status = status
-        self.code, self.detail, self.what_to_do = (str(body.get(key, "")) for key in ("code", "detail", "what_to_do"))
+        self.code = str(body.get("code", ""))
+        self.detail = str(body.get("detail", ""))
+        self.what_to_do = str(body.get("what_to_do", ""))
 
     @property
     def is_transient(self) -> bool:
@@ -84,9 +86,9 @@ class ApiCall:
         rest = {name.removesuffix("_"): value for name, value in arguments.items()} | {**route.fixed}
         ids = {name: quote(str(rest.pop(name)), safe="") for name in list(rest) if f"{{{name}}}" in route.path}
         self.path = route.path.format_map(ids)
-        self.headers = {
-            name.replace("_", "-"): str(value) for name, value in _pop_arguments(rest, route.headers).items()
-        }
+
+        headers = _pop_arguments(rest, route.headers)
+        self.headers = {name.replace("_", "-"): str(value) for name, value in headers.items()}
         self._query = _to_json(_pop_arguments(rest, route.query))
         self._files = _pop_arguments(rest, route.files)
         self._body = rest
@@ -107,13 +109,15 @@ class ApiCall:
                 raise ClientError(f"{request.method} {request.url} got no response: {cause}") from cause
 
     def _build_content(self, stack: ExitStack) -> dict[str, Any]:
+        """Return httpx's arguments for the body: a form with files, bytes or JSON. Files are opened on `stack`."""
         if self.route.files:
-            parts = [
-                (name, (file.name, stack.enter_context(file.open("rb"))) if isinstance(file, Path) else file)
-                for name, files in self._files.items()
-                for file in cast("list[File]", files if isinstance(files, list) else [files])
-            ]
+            parts = []
+            for name, files in self._files.items():
+                for file in cast("list[File]", files if isinstance(files, list) else [files]):
+                    upload = (file.name, stack.enter_context(file.open("rb"))) if isinstance(file, Path) else file
+                    parts.append((name, upload))
             return {"files": parts, "data": {name: value for name, value in self._body.items() if value is not None}}
+
         body = self._body.get(self.route.body) if self.route.body else self._body
         if isinstance(body, bytes):
             return {"content": body}
@@ -133,6 +137,7 @@ class ApiCall:
         """
         if not response.is_success:
             raise self.parse_problem(response)
+
         try:
             if response.status_code == 204:
                 return adapter.validate_python(None)
@@ -144,7 +149,9 @@ class ApiCall:
 
 
 def _pop_arguments(arguments: dict[str, Any], names: Sequence[str]) -> dict[str, Any]:
-    return {name: value for name in names if (value := arguments.pop(name, None)) is not None}
+    """Remove the named arguments from the dictionary, and return those that are not None."""
+    popped = {name: arguments.pop(name, None) for name in names}
+    return {name: value for name, value in popped.items() if value is not None}
 
 
 def _to_json(value: Any) -> Any:
@@ -184,7 +191,7 @@ class EventReader:
         self._rest = ""
         self._after_cr = False
         self._kind = ""
-        self._data = list[str]()
+        self._data: list[str] = []
         self._id = ""
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
@@ -192,6 +199,7 @@ class EventReader:
         text = chunk.removeprefix("\n") if self._after_cr else chunk
         self._after_cr = chunk.endswith("\r") if chunk else self._after_cr
         *lines, self._rest = re.split(r"\r\n|\n|\r", self._rest + text)
+
         for line in lines:
             name, _, value = line.partition(":")
             value = value.removeprefix(" ")

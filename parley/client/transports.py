@@ -58,16 +58,18 @@ class _StreamState:
         self._timeouts = timeouts
         self._resumes = call.route.method == "GET"
         self._pauses = timeouts.iter_delays(call)
-        self._over = False
+        self._is_over = False
 
     def iter_delays(self) -> Iterator[float]:
-        while not self._over:
+        """Yield the seconds to wait before each connection, until the stream is over."""
+        while not self._is_over:
             yield next(self._pauses)
 
     def __enter__(self) -> None:
+        """Reset the state for a new connection."""
         self._reader = EventReader()
         self._has_events = False
-        self._whole = False
+        self._is_complete = False
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
         """Yield the events that a chunk completes, and raise `Problem` for an error event."""
@@ -76,22 +78,25 @@ class _StreamState:
             if event.kind == "error":
                 raise Problem(str(self._call), event.json.get("status", 500), event.json)
             self._has_events = True
-            self._whole = event.kind in ("done", "result") or event.data == "[DONE]"
+            self._is_complete = event.kind in ("done", "result") or event.data == "[DONE]"
             if event.id:
                 self._call.headers["last-event-id"] = event.id
             yield event
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
+        """Decide whether the stream is over. Suppress a transient error if the stream can be resumed."""
         if error is not None:
             is_transient = error.is_transient if isinstance(error, Problem) else isinstance(error, ClientError)
             return is_transient and "last-event-id" in self._call.headers
-        if not (self._whole or self._resumes):
+
+        if not (self._is_complete or self._resumes):
             raise ClientError(f"{self._call} ended before the response was complete")
-        self._over = self._whole or not self._has_events
+        self._is_over = self._is_complete or not self._has_events
         return False
 
 
 def _build_http_options(url: str, token: str | None, timeouts: Timeouts) -> dict[str, Any]:
+    """Return the arguments for an httpx client, which ignores the environment's proxy settings."""
     headers = {"Authorization": f"Bearer {token}"} if token else {}
     return {"base_url": url, "headers": headers, "timeout": timeouts.request_s, "trust_env": False}
 
@@ -220,6 +225,7 @@ class Operation[**P, T]:
 
     @cached_property
     def _adapter(self) -> TypeAdapter[T]:
+        """The validator for the declared return type."""
         return TypeAdapter(get_type_hints(self.declared)["return"])
 
     @overload

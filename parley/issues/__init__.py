@@ -14,7 +14,7 @@ Issue = Annotated[
     ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue,
     Field(discriminator="kind"),
 ]
-"""One question within a proposal, such as the day or the place."""
+"""One part of a room's question, such as the day or the place."""
 
 IssueKind = Literal["choice", "subset", "day", "assignment", "yes_no"]
 """The kinds that a planner can ask for. A plan is submitted whole instead."""

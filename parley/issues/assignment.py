@@ -49,9 +49,9 @@ class AssignmentIssue(SubjectIssue):
     @property
     def time(self) -> Interval | None:
         """When it takes place, if it is like a shift."""
-        for each in (*self.candidates[:1], self.subject):
-            if each.start and each.end:
-                return Interval(start=each.start, end=each.end)
+        for candidate in (*self.candidates[:1], self.subject):
+            if candidate.start and candidate.end:
+                return Interval(start=candidate.start, end=candidate.end)
         return None
 
     @property
@@ -86,6 +86,7 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def commits(self, person: str, candidate: Candidate) -> bool:
+        """Return whether the candidate gives the task to this person."""
         return candidate.id == person
 
     @override
@@ -93,9 +94,11 @@ class AssignmentIssue(SubjectIssue):
         """Offer the task to everybody if it was offered to everybody, or if all of its candidates have left."""
         if not self.candidates:
             return self
-        kept = {each.id: each for each in self.candidates if each.id in names}
+
+        kept = {candidate.id: candidate for candidate in self.candidates if candidate.id in names}
         if kept and len(self.candidates) != len(before):
             return self.with_candidates(kept.values())
+
         start = self.candidates[0].start
         end = self.candidates[0].end
         return self.with_candidates(
@@ -104,6 +107,7 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def check(self, participants: Collection[str]) -> None:
+        """Raise RequestError (400) if the issue is invalid, or offers the task to somebody who is no participant."""
         super().check(participants)
         outsiders = self.assignees.difference(participants)
         if outsiders:
@@ -114,7 +118,10 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
-        """A task for everybody is also offered to a person who has not joined yet."""
+        """Return one row for the task if the person may get it, and otherwise none.
+
+        A task for everybody is also offered to a person who has not joined yet.
+        """
         if person in self.assignees or self.assignees.issuperset(participants):
             return {person: Candidate(id=OWN_ROW, label=self.name)}
         return {}
@@ -124,14 +131,16 @@ class AssignmentIssue(SubjectIssue):
         """Write "Adam keeps the books" for a verb phrase, else "task: name". Use the first name if unique."""
         if choice.dates:
             return f"{self.name}: {choice.label} ({choice.dates.describe()})"
+
         name_parts = choice.label.split()
         if not (_VERB_PHRASE.match(self.name) and name_parts and name_parts[-1][0].isupper()):
             return f"{self.name}: {choice.label}"
-        namesakes = sum(each.label.split()[:1] == name_parts[:1] for each in self.candidates)
+        namesakes = sum(candidate.label.split()[:1] == name_parts[:1] for candidate in self.candidates)
         return f"{name_parts[0] if namesakes == 1 else choice.label} {self.name}"
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        """Word the task for the decision log, in one line with its owner, hours and dates."""
         details = [choice.label]
         if self.hours:
             details.append(f"{self.hours:g} h")
@@ -145,6 +154,7 @@ class AssignmentIssue(SubjectIssue):
 
     @override
     def _list_details(self, zone: ZoneInfo) -> list[str]:
+        """Return phrases for the task's effort, dates and relations to other tasks."""
         details = [f"takes {self.hours:g} h"] if self.hours else []
         if self.period and not self.is_fixed:
             details.append(f"within {self.period.describe()}")

@@ -65,7 +65,7 @@ class BaseIssue(Value):
 
     def as_listed(self) -> Self:
         """Return the issue with its goal, but with the options as the organiser listed them."""
-        return self.revise(lambda each: each.original)
+        return self.revise(lambda candidate: candidate.original)
 
     def with_goal(self, goal: Goal) -> Self:
         """Return the issue as it is put to the vote. Raises RequestError (400) if it has nothing to give up."""
@@ -83,6 +83,7 @@ class BaseIssue(Value):
         return self.goal == "give_up"
 
     def _give_up(self, candidate: Candidate) -> Candidate:
+        """Return the candidate that stands for dropping this one."""
         return candidate.give_up(f"dropping {quote_text(candidate.label[:_MAX_QUOTED_CHARS])}")
 
     # Who takes part
@@ -168,8 +169,8 @@ class BaseIssue(Value):
     @property
     def decides_time(self) -> bool:
         """Whether it settles when or whether something happens, rather than a detail of a fixed occasion."""
-        times = {each.timing for each in self.candidates if each.is_choice}
-        return len(times) > 1 or any(each.attributes.categories == ("time",) for each in self.candidates)
+        times = {candidate.timing for candidate in self.candidates if candidate.is_choice}
+        return len(times) > 1 or any(candidate.attributes.categories == ("time",) for candidate in self.candidates)
 
     @property
     def offers_times(self) -> bool:
@@ -201,16 +202,17 @@ class BaseIssue(Value):
 
     def without_mediated(self) -> Self:
         """Return the issue without the candidates that exist only as parts of the mediator's proposal."""
-        listed = [each for each in self.candidates if not each.is_mediated]
+        listed = [candidate for candidate in self.candidates if not candidate.is_mediated]
         return self if len(listed) == len(self.candidates) else self.with_candidates(listed)
 
     def extend(self, proposed: Iterable[Candidate]) -> Self:
         """Add candidates after the listed ones, which none of them can replace, up to `MAX_CANDIDATES`."""
-        proposed = [each for each in proposed if not self.gives_up(each)]  # an idea was meant to be taken
-        taken = set[str]()
+        proposed = [idea for idea in proposed if not self.gives_up(idea)]  # an idea was meant to be taken
+        taken: set[str] = set()
         for listed in self.candidates:
             taken |= {listed.id.casefold(), listed.label.casefold()}
-        new = [each for each in proposed if taken.isdisjoint((each.id.casefold(), each.label.casefold()))]
+
+        new = [idea for idea in proposed if taken.isdisjoint((idea.id.casefold(), idea.label.casefold()))]
         space = max(0, MAX_CANDIDATES - len(self.candidates))
         return self.with_candidates([*self.candidates, *new[:space]])
 
@@ -270,7 +272,7 @@ class ListIssue(BaseIssue):
     @property
     def is_priced(self) -> bool:
         """Whether it has candidates, and each of them states a price."""
-        return bool(self.candidates) and all(each.attributes.prices for each in self.candidates)
+        return bool(self.candidates) and all(candidate.attributes.prices for candidate in self.candidates)
 
     def is_affordable(self, candidate: Candidate) -> bool:
         """Return whether the candidate alone keeps the budget."""
@@ -303,6 +305,7 @@ class SubjectIssue(BaseIssue):
         return f"{answers} ({', '.join(details)})" if details else answers
 
     def _list_details(self, zone: ZoneInfo) -> list[str]:
+        """Return the phrases that `describe` adds in brackets: by default the subject's time, if it has one."""
         if self.subject.start and self.subject.end:
             return [describe_interval(self.subject.start, self.subject.end, zone)]
         return []
@@ -310,7 +313,7 @@ class SubjectIssue(BaseIssue):
 
 def describe_candidates(candidates: Sequence[Candidate], zone: ZoneInfo, empty: str = "what is proposed") -> str:
     """List candidates with their facts and their times in `zone`, or return `empty` if there are none."""
-    return "; ".join(_describe_candidate(each, zone) for each in candidates) or empty
+    return "; ".join(_describe_candidate(candidate, zone) for candidate in candidates) or empty
 
 
 def describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:
@@ -327,6 +330,7 @@ def describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:
 
 
 def _describe_candidate(candidate: Candidate, zone: ZoneInfo) -> str:
+    """Write a candidate's label, with its facts and its times in brackets."""
     details = list(candidate.facts)
     if candidate.start and candidate.end:
         details.append(describe_interval(candidate.start, candidate.end, zone))

@@ -58,7 +58,9 @@ class SubsetIssue(ListIssue):
         """
         if len(scores) < 2:
             return super().combine_scores(scores)
-        unmet = unspoiled = 1.0
+
+        unmet = 1.0
+        unspoiled = 1.0
         for score in sorted(scores):
             deviation = (score - NO_OPINION) / NO_OPINION
             unmet *= 1.0 - max(0.0, deviation)
@@ -67,7 +69,7 @@ class SubsetIssue(ListIssue):
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
-        return [each.label for each in choice.candidates]
+        return [candidate.label for candidate in choice.candidates]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:

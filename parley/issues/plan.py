@@ -16,8 +16,12 @@ from parley.schedule import SERIES_HORIZON, Period
 
 MAX_PLAN_ITEMS = 64
 
-PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
-"""The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
+PLAN_DATES = "dates"
+"""The ID of the item for a whole plan's time."""
+PLAN_TOTAL = "total"
+"""The ID of the item for a plan's stated price."""
+PLAN_SUM = "sum"
+"""The ID of the item for the sum of the other items' prices, if no total is stated."""
 
 
 def find_days(item: Candidate, zone: ZoneInfo) -> Period | None:
@@ -61,12 +65,12 @@ class Plan(Value):
     @property
     def labels(self) -> dict[str, str]:
         """The items' labels by ID."""
-        return {each.id: each.label for each in self.items}
+        return {item.id: item.label for item in self.items}
 
     @property
     def contents(self) -> tuple[Candidate, ...]:
         """The items other than the dates and the total."""
-        return tuple(each for each in self.items if each.id not in (PLAN_DATES, PLAN_TOTAL, PLAN_SUM))
+        return tuple(item for item in self.items if item.id not in (PLAN_DATES, PLAN_TOTAL, PLAN_SUM))
 
     @property
     def dates(self) -> Candidate | None:
@@ -89,7 +93,7 @@ class Plan(Value):
         return {item: find_days(item, zone) or whole for item in self.items if item.owner == person}
 
     def _find_item(self, id: str) -> Candidate | None:
-        return next((each for each in self.items if each.id == id), None)
+        return next((item for item in self.items if item.id == id), None)
 
 
 class PlanIssue(Motion):
@@ -127,7 +131,7 @@ class PlanIssue(Motion):
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
-        return [_describe_item(each, zone) for each in self.plan.items]
+        return [_describe_item(item, zone) for item in self.plan.items]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
@@ -136,11 +140,12 @@ class PlanIssue(Motion):
 
 
 def _describe_item(item: Candidate, zone: ZoneInfo) -> str:
-    """Its wording names its owner and hours. A typed item has none."""
+    """Write a plan's item for the decision log: with its wording, or if it has none, with its owner and hours."""
     name = describe_candidates([item], zone)
-    work = (item.owner, item.hours and f"{item.hours:g} h", item.weekly_hours and f"{item.weekly_hours:g} h a week")
     wording = item.text.removeprefix("- ")
     if wording.startswith(name):
         return wording
-    details = wording or ", ".join(str(each) for each in work if each)
+
+    work = (item.owner, item.hours and f"{item.hours:g} h", item.weekly_hours and f"{item.weekly_hours:g} h a week")
+    details = wording or ", ".join(str(detail) for detail in work if detail)
     return f"{name}: {details}" if details else name

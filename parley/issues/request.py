@@ -120,12 +120,16 @@ def build_candidate(label: str, attributes: OptionAttributes | None = None) -> C
 @lru_cache(maxsize=4096)
 def derive_candidate_id(label: str) -> str:
     """Return the stems of a label's content words, joined by hyphens."""
-    return ("-".join(map(stem, list_content_words(translate_food(label)))) or label.casefold())[:128]
+    stems = map(stem, list_content_words(translate_food(label)))
+    return ("-".join(stems) or label.casefold())[:128]
 
 
 def names_candidate(subject: str, candidate: Candidate) -> bool:
     """Return whether the candidate's label has every word of `subject`."""
-    wanted, label = (
-        set(map(stem, split_words(each.removeprefix("the ")))) for each in (subject.lower(), candidate.label)
-    )
-    return bool(wanted) and wanted <= label
+    wanted = _stem_words(subject.lower())
+    return bool(wanted) and wanted <= _stem_words(candidate.label)
+
+
+def _stem_words(text: str) -> set[str]:
+    """Return the stems of a text's words, without a leading "the"."""
+    return set(map(stem, split_words(text.removeprefix("the "))))

@@ -46,7 +46,10 @@ class TimeIssue(ListIssue):
 
     @override
     def normalise(self, proposed: Candidate, timezone: str) -> Candidate | None:
-        """An ID such as `2026-06-13` stands for that whole day, whatever else the candidate says."""
+        """Return the canonical form of a proposed time, or None if it is invalid or outside the window.
+
+        An ID such as `2026-06-13` stands for that whole day, whatever else the candidate says.
+        """
         if _ISO_DATE.fullmatch(proposed.id):
             try:
                 proposed = make_day_candidate(date.fromisoformat(proposed.id), timezone)
@@ -62,6 +65,7 @@ class TimeIssue(ListIssue):
 
     @override
     def list_answers(self) -> tuple[str, ...]:
+        """Return the labels of the listed times, or else the ISO dates of the window."""
         if self.candidates or not (self.not_before and self.not_after):
             return super().list_answers()
         first = self.not_before.date()
@@ -75,6 +79,7 @@ class TimeIssue(ListIssue):
         return []
 
     def _is_in_window(self, candidate: Candidate) -> bool:
+        """Return whether the candidate has a time that lies wholly between `not_before` and `not_after`."""
         start = candidate.start
         end = candidate.end
         if start is None or end is None:

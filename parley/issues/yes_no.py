@@ -31,6 +31,7 @@ class Motion(SubjectIssue):
 
     @override
     def check(self, participants: Collection[str]) -> None:
+        """Raise RequestError (400) if the issue is invalid, or lacks the answer "yes" or "no"."""
         super().check(participants)
         if not {"yes", "no"} <= {candidate.label.casefold() for candidate in self.candidates}:
             raise RequestError(f"{self.name!r} cannot be answered with yes or no", what_to_do="leave its options out")
@@ -41,11 +42,13 @@ class Motion(SubjectIssue):
 
     @override
     def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
+        """Return a row that shows the subject and scores "yes", and one for each answer such as "Abstain"."""
         shown = self.subject.replace(id=OWN_ROW)
-        rows = {
-            each.id: shown for each in self.candidates if "yes" in (each.original.id, each.original.label.casefold())
-        }
-        return rows | {each.id: each for each in self.candidates if not each.is_choice}
+        rows: dict[str, Candidate] = {}
+        for answer in self.candidates:
+            if "yes" in (answer.original.id, answer.original.label.casefold()):
+                rows[answer.id] = shown
+        return rows | {answer.id: answer for answer in self.candidates if not answer.is_choice}
 
     @property
     @override
@@ -65,7 +68,10 @@ class YesNoIssue(Motion):
 
     @override
     def _give_up(self, candidate: Candidate) -> Candidate:
-        """The words must hold both for "Shall we cancel the karaoke?" and for "Shall we have satay?"."""
+        """Return the form that an answer or the subject takes if the question is about dropping something.
+
+        The words must hold both for "Shall we cancel the karaoke?" and for "Shall we have satay?".
+        """
         if self.declines(candidate):
             return candidate.give_up("no")
         if candidate == self.subject.original or candidate.label.casefold() == "yes":
@@ -82,6 +88,7 @@ def type_standard_answers[T: BaseIssue](issue: T, question: str) -> T | YesNoIss
     answers = MOTION_ANSWERS if is_motion else _STANDARD_ANSWERS
     if issue.subject_kind != "task":
         issue = issue.with_candidates(_type_answer(candidate, answers) for candidate in issue.candidates)
+
     if isinstance(issue, YesNoIssue):
         return issue.replace(subject=_add_details(issue.subject, issue))
     if not (issue.judges_candidates and is_motion):
@@ -91,7 +98,7 @@ def type_standard_answers[T: BaseIssue](issue: T, question: str) -> T | YesNoIss
 
 
 def _add_details(subject: Candidate, issue: BaseIssue) -> Candidate:
-    """Twins judge the subject alone, so it takes over what the organiser has stated about "yes"."""
+    """Return the subject with the attributes, facts and time of the answer "yes". Twins judge the subject alone."""
     for yes in issue.candidates:
         if yes.label.casefold() == "yes":
             stated = yes.attributes.model_dump(exclude_defaults=True)
@@ -103,7 +110,10 @@ def _add_details(subject: Candidate, issue: BaseIssue) -> Candidate:
 
 
 def _type_answer(candidate: Candidate, answers: Mapping[str, NonChoice | None]) -> Candidate:
-    """An answer that chooses nothing has no time or price, even if the question states one for all options."""
+    """Mark a candidate as an abstention or as "none of these" if it is one, and otherwise leave it as it is.
+
+    An answer that chooses nothing has no time or price, even if the question states one for all options.
+    """
     stands_for = candidate.attributes.stands_for or answers.get(candidate.label.casefold())
     if stands_for is None:
         return candidate

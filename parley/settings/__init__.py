@@ -216,6 +216,7 @@ def export_llm_variables(settings: Settings) -> dict[str, str]:
     for group in ("model", "gemini"):
         for name, value in getattr(settings, group).model_dump(exclude_unset=True).items():
             values[f"parley_{group}__{name}"] = value
+
     variables: dict[str, str] = {}
     for name, value in values.items():
         if value is not None:
@@ -255,6 +256,7 @@ def load_settings(**overrides: Any) -> Settings:
     except ValidationError as cause:
         lines = [_format_error(error["loc"], error["msg"]) for error in cause.errors()]
         raise ValueError("Invalid settings:\n" + "\n".join(lines)) from cause
+
     if settings.share:
         settings = _read_settings(**overrides | _build_sharing_overrides(settings))
     _require_auth_if_exposed(settings)
@@ -269,10 +271,12 @@ def load_models_dir() -> Path | None:
 
 
 def _find_env_file() -> str | None:
+    """Return the path of the `.env` file to read, or None if PARLEY_ENV_FILE is empty."""
     return os.environ.get("PARLEY_ENV_FILE", str(BASE_FOLDER / ".env")) or None
 
 
 def _read_settings(**overrides: Any) -> Settings:
+    """Build the settings from `overrides`, the environment and `.env`, without the checks of `load_settings`."""
     return Settings(_env_file=_find_env_file(), **overrides)
 
 
@@ -283,6 +287,7 @@ def _reject_unknown_names() -> None:
     if file is not None:
         given.update(dotenv_values(file))
     given.update(os.environ)
+
     known = [name for section in _list_sections().values() for name in section]
     problems: list[str] = []
     for name, value in given.items():
@@ -291,11 +296,13 @@ def _reject_unknown_names() -> None:
         closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
         advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
         problems.append(f"  {name}: There is no such setting. {advice}")
+
     if problems:
         raise ValueError("Invalid settings:\n" + "\n".join(problems))
 
 
 def _is_meant_as_setting(name: str) -> bool:
+    """Return whether an environment variable's name looks like one of Parley's settings, known or not."""
     if "KUBERNETES_SERVICE_HOST" in os.environ and "__" not in name and ("_SERVICE_" in name or "_PORT" in name):
         return False  # Kubernetes describes each service in such variables, as in PARLEY_SERVE_SVC_PORT.
     return name.startswith("PARLEY_") and not name.startswith(("PARLEY_ENV_FILE", "PARLEY_TEST_"))
@@ -314,6 +321,7 @@ def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
 
 
 def _require_auth_if_exposed(settings: Settings) -> None:
+    """Raise ValueError if the server would accept connections from other machines without sign-in."""
     serve = settings.serve
     if not (settings.auth.issuer or serve.published_locally or serve.host in ("127.0.0.1", "::1", "localhost")):
         raise ValueError(
@@ -324,6 +332,7 @@ def _require_auth_if_exposed(settings: Settings) -> None:
 
 
 def _require_one_signing_key(settings: Settings) -> None:
+    """Raise ValueError if a cluster uses the built-in sign-in, but its nodes share no signing key."""
     if settings.auth.issuer == "local" and not (settings.shares_folder or settings.cluster_key):
         raise ValueError(
             "Built-in sign-in needs the same key on every node of the cluster.\n"
@@ -332,8 +341,10 @@ def _require_one_signing_key(settings: Settings) -> None:
 
 
 def _format_error(path: tuple[int | str, ...], message: str) -> str:
+    """Write a validation error as an indented line that names the setting's environment variable."""
     name = "__".join(str(part) for part in path).upper()
-    return f"  {name if name.startswith(('OPENAI', 'GEMINI_API', 'GOOGLE_API')) else 'PARLEY_' + name}: {message}"
+    prefix = "" if name.startswith(("OPENAI", "GEMINI_API", "GOOGLE_API")) else "PARLEY_"
+    return f"  {prefix}{name}: {message}"
 
 
 def _list_sections() -> dict[str, dict[str, FieldInfo]]:
@@ -364,5 +375,6 @@ def render_env_example() -> str:
 
 
 def _format_entry(name: str, description: str | None, default: object) -> list[str]:
+    """Return a setting's two comment lines in `.env.example`: its description, and its name with its default."""
     value = default.get_secret_value() if isinstance(default, SecretStr) else default
     return [f"# {description}", f"# {name}={'' if value is None else value}"]

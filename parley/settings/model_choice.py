@@ -45,9 +45,10 @@ def choose_model(settings: ModelSettings, accounts: Mapping[str, ProviderAccount
     provider, name = _split_name(settings.name or "", has_url=has_url)
     is_generic = accounts["openai"].base_url or (settings.base_url and name)
     if provider is None and not is_generic:
-        provider = next((each for each, account in accounts.items() if account.api_key), None)
+        provider = next((vendor for vendor, account in accounts.items() if account.api_key), None)
     if provider is None and not has_url:
         return None
+
     known = accounts.get(provider or "openai", ProviderAccount())
     if provider is None and settings.base_url:  # OpenAI's key must not go to somebody else's address.
         known = ProviderAccount()
@@ -64,6 +65,7 @@ def choose_beside(main: ModelChoice, name: str, accounts: Mapping[str, ProviderA
 
 
 def _split_name(name: str, *, has_url: bool) -> tuple[str | None, str]:
+    """Split "provider:model" into both parts. The provider is None if the name gives none."""
     provider, colon, rest = name.partition(":")
     if not colon or (has_url and provider not in _PROVIDERS_AT_A_URL):
         return None, name

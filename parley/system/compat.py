@@ -33,7 +33,8 @@ def disable_mem0_spacy() -> None:
     """
     from mem0.utils import spacy_models
 
-    spacy_models._load_failed_full = spacy_models._load_failed_lemma = True
+    spacy_models._load_failed_full = True
+    spacy_models._load_failed_lemma = True
 
 
 def disable_mem0_history(client: Any) -> None:

@@ -58,6 +58,7 @@ class LivenessMonitor:
         if self._hangs and not await _wait_for_any(_RECHECK_S, self._ensure_ping()):
             work.close()
             raise PeerUnresponsive("still not responding")
+
         task = asyncio.create_task(work)
         try:
             while not await _wait_for_any(self._quiet_s, task):
@@ -75,6 +76,7 @@ class LivenessMonitor:
         return self._ping_task
 
     async def _send_ping(self) -> None:
+        """Wait until the peer responds to a ping in any way, and then note that it does not hang."""
         with suppress(Exception):
             await self._ping()
         self._hangs = False
@@ -113,7 +115,8 @@ class CachedCall[T]:
     async def __call__(self) -> T:
         """Return the cached result, repeating the call first if it has expired."""
         if self._task is None or self._clock() >= self._expires_at:
-            self._task, self._expires_at = asyncio.create_task(self._ask()), self._clock() + self._keep_s
+            self._task = asyncio.create_task(self._ask())
+            self._expires_at = self._clock() + self._keep_s
             self._task.add_done_callback(_consume_exception)
         return await asyncio.shield(self._task)
 
@@ -181,17 +184,21 @@ class Batcher[Item, Result]:
         """Return the result for one item. Cancelling the call does not affect the rest of its batch."""
         if not 0 < len(self._next) < BATCH_SIZE:
             self._next = []
-            self._tasks.append(task := asyncio.create_task(self._flush(self._next, self._tasks[-1:])))
+            task = asyncio.create_task(self._flush(self._next, self._tasks[-1:]))
+            self._tasks.append(task)
             task.add_done_callback(self._tasks.remove)
+
         result: asyncio.Future[Result] = asyncio.get_running_loop().create_future()
         self._next.append((item, result))
         return await result
 
     async def _flush(self, batch: list[tuple[Item, asyncio.Future[Result]]], ahead: list[asyncio.Task[None]]) -> None:
+        """Wait briefly for the batch `ahead`, then run this one and give each caller its result or exception."""
         if ahead:
             await asyncio.wait(ahead, timeout=_LINGER_S)
         if self._next is batch:
             self._next = []
+
         try:
             results = await self._run([item for item, _ in batch])
             for (_, future), result in zip(batch, results, strict=True):
@@ -205,6 +212,7 @@ class Batcher[Item, Result]:
 
 
 def _settle[Result](future: asyncio.Future[Result], result: Result | BaseException) -> None:
+    """Complete a future with a result or an exception, unless it is done already."""
     if future.done():
         return
     if isinstance(result, BaseException):
@@ -217,8 +225,10 @@ def share_calls[Key: Hashable, Result](load: Callable[[Key], Awaitable[Result]])
     """Wrap `load` so that concurrent callers with equal keys get the same result, which they must not modify."""
 
     async def run(keys: Sequence[Key]) -> list[Result | BaseException]:
+        """Load each distinct key once, concurrently, and return a result or an exception for every key."""
         unique = list(dict.fromkeys(keys))
-        results = dict(zip(unique, await asyncio.gather(*map(load, unique), return_exceptions=True), strict=True))
+        loaded = await asyncio.gather(*map(load, unique), return_exceptions=True)
+        results = dict(zip(unique, loaded, strict=True))
         return [results[key] for key in keys]
 
     return Batcher(run)

@@ -41,6 +41,7 @@ def install_once(name: str, install: Callable[[Path], None]) -> Path:
         with suppress(PermissionError):
             if (root / name / _COMPLETE).exists():
                 return root / name
+
     folder = _find_writable_root() / name
     with FileLock(f"{folder}.lock"):
         if not (folder / _COMPLETE).exists():
@@ -63,6 +64,7 @@ def install_conda_packages(*specs: str, data_only: bool = False) -> Path:
     """
 
     def install(folder: Path) -> None:
+        """Install the packages into a folder, in a child process."""
         print(f"Downloading {', '.join(specs)} from {_CHANNEL}", file=sys.stderr)
         # A child process has its own umask, and frees the channel's index when it exits.
         command = [sys.executable, "-m", __name__, "unpack" if data_only else "install", folder, *specs]
@@ -75,6 +77,7 @@ def install_conda_packages(*specs: str, data_only: bool = False) -> Path:
             umask=0o022,
             check=False,
         )
+
         if result.stdout.strip() != _COMPLETE:
             reason = result.stdout.strip() or f"exit status {result.returncode}"
             raise DownloadError(f"Cannot install {', '.join(specs)} from {_CHANNEL} ({reason}). Check the network.")
@@ -83,6 +86,7 @@ def install_conda_packages(*specs: str, data_only: bool = False) -> Path:
 
 
 def _find_writable_root() -> Path:
+    """Create and return the first of `INSTALL_ROOTS` that is writable, or raise `DownloadError`."""
     for root in INSTALL_ROOTS:
         with suppress(OSError):
             _make_public_folder(root)
@@ -97,6 +101,7 @@ def _make_public_folder(folder: Path) -> None:
 
 
 async def _run_rattler(action: str, folder: Path, specs: list[str]) -> None:
+    """Put conda packages into a folder: with their dependencies if `action` is "install", else only unpacked."""
     import rattler
     from rattler.package_streaming import download_and_extract
 
@@ -107,6 +112,7 @@ async def _run_rattler(action: str, folder: Path, specs: list[str]) -> None:
             records = await rattler.solve([_CHANNEL], specs, gateway, virtual_packages=rattler.VirtualPackage.detect())
             await rattler.install(records, folder, Path(cache, "packages"), client=client)
             return
+
         for spec in specs:
             [builds] = await gateway.query([_CHANNEL], ["noarch"], [spec], recursive=False)
             record = max(builds, key=lambda build: build.build_number)

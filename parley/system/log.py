@@ -46,7 +46,7 @@ class LogScope(NamedTuple):
 
 def current_scope() -> LogScope:
     """Return the values set by the enclosing `bind_scope` blocks."""
-    return LogScope(**{name: each.get() for name, each in _SCOPES.items()})
+    return LogScope(**{name: variable.get() for name, variable in _SCOPES.items()})
 
 
 @contextmanager
@@ -68,14 +68,17 @@ def configure(settings: Settings) -> None:
     """Send this process's log to stderr and to the state folder. A second call replaces the first."""
     make_private(settings.folder)
     root = logging.getLogger()
-    for handler in [each for each in root.handlers if isinstance(each.formatter, JsonLinesFormatter)]:
-        root.removeHandler(handler)
-        handler.close()
+    for handler in list(root.handlers):
+        if isinstance(handler.formatter, JsonLinesFormatter):
+            root.removeHandler(handler)
+            handler.close()
+
     file = WatchedFileHandler(settings.folder / LOG_FILE, encoding="utf-8")
     for handler in (logging.StreamHandler(sys.stderr), file):
         handler.setFormatter(JsonLinesFormatter())
         handler.addFilter(_attach_scope)
         root.addHandler(handler)
+
     root.setLevel("ERROR" if settings.log_level == "ERROR" else "WARNING")
     for name in _OWN_PACKAGES:
         logging.getLogger(name).setLevel(settings.log_level)
@@ -96,13 +99,17 @@ def _extract_fields(record: logging.LogRecord) -> dict[str, object]:
         return {"message": re.split(r"[\n(<]", str(record.msg))[0]}
     if record.name.partition(".")[0] not in _OWN_PACKAGES:
         return {"message": f"{record.filename}:{record.lineno} {record.funcName}"}
+
     values = tuple(map(_redact_argument, record.args)) if isinstance(record.args, tuple) else record.args
     extras = {key: value for key, value in vars(record).items() if key not in _RESERVED_KEYS}
     return {"message": str(record.msg) % values if values else str(record.msg), **extras}
 
 
 def _redact_argument(value: object) -> object:
-    return _redact_message(value) or type(value).__name__ if isinstance(value, BaseException) else value
+    """Reduce an exception to the safe part of its message, or its type's name. Other values stay as they are."""
+    if not isinstance(value, BaseException):
+        return value
+    return _redact_message(value) or type(value).__name__
 
 
 class JsonLinesFormatter(logging.Formatter):
@@ -123,6 +130,7 @@ class JsonLinesFormatter(logging.Formatter):
 
 
 def _to_json(value: object) -> object:
+    """Convert what `json` cannot encode: an exception to its redacted fields, and anything else to text."""
     return _serialize_error(value, value.__traceback__) if isinstance(value, BaseException) else str(value)
 
 
@@ -145,7 +153,7 @@ def _redact_message(error: BaseException) -> str | None:
         case ServerError():  # The text after the first colon comes from the cause.
             return str(error).partition(": ")[0][:_MAX_ERROR_LENGTH]
         case ValidationError():
-            kinds = [each["type"] for each in error.errors(include_input=False, include_context=False)]
+            kinds = [problem["type"] for problem in error.errors(include_input=False, include_context=False)]
             return ", ".join(kinds)[:_MAX_ERROR_LENGTH]
         case OSError(errno=int(number)):
             return os.strerror(number)

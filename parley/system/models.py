@@ -45,15 +45,19 @@ class HubModel:
         """
         if (folder := load_models_dir()) is None:
             return self._fetch_from_hub(file)
-        if not (path := folder / self.name / file).is_file():
+        path = folder / self.name / file
+        if not path.is_file():
             raise DownloadError(f"PARLEY_MODELS_DIR has no {path}. Download it with:\n  {self._format_command(folder)}")
         return path
 
     def _fetch_from_hub(self, file: str) -> Path:
+        """Return a file's path in the Hugging Face cache, and download it first if it is not there."""
         from huggingface_hub import hf_hub_download, try_to_load_from_cache  # slow to import
 
-        if isinstance(cached := try_to_load_from_cache(self.name, file, revision=self.revision), str):
+        cached = try_to_load_from_cache(self.name, file, revision=self.revision)
+        if isinstance(cached, str):
             return Path(cached)
+
         print(f"Downloading {self.name}/{file} from Hugging Face", file=sys.stderr)
         try:
             return Path(hf_hub_download(self.name, file, revision=self.revision))
@@ -66,6 +70,7 @@ class HubModel:
             ) from cause
 
     def _format_command(self, folder: Path) -> str:
+        """Return the shell command that downloads the model's files into a folder."""
         files = " ".join(self.files)
         return f"hf download {self.name} {files} --revision {self.revision} --local-dir {folder / self.name}"
 
@@ -118,6 +123,7 @@ def open_onnx_session(path: Path) -> "InferenceSession":
     options = onnxruntime.SessionOptions()
     options.intra_op_num_threads = 1
     options.enable_cpu_mem_arena = False  # the arena never frees the memory of the largest batch
+
     problem = f"The model {path.resolve()} cannot be loaded; restore it, or delete it if it was downloaded"
     with translate_errors(RetrievalError, problem, Exception):  # ONNX Runtime has no narrower base class
         session = onnxruntime.InferenceSession(

@@ -92,7 +92,7 @@ def list_process_tree(root: int) -> list[int]:
         tree = [root, *(child.pid for child in psutil.Process(root).children(recursive=True))]
     except psutil.Error:
         return [root]
-    return tree + [member.pid for member in _list_sessions(*tree) if member.pid not in tree]
+    return tree + [member.pid for member in _list_session_members(*tree) if member.pid not in tree]
 
 
 def read_command_line(pid: int) -> str:
@@ -108,13 +108,14 @@ def kill_session(session: int) -> None:
 
     Unlike a process tree, a session still includes the processes whose parent has died.
     """
-    while members := _list_sessions(session):
+    while members := _list_session_members(session):
         for process in members:
             process.stop(signal.SIGKILL, within_s=0)
         time.sleep(_POLL_S)
 
 
-def _list_sessions(*sessions: int) -> list[ProcessId]:
+def _list_session_members(*sessions: int) -> list[ProcessId]:
+    """Return the live processes of these POSIX sessions, except the current one."""
     members: list[ProcessId] = []
     for pid in psutil.pids():
         with suppress(OSError):
@@ -213,6 +214,7 @@ def make_private(folder: Path) -> None:
 
 
 def _check_owner(path: Path) -> None:
+    """Raise `ServerFailed` unless the current user owns the path."""
     if (owner := path.stat().st_uid) != os.geteuid():
         raise ServerFailed(
             f"{path} belongs to user {owner}, and Parley runs as user {os.geteuid()}. Run it as that user, "
@@ -221,6 +223,7 @@ def _check_owner(path: Path) -> None:
 
 
 def _restrict_contents(folder: Path) -> None:
+    """Remove the permissions of all but the owner from everything inside a folder."""
     for path in folder.rglob("*"):
         with suppress(FileNotFoundError):  # a running server may remove its files meanwhile
             if path.is_symlink():
@@ -250,6 +253,7 @@ def start_or_join(server: SharedServer, prepare: Callable[[], LaunchSpec], *, wi
         with server.lock.open("a") as lock:
             if _try_lock(lock):
                 _start(server, prepare(), lock, deadline)
+
         sockets = server.sockets
         try:
             if sockets is not None and server.probe(sockets):
@@ -257,6 +261,7 @@ def start_or_join(server: SharedServer, prepare: Callable[[], LaunchSpec], *, wi
             timeouts = 0
         except TimeoutError:
             timeouts += 1
+
         if time.monotonic() > deadline:
             raise ServerFailed(
                 f"{server.name} holds {server.lock} but has not answered for {within_s:.0f} s. "
@@ -315,10 +320,12 @@ def create_short_folder(folder: Path, owner: int | None = None, *, reserve: int 
     path = Path(tempfile.gettempdir()) / name
     if len(os.fsencode(path)) + reserve > _MAX_SOCKET_PATH:
         path = Path("/tmp") / name
+
     with suppress(FileExistsError):
         path.mkdir(mode=0o700)
         if uid != os.geteuid():
             os.chown(path, uid, uid)
+
     status = path.lstat()
     if not stat.S_ISDIR(status.st_mode) or status.st_uid != uid or status.st_mode & 0o077:
         raise ServerFailed(f"{path} is not a folder that only user {uid} may enter. Remove it and start again.")
@@ -346,6 +353,7 @@ def _hash_path(folder: Path) -> str:
 
 
 def _remove_sockets(server: SharedServer) -> None:
+    """Delete a stopped server's socket folder, unless it has restarted or the folder belongs to another server."""
     sockets = server.sockets
     if sockets is None or not sockets.name.endswith(_hash_path(server.folder)):  # a copy links to the original's
         return
@@ -355,6 +363,7 @@ def _remove_sockets(server: SharedServer) -> None:
 
 
 def _try_lock(lock: IO[str]) -> bool:
+    """Take an exclusive lock on an open file without waiting, and return whether that succeeded."""
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -363,6 +372,7 @@ def _try_lock(lock: IO[str]) -> bool:
 
 
 def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: float) -> None:
+    """Launch a server as a daemon that inherits the lock, and wait until it responds. Raises `ServerFailed`."""
     server.pid_file.unlink(missing_ok=True)
     uid = "" if launch.uid is None else str(launch.uid)
     with server.log.open("ab") as log:
@@ -376,6 +386,7 @@ def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: fl
             pass_fds=[lock.fileno()],
             check=True,
         )
+
     while not server.is_ready():
         process = server.read_process()
         if process is not None and not process.running:
@@ -392,6 +403,7 @@ def _daemonize(pid_file: str, folder_id: str, uid: str, *command: str) -> None:
     os.setsid()
     if process := ProcessId.find(os.getpid()):
         process.write(Path(pid_file), folder_id)
+
     program = shutil.which(command[0]) or command[0]
     if uid:
         os.setgroups([])
