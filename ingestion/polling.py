@@ -61,27 +61,28 @@ class ConnectorPoller:
         connector = self._connectors[connection.kind]
         cursor = connection.cursor
         config = {**connection.wanted, **connection.secret}
-        for _ in range(_MAX_BATCHES):
+        for batch in range(1, _MAX_BATCHES + 1):
             fetched = await connector.fetch(config, cursor)
-            is_current = await self._store_batch(connection, fetched)
+            is_last = not fetched.more or batch == _MAX_BATCHES
+            is_current = await self._store_batch(connection, fetched, is_last=is_last)
             cursor = fetched.cursor
-            if not (fetched.more and is_current):
+            if is_last or not is_current:
                 break
         return DONE
 
-    async def _store_batch(self, polled: SourceConnection, fetched: FetchResult) -> bool:
+    async def _store_batch(self, polled: SourceConnection, fetched: FetchResult, *, is_last: bool) -> bool:
         """Store files and cursor. Return False if the connection was changed or deleted meanwhile."""
         files = [
             NewFile(name=file.name[:255], media_type=file.media_type, data=file.data, own=file.own)
             for file in fetched.files
         ]
         if not files:
-            return await self._connections.advance(polled, fetched.cursor)
+            return await self._connections.advance(polled, fetched.cursor, is_last=is_last)
         is_current = True
 
         async def advance(connection: Connection) -> None:
             nonlocal is_current
-            is_current = await self._connections.record_poll(connection, polled, fetched.cursor)
+            is_current = await self._connections.record_poll(connection, polled, fetched.cursor, is_last=is_last)
 
         upload = NewUpload(polled.person, None, files, new_transaction(), connection=f"{polled.kind}/{polled.name}")
         await self._documents.create_upload(upload, advance)

@@ -858,7 +858,8 @@ WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 
 -- Does nothing if the configuration changed during the poll, since that reset the cursor.
 -- name: connection_polled
-UPDATE source_connection SET cursor = %(cursor)s::jsonb, polled_at = %(at)s, code = NULL, reason = NULL
+UPDATE source_connection
+SET cursor = %(cursor)s::jsonb, polled_at = coalesce(%(ended_at)s, polled_at), code = NULL, reason = NULL
 WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s AND wanted = %(wanted)s::jsonb;
 
 -- name: connection_failed

@@ -126,25 +126,31 @@ class ConnectionStore:
 
         return await self._postgres.run(work)
 
-    async def record_poll(self, connection: Connection, source: SourceConnection, cursor: Mapping[str, Any]) -> bool:
+    async def record_poll(
+        self, connection: Connection, source: SourceConnection, cursor: Mapping[str, Any], *, is_last: bool = True
+    ) -> bool:
         """Save a successful poll's cursor in the transaction that stores its results.
 
         Args:
             connection: That transaction.
             source: The connection as it was when the poll began.
             cursor: How far it has now been read.
+            is_last: Whether this batch ends the poll. Only then is `polled_at` set.
 
         Returns:
             False, with nothing saved, if the source was deleted or reconfigured in the meantime.
         """
         config = to_json(source.wanted).decode()
         cursor_json = to_json(cursor).decode()
-        values = {**_build_key(source), "wanted": config, "cursor": cursor_json, "at": self._clock.now()}
+        ended_at = self._clock.now() if is_last else None
+        values = {**_build_key(source), "wanted": config, "cursor": cursor_json, "ended_at": ended_at}
         return (await connection.execute(SQL["connection_polled"], values)).rowcount > 0
 
-    async def advance(self, source: SourceConnection, cursor: Mapping[str, Any]) -> bool:
+    async def advance(self, source: SourceConnection, cursor: Mapping[str, Any], *, is_last: bool = True) -> bool:
         """Save the cursor of a poll that found nothing. Return False if the source has changed since."""
-        return await self._postgres.run(lambda connection: self.record_poll(connection, source, cursor))
+        return await self._postgres.run(
+            lambda connection: self.record_poll(connection, source, cursor, is_last=is_last)
+        )
 
     async def record_failure(self, name: ConnectionKey, code: str, reason: str) -> None:
         """Record the error code and message of a failed poll."""

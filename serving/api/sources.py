@@ -160,16 +160,25 @@ async def get_ingestion_status(
     adapters = services.adapters
     settings = services.settings
     await adapters.registry.get_person(uid)
+
+    # These queries see different moments, so they follow the order in which work flows.
+    # Work that moves on meanwhile is then seen twice. In any other order it could be missed, and look done.
+    connections = await adapters.connections.list_for_person(uid)
+    uploads = await list_uploads(services, uid, limit, offset)
+    file_counts = await _count_files(services, uid)
+    rereading = await _estimate_rereading(services, uid)
+    names_waiting = await adapters.names.count_pending(uid) if settings.ingestion.entities else 0
     letters = await adapters.documents.list_dead_letters(uid, _MAX_DEAD_LETTERS)
+
     return IngestionOut(
         person=uid,
-        sources=await _count_files(services, uid),
-        uploads=await list_uploads(services, uid, limit, offset),
-        connections=[_present_connection(each) for each in await adapters.connections.list_for_person(uid)],
+        sources=file_counts,
+        uploads=uploads,
+        connections=[_present_connection(connection) for connection in connections],
         connectors=[ConnectorOut(kind=kind, setup=list_setup_steps(kind, settings)) for kind in CONNECTOR_KINDS],
-        rereading=await _estimate_rereading(services, uid),
-        names_waiting=await adapters.names.count_pending(uid) if settings.ingestion.entities else 0,
-        dead_letters=[present_dead_letter(each, access.caller) for each in letters],
+        rereading=rereading,
+        names_waiting=names_waiting,
+        dead_letters=[present_dead_letter(letter, access.caller) for letter in letters],
     )
 
 
