@@ -22,7 +22,8 @@ from serving.api.participants import JoinOut, fill_ballot, fill_proposal, take_s
 from serving.api.people import remove_from_project
 from serving.api.rooms import load_history
 from serving.api.schema import Schema, Uid
-from serving.api.submissions import VoteIn, submit
+from serving.api.submissions.ballots import VoteIn
+from serving.api.submissions.recording import submit
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.runtime.record import find_base_url

@@ -35,24 +35,22 @@ from serving.api.projects import require_member
 from serving.api.room_view import RoomView
 from serving.api.rooms import load_history, load_own_room, load_room_events
 from serving.api.schema import Schema, Uid
-from serving.api.submissions import (
-    SeatsTaken,
-    SubmissionOut,
+from serving.api.submissions.ballots import (
     VoteIn,
-    append_join,
     build_ballot_form,
     build_ballot_paper,
-    build_twin_events,
-    check_submission_limit,
     check_version,
-    name_newcomers,
-    name_submission,
     parse_posted_reason,
     parse_vote,
-    request_seat,
-    seat_member,
+)
+from serving.api.submissions.recording import (
+    SubmissionOut,
+    build_twin_events,
+    check_submission_limit,
+    name_submission,
     submit,
 )
+from serving.api.submissions.seats import SeatsTaken, append_join, name_newcomers, request_seat, seat_member
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
 from serving.services import Services

@@ -16,7 +16,7 @@ from serving.api.operation import operation, route
 from serving.api.participants import vacate_seat
 from serving.api.projects import ProjectIn, ProjectOut, describe_project
 from serving.api.schema import Schema, Uid, convert_validation_error
-from serving.api.submissions import submit
+from serving.api.submissions.recording import submit
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
 from serving.room_index import read_rooms

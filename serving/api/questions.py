@@ -25,16 +25,10 @@ from serving.api.operation import operation, route
 from serving.api.participants import add_participant, name_waiting, remove_participant
 from serving.api.profile_view import load_evidence
 from serving.api.schema import Offset, PageSize, Uid
-from serving.api.submissions import (
-    STALE_NOTICE,
-    AnswerIn,
-    CloseIn,
-    SubmissionOut,
-    answer_room,
-    close_room,
-    find_stale_limits,
-    reopen_room,
-)
+from serving.api.submissions.changes import CloseIn, close_room, reopen_room
+from serving.api.submissions.recording import SubmissionOut
+from serving.api.submissions.stale_limits import STALE_NOTICE, find_stale_limits
+from serving.api.submissions.votes import AnswerIn, answer_room
 from serving.api.uploads import DocumentChangeIn, change_document
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self

@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 from http import HTTPStatus
 from importlib import import_module
-from pkgutil import iter_modules
+from pkgutil import walk_packages
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Header, Request, Response
@@ -37,14 +37,14 @@ def list_routes() -> list[tuple[route, Operation[..., Any]]]:
     They come by module, in alphabetical order. So `/rooms/{id}.ics` precedes `/rooms/{id}`, which would also match it.
     """
     found = []
-    for module in iter_modules(serving.api.__path__, "serving.api."):
+    for module in walk_packages(serving.api.__path__, "serving.api."):
         operations = [each for each in vars(import_module(module.name)).values() if isinstance(each, Operation)]
         found += [(each.route, each) for each in operations if each.route and each.module == module.name]
     return found
 
 
 def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -> None:
-    """Serve an operation, and list it in OpenAPI under the name of its module."""
+    """Serve an operation, and list it in OpenAPI under the name of its module or package in `serving.api`."""
     adapter = ADAPTERS.get(operation, Adapter())
     options = dict(adapter.options)
     errors = list(place.errors)
@@ -60,7 +60,7 @@ def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -
     if adapter.frames:
         options["responses"][FRAMES_PLACEHOLDER] = {"model": adapter.frames}
     method, path = place.address.split()
-    tag = operation.module.rpartition(".")[2]
+    tag = operation.module.removeprefix("serving.api.").partition(".")[0]
     router.add_api_route(
         path,
         adapter.endpoint or _build_endpoint(operation),

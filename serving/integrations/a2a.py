@@ -50,7 +50,7 @@ from serving.api.projects import list_accessible_projects
 from serving.api.room_view import RoomState
 from serving.api.rooms import find_room_task, get_room, list_room_tasks, wait_for_room
 from serving.api.schema import Problem
-from serving.api.submissions import cancel_room
+from serving.api.submissions.changes import cancel_room
 from serving.auth.access import Access
 from serving.integrations.agent_tool import AgentTool, ToolCall
 from serving.integrations.reports import report_room

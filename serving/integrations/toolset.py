@@ -8,10 +8,12 @@ from pydantic import Field, model_validator
 from negotiation.people.ballot_form import BallotAnswer, CardAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
-from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms, submissions
+from serving.api import chat, messages, notifications, participants, planning, projects, questions, rooms
 from serving.api.chat import ChatIn, ChatOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
-from serving.api.submissions import SubmissionOut, VoteIn
+from serving.api.submissions import changes, votes
+from serving.api.submissions.ballots import VoteIn
+from serving.api.submissions.recording import SubmissionOut
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.integrations import reports
@@ -71,7 +73,7 @@ async def _read_room(services: Services, access: Access, id: Uid, person: Person
 
 
 async def _close_room(services: Services, access: Access, id: Uid) -> Json:
-    await submissions.close_room(services, access, id)
+    await changes.close_room(services, access, id)
     return reports.report_room(await rooms.get_room(services, access, id, wait_s=_WAIT_S))
 
 
@@ -100,7 +102,7 @@ async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body
         issue, row = rows[labels[each.option.casefold()]]
         answers.setdefault(issue, {})[row.option.id] = each.answer
     vote = VoteIn(answers=answers, version=ballot.version, **body.model_dump(exclude={"answers"}))
-    return await submissions.cast_vote(services, access, id, uid, vote)
+    return await votes.cast_vote(services, access, id, uid, vote)
 
 
 TOOLS = {
@@ -183,7 +185,7 @@ TOOLS = {
         ["room_id"],
     ),
     "cancel_room": AgentTool(
-        submissions.cancel_room,
+        changes.cancel_room,
         "replaces",
         "Cancel a room or a plan permanently, even if it has closed. This also cancels its calendar events.",
         ["room_id"],

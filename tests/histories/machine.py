@@ -40,7 +40,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 from parley.schedule import Interval
-from serving.api.submissions import build_ballot_form, build_ballot_paper
+from serving.api.submissions.ballots import build_ballot_form, build_ballot_paper
 from tests.histories.invariants import Referee
 from tests.histories.model import UNKNOWN, Group, Hazard, Item, Person
 from tests.histories.system import PEOPLE, System

@@ -48,7 +48,8 @@ from serving.api.rooms import (
     stream_room_events,
     wait_for_room,
 )
-from serving.api.submissions import VoteIn, cancel_room, close_room
+from serving.api.submissions.ballots import VoteIn
+from serving.api.submissions.changes import cancel_room, close_room
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller

@@ -29,7 +29,7 @@ from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage, NewMemory
 from parley.profile.extraction import Extraction
-from serving.api.submissions import VoteIn, parse_vote
+from serving.api.submissions.ballots import VoteIn, parse_vote
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores

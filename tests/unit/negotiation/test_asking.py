@@ -16,7 +16,7 @@ from parley.rooms.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.rooms.outcomes import Question
 from parley.rooms.results import Pool
 from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed, ProfileChanged
-from serving.api.submissions import build_ballot_paper
+from serving.api.submissions.ballots import build_ballot_paper
 from serving.notifications.rules import derive_notifications
 from tests.fakes.room_people import issue, make_config, make_options, veto
 from tests.unit.negotiation.test_plans import add_entry

@@ -13,7 +13,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import IssuesReviewed, PassRequested, ProfileChanged, Removed
 from serving.api.participants import fill_proposal
-from serving.api.submissions import VoteIn, build_ballot_form, parse_vote
+from serving.api.submissions.ballots import VoteIn, build_ballot_form, parse_vote
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, issue, veto
 from tests.unit.negotiation.test_pass import PROPOSAL, Outing
 

@@ -21,7 +21,7 @@ from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from serving.api.room_view import RoomState, RoomView
-from serving.api.submissions import VoteIn, parse_vote
+from serving.api.submissions.ballots import VoteIn, parse_vote
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 

@@ -10,7 +10,7 @@ from parley.events.room import ContextRead
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
 from serving.api.room_view import RoomView
-from serving.api.submissions import build_ballot_paper
+from serving.api.submissions.ballots import build_ballot_paper
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
 

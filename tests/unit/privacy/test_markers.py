@@ -25,7 +25,7 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
 from serving.api.room_view import RoomView
-from serving.api.submissions import build_ballot_paper
+from serving.api.submissions.ballots import build_ballot_paper
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.privacy.group import Group

@@ -8,7 +8,7 @@ from parley.errors import RequestError
 from parley.issues.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
 from serving.api.room_view import RoomState
-from serving.api.submissions import build_ballot_paper
+from serving.api.submissions.ballots import build_ballot_paper
 from tests.unit.privacy.group import Group, label_options
 from tests.unit.privacy.polls import Poll, ask
 

@@ -1,0 +1,157 @@
+"""Changes to a room as a whole: correcting, cancelling, closing and reopening it."""
+
+from typing import Literal, Self
+
+from pydantic import AwareDatetime, ConfigDict, Field, model_validator
+
+from negotiation.corrections import read_correction
+from negotiation.goals import apply_goal
+from negotiation.parsing.given import MAX_ISSUES
+from negotiation.parsing.offline.completion import complete_proposal
+from negotiation.state import RoomHistory
+from negotiation.understanding import Understanding, describe_understanding
+from parley.errors import RequestError
+from parley.issues.assignment import MAX_TASKS
+from parley.issues.request import IssueRequest
+from parley.options import Goal
+from parley.rooms.config import MAX_PARTICIPANTS, check_deadline
+from parley.rooms.context_checks import fill_shortlists
+from parley.rooms.submissions import (
+    CloseRequested,
+    DeadlineChanged,
+    GroupSizeChanged,
+    IssuesReviewed,
+    Reopened,
+    RoomCancelled,
+)
+from serving.api.operation import operation, route
+from serving.api.rooms import GOAL_DESCRIPTION, load_history
+from serving.api.schema import Schema, Uid
+from serving.api.submissions.recording import SubmissionOut, submit
+from serving.auth.access import Access
+from serving.auth.rules import in_room, manages_room
+from serving.services import Services
+
+_ISSUES = "The complete corrected list. After the first vote, options can be added and removed, but not edited."
+
+
+class RoomChangeIn(Schema):
+    """One change to a room."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}, {"confirmed": True}]})
+    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS, description=_ISSUES)
+    goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
+    confirmed: Literal[True] | None = Field(None, description="The question was understood correctly.")
+    expected: int | None = Field(
+        None, ge=2, le=MAX_PARTICIPANTS, description="The size of the group, with those who have yet to join."
+    )
+    closes_at: AwareDatetime | None = Field(None, description="The new deadline.")
+    cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, even if it has closed.")
+
+    @model_validator(mode="after")
+    def _require_one(self) -> Self:
+        if len(self.model_dump(exclude_none=True)) != 1:
+            raise ValueError("give exactly one of issues, goal, confirmed, expected, closes_at and cancelled")
+        return self
+
+
+class CloseIn(Schema):
+    """How to close a room."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{}]})
+    accept: str | None = Field(
+        default=None, max_length=128, description="If no time suits everybody: the ID of a best attended option."
+    )
+
+
+class ReopenIn(Schema):
+    """How to reopen a room."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{}]})
+    closes_at: AwareDatetime | None = Field(
+        default=None, description="Wait for people until then. Only the organiser may set it."
+    )
+
+
+_PLAIN_CLOSING = CloseIn()
+_PLAIN_REOPENING = ReopenIn()
+
+
+@route("PATCH /rooms/{id}", status=202, errors=[400, 404, 409])
+@operation(manages_room("id"))
+async def change_room(services: Services, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
+    """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
+
+    Returns how the room now understands its question.
+    """
+    history = await load_history(id, services)
+    if body.confirmed or body.goal or body.issues is not None:
+        await access.spend("rooms")
+        return await (_reverse(history, body.goal, services) if body.goal else _review(history, body.issues, services))
+    config = history.get_config()
+    if body.cancelled:
+        await cancel_room(services, access, id)
+    elif body.closes_at:
+        check_deadline(body.closes_at, services.adapters.clock.now())
+        await access.spend("rooms")
+        await submit(DeadlineChanged(closes_at=body.closes_at), history, services)
+    elif body.expected and body.expected != config.expected:
+        await access.spend("rooms")
+        await submit(GroupSizeChanged(expected=body.expected), history, services)
+    return describe_understanding(config)
+
+
+async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
+    """Replace a room's issues or, without any, confirm them."""
+    config = history.get_config()
+    issues = ()
+    if corrected:
+        issues = apply_goal((await read_correction(history, corrected, services.parser)).issues, goal=None)
+    await submit(IssuesReviewed(issues=issues), history, services)
+    return describe_understanding(config.apply_review(issues))
+
+
+async def _reverse(history: RoomHistory, goal: Goal, services: Services) -> Understanding:
+    config = history.get_config()
+    listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
+    issues = apply_goal(listed, goal)
+    if issues != listed:
+        config = config.replace(proposal=config.proposal.with_issues(issues))
+        await submit(IssuesReviewed(issues=issues, is_reversal=True), history, services)
+    return describe_understanding(config)
+
+
+@operation(manages_room("id"))
+async def cancel_room(services: Services, access: Access, id: Uid) -> SubmissionOut:
+    """Cancel a room permanently, even if it has closed."""
+    history = await load_history(id, services)
+    return await submit(RoomCancelled(), history, services)
+
+
+@route("POST /rooms/{id}/close", status=202, errors=[404, 409])
+@operation(manages_room("id"), limit="rooms")
+async def close_room(services: Services, access: Access, id: Uid, body: CloseIn = _PLAIN_CLOSING) -> SubmissionOut:
+    """Stop waiting: those who have answered decide, and the time is booked.
+
+    This is also how a plan is accepted. Closing a closed room again has no effect.
+    """
+    history = await load_history(id, services)
+    return await submit(CloseRequested(accept=body.accept), history, services)
+
+
+@route("POST /rooms/{id}/reopen", status=202, errors=[404, 409])
+@operation(in_room("id"), limit="rooms")
+async def reopen_room(services: Services, access: Access, id: Uid, body: ReopenIn = _PLAIN_REOPENING) -> SubmissionOut:
+    """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
+
+    Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins closed it
+    without waiting, any member with a seat may. Reopening an open room has no effect.
+    """
+    history = await load_history(id, services)
+    is_organiser = await access.manages_room(id)
+    if body.closes_at and not is_organiser:
+        raise RequestError("Only the organiser sets a room's deadline.", 403, "Leave out `closes_at`.")
+    check_deadline(body.closes_at, services.adapters.clock.now())
+    waits = history.get_config().wait_for_people or body.closes_at is not None
+    reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
+    return await submit(reopening, history, services, reopener=access)

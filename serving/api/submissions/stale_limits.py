@@ -1,0 +1,30 @@
+"""Ends or confirms a person's old limits, when a room has asked whether they still hold."""
+
+from actors.profile_editor import ProfileEditor
+from actors.twin_memory import TwinMemory
+from negotiation.people.submissions import NO, YES
+from parley.identity import new_transaction
+from parley.profile.entries import Change
+from parley.rooms.outcomes import Question
+from serving.services import Services
+
+STALE_NOTICE = "You wrote that over a year ago. “Yes” ends what is quoted here for good, and “no” confirms it."
+
+_CHANGES: dict[str, Change] = {YES: "not_any_more", NO: "confirm"}
+
+
+async def find_stale_limits(question: Question, services: Services) -> list[str]:
+    """Return the IDs of the entries behind a room's question, if it is asked only because of old limits."""
+    ids = {id for part in question.parts for id in part.evidence}
+    if question.kind != "unknown" or not ids or "absent" in ids:
+        return []
+    profile = await services.twin(question.person).call(TwinMemory.profile, ids)
+    now = services.adapters.clock.now()
+    return sorted(ids) if ids <= {entry.id for entry in profile.entries if entry.is_stale(now)} else []
+
+
+async def settle_stale_limits(question: Question, answer: str, services: Services) -> None:
+    """End or confirm the old limits behind a question that was answered with yes or no. Safe to retry."""
+    if change := _CHANGES.get(answer.strip().casefold()):
+        for id in await find_stale_limits(question, services):
+            await services.twin(question.person).call(ProfileEditor.correct, id, change, new_transaction())
