@@ -1,13 +1,11 @@
 """Operations to chat with a twin."""
 
 import asyncio
-import logging
 import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing
 from datetime import datetime
-from textwrap import shorten
 from typing import Literal, NamedTuple, Self
 
 from pydantic import ConfigDict, Field, model_validator
@@ -22,10 +20,8 @@ from memory.journal.listings import ChatSessionPreview, Listings
 from parley.chat import Answer, AnswerKind, PageLink, RecordedEntry
 from parley.clock import next_timestamp
 from parley.cost import Cost
-from parley.decisions import ExplainedDecision
 from parley.errors import RequestError, ServerError
 from parley.events.chat import ButtonCall, ChatTurn, MessageSent
-from parley.events.room import ResultReached
 from parley.identity import (
     PersonId,
     ProjectId,
@@ -35,7 +31,6 @@ from parley.identity import (
     make_chat_key,
     make_planner_id,
     new_transaction,
-    parse_owner,
     twin_address,
 )
 from parley.journal import StoredEvent, select_events
@@ -43,25 +38,18 @@ from parley.llm.cause import bind_cause
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.system.log import bind_scope
-from parley.text.quotation import quote_text
-from serving.api.decisions import explain_decisions
+from serving.api.chat_reasons import write_reasons
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.schema import FreeText, Offset, PageSize, Problem, Schema, StreamEvent, Uid
 from serving.auth.access import Access
 from serving.auth.payers import build_request_cause
-from serving.auth.rules import can_ask_twin, if_present, in_project, in_room, is_self
-from serving.auth.tokens import Caller
-from serving.room_index import load_listed_room
+from serving.auth.rules import can_ask_twin, if_present, in_project, is_self
 from serving.services import Services
 
 _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
-log = logging.getLogger(__name__)
 
 _DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
-_MAX_EXPLAINED = 3  # An answer that cites more is a list.
-_MAX_REASONS = 5
-_MAX_QUESTION_CHARS = 80
 _EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
 
 
@@ -312,54 +300,6 @@ async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[st
         if (token := next_token.result()) is None:
             return
         yield token
-
-
-# --- Add the reasons for the decisions that a chat answer cites, as it is delivered. People can take their words back,
-# and a chat keeps its answers. So these reasons are not stored.
-
-
-async def write_reasons(answer: Answer, sender: str, services: Services, access: Access) -> str:
-    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
-
-    Args:
-        sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.
-    """
-    cited = [each.id for each in answer.evidence if each.source == "decision"]
-    if len(cited) > _MAX_EXPLAINED:
-        return ""
-    if cited and access.caller.owner and not is_planner_id(sender):
-        access = Access(Caller(sender, sender), services.adapters.postgres, services.limiter)
-    text = ""
-    for id in cited:
-        try:
-            text += "".join(map(_word_reasons, await _load_decision(id, services, access)))
-        except RequestError:  # The room is gone, or the caller may no longer read it.
-            continue
-        except ServerError as error:
-            log.warning("an answer lacks the reasons for a decision", exc_info=error)
-            return f"{text}\n\nI could not look up the reasons just now."
-    return text
-
-
-async def _load_decision(id: str, services: Services, access: Access) -> list[ExplainedDecision]:
-    closing = await services.adapters.journal.find_by_id(id)
-    if closing is None or not isinstance(closing.event, ResultReached):
-        return []
-    await access.require(in_room("id"), id=parse_owner(closing.stream))
-    project = (await load_listed_room(services.adapters.journal, parse_owner(closing.stream))).asked.project
-    decided = await services.adapters.decisions.open(project)
-    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], services, access)
-
-
-def _word_reasons(decision: ExplainedDecision) -> str:
-    question = quote_text(shorten(decision.question, _MAX_QUESTION_CHARS, placeholder="…"))
-    if decision.overturned:  # Its record would argue for what no longer holds.
-        return f"\n\nParts of {question} have been replaced. Its room has the reasons of the time."
-    lines = [f"Wording: {quote_text(decision.wording)}"] if decision.wording else []
-    lines += decision.reasons[:_MAX_REASONS]
-    if not lines:
-        return f"\n\nThe record of {question} shows you no reason but the vote."
-    return "\n- ".join([f"\n\nWhy, from the record of {question} (not kept in this chat):", *lines])
 
 
 @route("GET /twin/{uid}/sessions", errors=[404])

@@ -1,0 +1,100 @@
+"""Shows rooms as A2A tasks. A task is built from the journal on every read, under the permissions of that moment."""
+
+import re
+from contextlib import suppress
+from datetime import UTC, datetime
+
+from a2a.helpers import new_data_part, new_text_part
+from a2a.types import Artifact, ListTasksRequest, ListTasksResponse, Message, Role, Task, TaskState, TaskStatus
+from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
+from a2a.utils.task import validate_page_size
+
+from memory.journal.receipts import RoomTask
+from negotiation.record import format_markdown
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN, derive_id
+from serving.api.room_view import RoomState
+from serving.api.rooms import find_room_task, get_room, list_room_tasks
+from serving.integrations.agent_tool import ToolCall
+from serving.integrations.reports import report_room
+
+OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
+
+_DEFAULT_PAGE_SIZE = 50
+_STATES = {
+    "draft": TaskState.TASK_STATE_INPUT_REQUIRED,
+    "open": TaskState.TASK_STATE_WORKING,
+    "completed": TaskState.TASK_STATE_COMPLETED,
+    "cancelled": TaskState.TASK_STATE_CANCELED,
+    "failed": TaskState.TASK_STATE_FAILED,
+}
+
+
+async def load_task(room: str, call: ToolCall) -> Task:
+    """Return a room as a task. Raises TaskNotFoundError alike if it is missing and if it is somebody else's."""
+    if not re.fullmatch(UID_PATTERN, room):
+        raise TaskNotFoundError
+    try:
+        listed = await find_room_task(call.services, call.access, room)
+        state = await get_room(call.services, call.access, room)
+    except RequestError as error:
+        if error.status in (403, 404):
+            raise TaskNotFoundError from error
+        raise
+    if listed is None:
+        raise TaskNotFoundError
+    task = _build_task(listed)
+    if task.status.state in OPEN_STATES:
+        _explain_wait(task, state)
+    elif state.result:
+        parts = [new_data_part(report_room(state)), new_text_part(_describe_result(state))]
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.result.round}", name="result", parts=parts))
+    return task
+
+
+async def list_tasks(request: ListTasksRequest, call: ToolCall) -> ListTasksResponse:
+    """List the rooms of the caller's projects, by their last change of state. Only those that go on are replayed."""
+    validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
+    moment, _, room = request.page_token.partition("/")
+    try:
+        cursor = {"before_at": datetime.fromisoformat(moment) if moment else None, "before_room": room}
+    except ValueError:
+        raise InvalidParamsError("Take `pageToken` from the previous page.") from None
+    stages = [stage for stage, state in _STATES.items() if request.status in (TaskState.TASK_STATE_UNSPECIFIED, state)]
+    filters = {"stages": stages, "context": request.context_id, "since": request.status_timestamp_after.ToDatetime(UTC)}
+    page, total = await list_room_tasks(call.services, call.access, {**filters, **cursor, "limit": size + 1})
+    tasks = list[Task]()
+    for task in map(_build_task, page[:size]):
+        needs_events = request.include_artifacts or task.status.state in OPEN_STATES
+        with suppress(TaskNotFoundError):  # deleted meanwhile
+            tasks.append(await load_task(task.id, call) if needs_events else task)
+    token = f"{page[size - 1].since.isoformat()}/{page[size - 1].id}" if page[size:] else ""
+    return ListTasksResponse(tasks=tasks, next_page_token=token, page_size=size, total_size=total)
+
+
+def _build_task(room: RoomTask) -> Task:
+    """A task ends when its room first closes, and stays so, because A2A does not reopen tasks."""
+    return Task(id=room.id, context_id=room.context, status=TaskStatus(state=_STATES[room.stage], timestamp=room.since))
+
+
+def _explain_wait(task: Task, state: RoomState) -> None:
+    text = ""
+    if state.status == "draft":
+        text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
+    elif state.progress.waiting_for:
+        text = state.record.headline
+    if text:
+        message = Message(
+            message_id=derive_id("message", task.id, text).hex,
+            task_id=task.id,
+            context_id=task.context_id,
+            role=Role.ROLE_AGENT,
+            parts=[new_text_part(text)],
+        )
+        task.status.message.CopyFrom(message)
+
+
+def _describe_result(state: RoomState) -> str:
+    """Return the record, and any findings on a plan, for agents that read only text."""
+    findings = state.review.report if state.review else ()
+    return "\n".join([format_markdown(state.record), *findings])
