@@ -35,7 +35,7 @@ for environment in server client; do "$uv" venv --quiet --python "$repository/.v
 
 server/bin/python -c 'import ray.serve'
 server/bin/python - <<'PYTHON'
-from scenarios.library import Twin, decide
+from parley import Twin, decide
 
 assert decide("Dinner: satay or pizza?", [Twin("Ana", "I love pizza.")]).winner == "pizza"
 PYTHON

@@ -18,10 +18,10 @@ import pytest
 from nbclient import NotebookClient
 
 from evals.local_endpoint import EndpointResponse, build_error, find_schema_name
+from parley import Twin, decide
 from parley.errors import LlmError
 from parley.settings import REPOSITORY
 from parley.settings.model_choice import LLM_VARIABLES
-from scenarios.library import Twin, decide
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 
 PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()

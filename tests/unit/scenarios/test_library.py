@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from parley import Twin, decide
 from scenarios.demo.story import CATALOGUE
-from scenarios.library import Twin, decide
 
 DINNER = "Dinner: satay or pizza?"
 CHAT = "01/05/2026, 10:00 - Mo: I love pizza.\n01/05/2026, 10:01 - Kim: I love sushi.\n01/05/2026, 10:02 - Mo: ok\n"
