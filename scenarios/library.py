@@ -1,31 +1,25 @@
 """Parley as a library: make a `Twin` for each person, and let them `decide`. See docs/how-to/use-the-library.md.
 
 The product's twin and room run in this process, on stores in memory, with the LLM and the clock of the settings.
-Calls block. The work runs on an event loop in a thread of its own, so it does not matter if the caller has one too.
+Calls block. Users import these names from `parley`.
 """
 
-import asyncio
 import inspect
 import re
-import threading
 import warnings
-from collections.abc import Coroutine, Generator, Iterator, Sequence
+from collections.abc import Generator, Sequence
 from contextlib import contextmanager
-from contextvars import ContextVar
 from dataclasses import dataclass
-from functools import cache
 from pathlib import Path
 from statistics import mode
 from textwrap import indent
-from typing import Any, cast, override
+from typing import override
 
 from pydantic import ValidationError
 
 from actors.chat.offline.generator import ABILITIES, ONLY_SEARCHED
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.folders import list_files
-from memory.encoders.caching import CachingEmbedder
-from memory.encoders.embedding import make_embedder
 from negotiation.audit import AuditedParticipant
 from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
@@ -37,22 +31,18 @@ from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
-from parley.cost import Cost
 from parley.errors import LlmError, RequestError
 from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.llm.cached import CachedModel
-from parley.llm.metered import Ledger
-from parley.llm.model import ProviderModel
 from parley.people import Person
-from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
+from parley.rooms.ballots import Rating
+from parley.rooms.config import RoomConfig
 from parley.rooms.question import format_option
-from parley.settings import Settings, load_settings
-from parley.system.concurrency import bind_variable
-from parley.system.log import bind_scope
+from parley.settings import load_settings
+from scenarios.library_runtime import cache_responses, load_models, run_blocking
 from scenarios.volatile_import import ParsedFile, parse_upload
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_twin import PROJECT, VolatileTwin
@@ -68,6 +58,8 @@ _CAUTIONS: dict[Caution, str] = {
     "extractor_error": "Some passages could not be read.",
 }
 _AUDIENCES = {"group": "The group may hear", "mediator": "Only the mediator may hear", "self": "Kept private"}
+
+warnings.filterwarnings("ignore", "IProgress not found")  # from tqdm, in a notebook without ipywidgets
 
 
 @dataclass(frozen=True, repr=False)
@@ -106,7 +98,7 @@ class Decision:
         return f"{self.debate}\n\n{self.record}".strip()
 
     def _repr_markdown_(self) -> str:
-        """Jupyter shows this. As a code block, the debate can add no markup."""
+        """Return what Jupyter shows. The debate is a code block, so that it can add no markup."""
         return f"{indent(self.debate, '    ')}\n\n{self.record}"
 
 
@@ -132,11 +124,14 @@ class Twin:
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
         with _explain_bad_input():
             person = Person(uid=_derive_uid(name), name=name, aliases=aliases, timezone=timezone)
+
         self.name = person.name
         self.settings = load_settings()
-        self._notes = 0
-        embedder, model = _connect(self.settings)
-        self.core = _run(VolatileTwin(Author(**dict(person)), embedder, self.settings.clock, model).activate())
+        self._note_count = 0
+
+        embedder, model = load_models(self.settings)
+        self.core = VolatileTwin(Author(**dict(person)), embedder, self.settings.clock, model)
+        run_blocking(self.core.activate())
         self.learn(*sources)
 
     def learn(self, *sources: str | Path) -> None:
@@ -152,12 +147,14 @@ class Twin:
             OSError: A file cannot be opened.
             LlmError: The LLM failed.
         """
-        files = [file for source in sources for file in self._parse(source)]
-        for document, upload in files:
-            if (speakers := DocumentAuthorship(document, upload).speakers).needs_answer:
-                names = ", ".join(sorted(speakers.names))
-                _warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
-        for caution in sorted(_run(self._import(files))):
+        files: list[ParsedFile] = []
+        for source in sources:
+            files += self._parse_source(source)
+        for file in files:
+            self._warn_of_unknown_author(file)
+
+        cautions = run_blocking(self._import_files(files))
+        for caution in sorted(cautions):
             _warn(f"{self.name}: {_CAUTIONS[caution]}")
         if files and not (self.core.model or self.profile.current or self.profile.busy):
             _warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
@@ -173,60 +170,84 @@ class Twin:
         """
         if not (isinstance(message, str) and message.strip()):
             raise ValueError('Give a message: twin.ask("What do I like?").')
-        answer = _run(self.core.chat(message, record=not message.rstrip().endswith("?")))
+
+        is_question = message.rstrip().endswith("?")
+        answer = run_blocking(self.core.chat(message, record=not is_question))
         if answer.kind == "unanswered":
             raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
+
         text = answer.text.replace(ABILITIES, _OFFLINE).replace(ONLY_SEARCHED, _OFFLINE)  # They point to the web page.
         return Answer(text, answer.evidence)
 
     @property
     def profile(self) -> Profile:
         """What the twin knows: typed entries in `current`, each with its `quote`, and appointments in `busy`."""
-        return _run(self.core.twin.memory.profile())
+        return run_blocking(self.core.twin.memory.profile())
 
     @override
     def __repr__(self) -> str:
-        profile = self.profile
-        lines = [f"{self.name}'s twin"]
-        for audience, heading in _AUDIENCES.items():
-            if entries := [each for each in profile.current if each.audience == audience]:
-                lines += [f"  {heading}:", *(f"    {x.wording or x.describe(profile.timezone)}" for x in entries)]
-        if profile.unread:
-            lines += ["  Not understood, but may be a limit:", *(f"    {each.quote}" for each in profile.unread)]
-        if profile.busy:
-            lines.append(f"  Appointments: {len(profile.busy)}")
-        return "\n".join(lines) if len(lines) > 1 else f"{lines[0]} has no entries."
+        lines = _describe_profile(self.profile)
+        if not lines:
+            return f"{self.name}'s twin has no entries."
+        return "\n".join([f"{self.name}'s twin", *lines])
 
-    def _parse(self, source: str | Path) -> Iterator[ParsedFile]:
+    def _parse_source(self, source: str | Path) -> list[ParsedFile]:
+        """Parse a text, a file or the files of a folder."""
         if isinstance(source, str):
-            if _FILE_NAME.fullmatch(source):
-                raise ValueError(f"A string is read as the person's words. For a file, pass Path({source!r}).")
-            if not source.strip():
-                raise ValueError(f"A text for {self.name}'s twin is empty.")
-            self._notes += 1
-            document, upload = self._parse_file(f"note-{self._notes}.md", inspect.cleandoc(source).encode())
-            yield document.replace(dated=document.dated or self.core.tick()), upload
-        elif not isinstance(source, Path):
+            return [self._parse_text(source)]
+        if not isinstance(source, Path):
             raise TypeError(f"A source is a string or a Path, not a {type(source).__name__}. Unpack a list with *.")
-        elif not source.is_dir():
-            yield self._parse_file(source.name, source.read_bytes())
-        elif paths := list_files(source, lambda path, error: _warn(f"Skipped {path}: {error.strerror}.")):
-            for path, _ in paths:
-                try:
-                    yield self._parse_file(str(path.relative_to(source)), path.read_bytes())
-                except ValueError as error:
-                    _warn(f"Skipped a file in {source}: {error}")
-        else:
-            raise ValueError(f"The folder {source} has no files.")
+        if source.is_dir():
+            return self._parse_folder(source)
+        return [self._parse_file(source.name, source.read_bytes())]
+
+    def _parse_text(self, text: str) -> ParsedFile:
+        """Parse the person's words as a note, which is dated now unless it has a date of its own."""
+        if _FILE_NAME.fullmatch(text):
+            raise ValueError(f"A string is read as the person's words. For a file, pass Path({text!r}).")
+        if not text.strip():
+            raise ValueError(f"A text for {self.name}'s twin is empty.")
+
+        self._note_count += 1
+        document, upload = self._parse_file(f"note-{self._note_count}.md", inspect.cleandoc(text).encode())
+        written_at = document.dated or self.core.tick()
+        return document.replace(dated=written_at), upload
+
+    def _parse_folder(self, folder: Path) -> list[ParsedFile]:
+        """Parse the files below a folder, and warn of each one that is skipped."""
+        listed = list_files(folder, lambda path, error: _warn(f"Skipped {path}: {error.strerror}."))
+        if not listed:
+            raise ValueError(f"The folder {folder} has no files.")
+
+        files: list[ParsedFile] = []
+        for path, _ in listed:
+            name = str(path.relative_to(folder))
+            try:
+                files.append(self._parse_file(name, path.read_bytes()))
+            except ValueError as error:
+                _warn(f"Skipped a file in {folder}: {error}")
+        return files
 
     def _parse_file(self, name: str, data: bytes) -> ParsedFile:
+        """Parse a file's content, or raise `ValueError` with advice."""
         with _explain_bad_input():
             return parse_upload(self.core.person, name, data, self.core.clock.now())
 
-    async def _import(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
+    def _warn_of_unknown_author(self, file: ParsedFile) -> None:
+        """Warn if it is unclear which of a file's authors is the person."""
+        document, upload = file
+        speakers = DocumentAuthorship(document, upload).speakers
+        if speakers.needs_answer:
+            names = ", ".join(sorted(speakers.names))
+            _warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
+
+    async def _import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
+        """Read files into the profile, and release what the group may hear. Return the extractor's cautions."""
         cautions = await self.core.import_files(files)
+
         twin = self.core.twin
-        await twin.editor.release_entries([each.id for each in (await twin.memory.profile()).current])
+        profile = await twin.memory.profile()
+        await twin.editor.release_entries([entry.id for entry in profile.current])
         await twin.editor.refresh_values()
         await twin.memory.observe([])
         return cautions
@@ -256,49 +277,69 @@ def decide(
         ValueError: The request is invalid, or the twins were made with different settings.
         LlmError: The LLM was unavailable, or could not read the question.
     """
-    if not (isinstance(twins, Sequence) and all(isinstance(each, Twin) for each in twins)):
-        raise TypeError("Give the twins as a list: decide(question, [ana, ben]).")
+    _check_twins(twins)
     if isinstance(options, str):
         raise TypeError('Give the options as a list: options=["satay", "pizza"].')
-    if len({each.settings for each in twins}) != 1:
-        raise ValueError("Give at least one twin, and make all of them with the same settings.")
-    if len({each.core.person.uid for each in twins}) < len(twins):
-        raise ValueError("Give each twin once, and each a name of its own.")
-    load_rule(rule)
-    people = [each.core for each in twins]
-    settings = twins[0].settings
+    load_rule(rule)  # An unknown rule fails here, before any LLM is asked.
+
     with _explain_bad_input():
-        issues = [IssueRequest(name="choice", options=[OptionRequest(label=x) for x in options])] if options else []
-        uids = [each.person.uid for each in people]
+        choices = [OptionRequest(label=label) for label in options or ()]
         request = RoomRequest(
-            project=PROJECT.id, question=question, participants=uids, issues=issues, rule=rule, seed=seed
+            project=PROJECT.id,
+            question=question,
+            participants=[twin.core.person.uid for twin in twins],
+            issues=[IssueRequest(name="choice", options=choices)] if choices else [],
+            rule=rule,
+            seed=seed,
         )
-        return _summarise(_run(_hold_room(request, people, context, settings)))
+        config = run_blocking(_configure_room(request, twins, context))
+        history = run_blocking(_hold_room(config, twins))
+        return _build_decision(history)
 
 
-async def _hold_room(
-    request: RoomRequest, people: Sequence[VolatileTwin], context: str, settings: Settings
-) -> RoomHistory:
-    clock = settings.clock
-    model = people[0].model
-    leases = VolatileLeases()
+def _check_twins(twins: Sequence[Twin]) -> None:
+    """Raise `TypeError` or `ValueError` unless these twins can meet in one room."""
+    if not (isinstance(twins, Sequence) and all(isinstance(twin, Twin) for twin in twins)):
+        raise TypeError("Give the twins as a list: decide(question, [ana, ben]).")
+    if len({twin.settings for twin in twins}) != 1:
+        raise ValueError("Give at least one twin, and make all of them with the same settings.")
+    if len({twin.core.person.uid for twin in twins}) < len(twins):
+        raise ValueError("Give each twin once, and each a name of its own.")
+
+
+async def _configure_room(request: RoomRequest, twins: Sequence[Twin], context: str) -> RoomConfig:
+    """Read the question into issues and options, and return the configuration of a new room for it."""
+    settings = twins[0].settings
+    people = [twin.core.person for twin in twins]
     environment = RoomEnvironment(
         room=new_transaction(),
-        names={each.person.uid: each.person.name for each in people},
-        asked_at=clock.now(),
-        timezone=mode(each.person.timezone for each in people),
+        names={person.uid: person.name for person in people},
+        asked_at=settings.clock.now(),
+        timezone=mode(person.timezone for person in people),
         context=[context] if context else [],
         description=context,
         answer_s=settings.room.answer_s,
         deadline_s=LLM_DEADLINE_S,
         model=settings.llm.name if settings.llm else None,
     )
-    parsed = await build_parser(model).parse(make_parse_request(request, environment))
-    config = build_room_config(request, environment, parsed).replace(paired_draws=True)
-    participants = {each.person.uid: AuditedParticipant(each.twin, each.journal) for each in people}
-    journal = RoomJournal(environment.room, VolatileJournal(clock, leases), leases, clock, owner="library")
-    with bind_scope(twin=environment.room), bind_variable(_RoomCache.answers, {}):  # The cache needs an owner.
-        result = await Room(config, participants, journal, mediator=build_mediator(model)).run()
+
+    parser = build_parser(twins[0].core.model)
+    parsed = await parser.parse(make_parse_request(request, environment))
+    return build_room_config(request, environment, parsed).replace(paired_draws=True)
+
+
+async def _hold_room(config: RoomConfig, twins: Sequence[Twin]) -> RoomHistory:
+    """Let the twins debate and vote in a room in memory, and return its history."""
+    room_id = config.proposal.room
+    clock = twins[0].settings.clock
+    leases = VolatileLeases()
+    journal = RoomJournal(room_id, VolatileJournal(clock, leases), leases, clock, owner="library")
+    participants = {twin.core.person.uid: AuditedParticipant(twin.core.twin, twin.core.journal) for twin in twins}
+    mediator = build_mediator(twins[0].core.model)
+
+    with cache_responses(room_id):
+        result = await Room(config, participants, journal, mediator=mediator).run()
+
     if result.llm_failure == "unavailable":
         raise LlmError("The LLM became unavailable during the debate. Test it with: parley doctor")
     if result.llm_failure:
@@ -306,27 +347,60 @@ async def _hold_room(
     return journal.history
 
 
-def _summarise(history: RoomHistory) -> Decision:
+def _build_decision(history: RoomHistory) -> Decision:
+    """Present a finished room as a member of its project reads it, and add the sealed ballots."""
     reader = Reader(insider=True)
-    proposal = history.get_config().proposal
+    issues = history.get_config().proposal.issues
     result = history.current.result
-    labels = {each.id: format_option(each, proposal.issues) for each in history.current.options}
-    ratings: dict[str, dict[str, float | None]] = {}
-    for person, ballot in history.current.counted.items():
-        scores = ratings[proposal.get_name(person)] = {}
-        for rating in ballot.ratings:
-            scores[labels[rating.option]] = 0.0 if rating.veto else None if rating.basis == "unknown" else rating.score
+    messages = Visibility(history, reader).list_messages()
+
     return Decision(
-        winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
-        debate="\n".join(each.describe() for each in Visibility(history, reader).list_messages()),
+        winner=format_option(result.winner, issues) if result and result.winner else None,
+        debate="\n".join(message.describe() for message in messages),
         record=format_markdown(build_record(history, reader)),
-        ratings=ratings,
+        ratings=_collect_ratings(history),
         history=history,
     )
 
 
+def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]:
+    """Return the scores on the counted ballots, by the person's name and the option's label."""
+    question = history.get_config().proposal
+    labels = {option.id: format_option(option, question.issues) for option in history.current.options}
+
+    ratings: dict[str, dict[str, float | None]] = {}
+    for person, ballot in history.current.counted.items():
+        name = question.get_name(person)
+        ratings[name] = {labels[rating.option]: _get_score(rating) for rating in ballot.ratings}
+    return ratings
+
+
+def _get_score(rating: Rating) -> float | None:
+    """Return a rating's score: 0 for a veto, and None if the twin does not know."""
+    if rating.veto:
+        return 0.0
+    return None if rating.basis == "unknown" else rating.score
+
+
+def _describe_profile(profile: Profile) -> list[str]:
+    """Return indented lines with the entries by audience, the unread sentences and the number of appointments."""
+    lines: list[str] = []
+    for audience, heading in _AUDIENCES.items():
+        entries = [entry for entry in profile.current if entry.audience == audience]
+        if entries:
+            lines.append(f"  {heading}:")
+            lines += [f"    {entry.wording or entry.describe(profile.timezone)}" for entry in entries]
+
+    if profile.unread:
+        lines.append("  Not understood, but may be a limit:")
+        lines += [f"    {sentence.quote}" for sentence in profile.unread]
+    if profile.busy:
+        lines.append(f"  Appointments: {len(profile.busy)}")
+    return lines
+
+
 def _derive_uid(name: str) -> str:
-    """Return "mary-ann" for "Mary Ann", and a hash for a name with other characters."""
+    """Return a person's ID: "mary-ann" for "Mary Ann", and a hash for a name with other characters."""
     uid = "-".join(name.lower().split())
     return uid if re.fullmatch(UID_PATTERN, uid) else derive_id("person", uid).hex[:12]
 
@@ -337,52 +411,18 @@ def _explain_bad_input() -> Generator[None]:
     try:
         yield
     except ValidationError as error:
-        raise ValueError(
-            "; ".join(f"{x['loc'][-1] if x['loc'] else error.title}: {x['msg']}" for x in error.errors())
-        ) from error
+        problems: list[str] = []
+        for problem in error.errors():
+            field = problem["loc"][-1] if problem["loc"] else error.title
+            problems.append(f"{field}: {problem['msg']}")
+        raise ValueError("; ".join(problems)) from error
     except RequestError as error:
-        raise ValueError(f"{str(error).rstrip('.')}: {error.what_to_do}" if error.what_to_do else str(error)) from error
+        message = str(error)
+        if error.what_to_do:
+            message = f"{message.rstrip('.')}: {error.what_to_do}"
+        raise ValueError(message) from error
 
 
 def _warn(message: str) -> None:
+    """Issue a warning that points at the user's own line of code."""
     warnings.warn(message, skip_file_prefixes=(str(Path(__file__).parent),), stacklevel=2)
-
-
-class _RoomCache:
-    """The `Ledger` of a `CachedModel`. One room reuses its answers, as on a server, and the next one asks afresh."""
-
-    answers = ContextVar[dict[str, str]]("answers")
-
-    async def load_response(self, person: str, request: str) -> str | None:
-        return self.answers.get().get(request)
-
-    async def save_response(self, person: str, request: str, answer: str = "") -> None:
-        self.answers.get()[request] = answer
-
-    expect_response = save_response
-
-    async def record(self, cost: Cost) -> None:
-        """There is no budget to charge."""
-
-
-@cache
-def _connect(settings: Settings) -> tuple[Embedder, ChatModel | None]:
-    """All twins share the embedder, and the LLM with its rate limits."""
-    embedder = CachingEmbedder(make_embedder(settings))
-    if settings.llm is None:
-        return embedder, None
-    return embedder, CachedModel(ProviderModel.from_settings(settings), cast(Ledger, _RoomCache()), settings.llm.name)
-
-
-warnings.filterwarnings("ignore", "IProgress not found")  # from tqdm, in a notebook without ipywidgets
-_LOOP = asyncio.new_event_loop()
-threading.Thread(target=_LOOP.run_forever, name="parley", daemon=True).start()
-
-
-def _run[T](work: Coroutine[Any, Any, T]) -> T:
-    """Wait for a coroutine. An interrupt, such as Ctrl-C, cancels it."""
-    future = asyncio.run_coroutine_threadsafe(work, _LOOP)
-    try:
-        return future.result()
-    finally:
-        future.cancel()

@@ -32,10 +32,11 @@ def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> Parse
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:
     """Return a person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError."""
-    events = list[NewEvent]()
+    events: list[NewEvent] = []
     author = Author(uid=person, name=person.title())
     for name, data in files.items():
-        events += build_file_events(*parse_upload(author, name, data, now), load_tokenizer().offsets)
+        document, upload = parse_upload(author, name, data, now)
+        events += build_file_events(document, upload, load_tokenizer().offsets)
     return events
 
 
@@ -53,15 +54,19 @@ def build_file_events(
 
     extractor = OfflineExtractor()
     items = DocumentItems(document, upload, wordpieces)
+
     events = build_document_events(document, upload, wordpieces)
     sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):
             events[index] = new.replace(event=new.event.replace(deferred=True))
     events += build_statement_events(document, upload, extract(sources))
+
     for item in document.items:
         source = items.build_source(item)
-        events += items.build_version(item, extract([source]) if source else (), deferred=deferred).events
+        statements = extract([source]) if source else ()
+        events += items.build_version(item, statements, deferred=deferred).events
+
     events += build_appointment_events(document, upload)
     for version in build_fact_versions(document, upload):
         events += version.events

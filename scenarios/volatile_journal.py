@@ -84,7 +84,7 @@ class VolatileJournal:
     async def append(
         self, events: Sequence[NewEvent], transaction_id: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:
-        """Store events and return their events in order. A known key returns the existing event."""
+        """Store events and return them as stored, in order. A known key returns the existing event."""
         if fence is not None:
             self._leases.check(fence)
         if any(map(self._crosses_closing, events)):
@@ -96,21 +96,25 @@ class VolatileJournal:
         await self.append([new], new_transaction(), fence=fence)
 
     def _crosses_closing(self, new: NewEvent) -> bool:
+        """Return whether a new submission has missed its room's closing, or a new result has missed a submission."""
         if (new.stream, new.key) in self._by_key:
             return False
+
         stream = self._streams.get(new.stream, [])
         match new.event:
             case Submitted(checked_version=int(version)):
-                return any(each.event.closed_by for each in select(stream[version:], ResultReached))
+                return any(result.event.closed_by for result in select(stream[version:], ResultReached))
             case ResultReached(checked_version=int(version)):
                 return bool(select(stream[version:], Submitted))
             case _:
                 return False
 
     def _write(self, new: NewEvent, transaction_id: str) -> StoredEvent:
+        """Store an event unless its key is known, and return the stored one."""
         known = self._by_key.get((new.stream, new.key))
         if known is not None:
             return known
+
         stream = self._streams.setdefault(new.stream, [])
         stored = new.to_stored(version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id)
         stream.append(stored)
@@ -132,17 +136,18 @@ class VolatileJournal:
     read_room = read_all
 
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[StoredEvent]:
-        """Return the whole stream, which includes them."""
+        """Return the whole stream, which includes the disclosures of these entries."""
         return await self.read_all(stream)
 
     async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[StoredEvent[Explained]]:
         """Return a twin's explanations for the room with the ID `subject`, oldest first."""
-        return [each for each in select(await self.read_all(stream), kind) if each.event.room == subject]
+        explanations = select(await self.read_all(stream), kind)
+        return [explanation for explanation in explanations if explanation.event.room == subject]
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[StoredEvent[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
         turns = select(await self.read_all(twin_address(person)), MessageSent, MessageAnswered)
-        return [each for each in turns if each.event.session_id == session_id][-last:]
+        return [turn for turn in turns if turn.event.session_id == session_id][-last:]
 
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Find nothing: only a server shares texts with a project."""
@@ -159,7 +164,7 @@ class VolatileJournal:
 
     async def find_by_id(self, id: str) -> StoredEvent | None:
         """Return the event with this ID from any stream, or None."""
-        return next((each for each in self._by_key.values() if str(each.id) == id), None)
+        return next((stored for stored in self._by_key.values() if str(stored.id) == id), None)
 
     async def find(self, stream: str, key: str) -> StoredEvent | None:
         """Return the stream's event with this natural key, or None.

@@ -1,0 +1,76 @@
+"""What the library has in place of a server: an event loop, the shared models, and a cache of the LLM's responses."""
+
+import asyncio
+import threading
+from collections.abc import Coroutine, Generator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import cache
+from typing import Any, cast
+
+from memory.encoders.caching import CachingEmbedder
+from memory.encoders.embedding import make_embedder
+from parley.cost import Cost
+from parley.llm.cached import CachedModel
+from parley.llm.metered import Ledger
+from parley.llm.model import ProviderModel
+from parley.ports import ChatModel, Embedder
+from parley.settings import Settings
+from parley.system.concurrency import bind_variable
+from parley.system.log import bind_scope
+
+_RESPONSES = ContextVar[dict[str, str]]("responses")
+
+# The loop has a thread of its own, so it does not matter if the caller runs one too, as a notebook does.
+_LOOP = asyncio.new_event_loop()
+threading.Thread(target=_LOOP.run_forever, name="parley", daemon=True).start()
+
+
+def run_blocking[T](work: Coroutine[Any, Any, T]) -> T:
+    """Run a coroutine on the library's event loop, and wait for its result. Ctrl-C cancels it."""
+    future = asyncio.run_coroutine_threadsafe(work, _LOOP)
+    try:
+        return future.result()
+    finally:
+        future.cancel()
+
+
+@cache
+def load_models(settings: Settings) -> tuple[Embedder, ChatModel | None]:
+    """Return the embedder, and the LLM if one is configured.
+
+    Twins with equal settings share both, and so the LLM's rate limits.
+    """
+    embedder = CachingEmbedder(make_embedder(settings))
+    if settings.llm is None:
+        return embedder, None
+
+    provider = ProviderModel.from_settings(settings)
+    ledger = cast(Ledger, _RoomLedger())
+    return embedder, CachedModel(provider, ledger, settings.llm.name)
+
+
+@contextmanager
+def cache_responses(room_id: str) -> Generator[None]:
+    """Reuse the LLM's responses within the block, as a server does within a room. The next room asks afresh."""
+    with bind_scope(twin=room_id), bind_variable(_RESPONSES, {}):  # Only a request with an owner is cached.
+        yield
+
+
+class _RoomLedger:
+    """What a `CachedModel` needs of a `Ledger`, on the responses of the current `cache_responses` block."""
+
+    async def load_response(self, person: str, request: str) -> str | None:
+        """Return the response to a request, "" if it is still expected, or None."""
+        return _RESPONSES.get().get(request)
+
+    async def expect_response(self, person: str, request: str) -> None:
+        """Note that a request is under way."""
+        _RESPONSES.get()[request] = ""
+
+    async def save_response(self, person: str, request: str, answer: str) -> None:
+        """Keep the response to a request."""
+        _RESPONSES.get()[request] = answer
+
+    async def record(self, cost: Cost) -> None:
+        """Do nothing, because the library has no budget to charge."""
