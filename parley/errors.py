@@ -3,28 +3,7 @@
 from collections.abc import Generator
 from contextlib import contextmanager
 from enum import StrEnum
-from importlib.metadata import PackageNotFoundError, version
 from typing import ClassVar, Literal
-
-EXTRAS = {
-    "embedded": ("falkordb-bin",),
-    "caldav": ("caldav", "requests"),
-    "google-calendar": (
-        "google-api-python-client",
-        "google-auth",
-        "google-auth-httplib2",
-        "google-auth-oauthlib",
-        "httplib2",
-        "oauthlib",
-    ),
-    "ocr": ("pi-heif", "pillow"),
-    "s3": ("boto3",),
-    "studies": ("jinja2", "matplotlib", "pyarrow"),
-    "telegram": ("telethon",),
-    "twitter": ("requests", "tweepy"),
-    "voice": ("ctranslate2", "faster-whisper", "safetensors"),
-}
-"""The distributions in each extra. A test compares this with pyproject.toml."""
 
 
 class ErrorCode(StrEnum):
@@ -186,26 +165,3 @@ def translate_errors(
         raise
     except vendor as cause:
         raise kind(f"{message}: {cause}", retryable=retryable, **context) from cause
-
-
-class MissingExtraError(ValueError):
-    """A feature was requested whose optional dependencies are not installed."""
-
-
-def has_extra(extra: str) -> bool:
-    """Return whether all of an extra's distributions are installed, without importing them."""
-    try:
-        return all(map(version, EXTRAS[extra]))
-    except PackageNotFoundError:
-        return False
-
-
-def format_install_hint(extra: str) -> str:
-    """Return a sentence with an extra's install command. It uses a path, because Parley is not on PyPI."""
-    return f"In Parley's source folder, run `make extras`, or `pip install '.[{extra}]'` if you installed with pip."
-
-
-def require_extra(extra: str) -> None:
-    """Raise `MissingExtraError` with the install command unless the extra is installed."""
-    if not has_extra(extra):
-        raise MissingExtraError(f"The `{extra}` extra is needed but not installed. {format_install_hint(extra)}")

@@ -14,7 +14,8 @@ from memory import embedded_postgres
 from memory.llm import RedisTrafficStore
 from memory.postgres import Postgres
 from memory.redis_streams import RedisStreams
-from parley.errors import EXTRAS, LlmError, RequestError, SyncError, format_install_hint, has_extra
+from parley.errors import LlmError, RequestError, SyncError
+from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.llm.abilities import DoctorFinding, check_abilities, check_context
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.job import AbilityTest

@@ -6,7 +6,8 @@ from typing import Any, NoReturn
 
 from ingestion.connectors.base import Connector
 from ingestion.parsers.base import RejectedInputError
-from parley.errors import EXTRAS, RequestError, format_install_hint, has_extra
+from parley.errors import RequestError
+from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.settings import Settings
 
 

@@ -6,7 +6,8 @@ from contextlib import contextmanager, suppress
 from functools import cached_property
 from typing import Any
 
-from parley.errors import SyncError, require_extra
+from parley.errors import SyncError
+from parley.extras import require_extra
 from parley.settings import S3Settings
 from parley.system.concurrency import CircuitBreaker
 

@@ -8,7 +8,7 @@ from typing import Annotated
 from rich.console import Console
 from typer import Argument, Exit, Option, Typer
 
-from parley.errors import require_extra
+from parley.extras import require_extra
 from serving.cli.console import Json, build_table, open_client, read_settings, report
 
 PANEL = "Demos and evaluation"

@@ -1,6 +1,7 @@
 """Downloads the models and programs that a server needs, so that no worker has to."""
 
-from parley.errors import DownloadError, require_extra
+from parley.errors import DownloadError
+from parley.extras import require_extra
 from parley.settings import Settings
 from parley.system.models import ENGLISH_ENCODER, GPT2_VOCABULARY, fetch_spacy_model, find_encoder
 from parley.system.processes import ServerFailed

@@ -9,7 +9,7 @@ import pytest
 from pypdf import PdfWriter
 
 from ingestion.parsers.base import RejectedInputError
-from parley.errors import EXTRAS
+from parley.extras import EXTRAS
 from tests.unit.parsers.builders import pdf
 from tests.unit.parsers.sources import OWN, needs_tesseract, own_words, parse, scan
 

@@ -12,7 +12,8 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from parley.errors import EXTRAS, RequestError
+from parley.errors import RequestError
+from parley.extras import EXTRAS
 from parley.settings import REPOSITORY, Settings
 from serving.ingestion_composition import load_connectors
 from tests.cli import run_cli

@@ -10,7 +10,8 @@ from ingestion.parsers.media.whisper import fetch_converted_whisper
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
-from parley.errors import DownloadError, format_install_hint, has_extra
+from parley.errors import DownloadError
+from parley.extras import format_install_hint, has_extra
 
 PICTURE_SUFFIXES = (".png", ".jpg", ".jpeg", ".tif", ".tiff", ".webp", ".bmp", ".gif", ".heic", ".heif")
 AUDIO_SUFFIXES = (".wav", ".mp3", ".m4a", ".aac", ".ogg", ".oga", ".opus", ".flac", ".amr", ".aiff", ".caf", ".webm")
