@@ -12,20 +12,13 @@ import zlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from tests.unit.parsers import test_chat_exports as exports
-from tests.unit.parsers import test_chat_pages as pages
-from tests.unit.parsers import test_discord as discord
-from tests.unit.parsers import test_google_calendar as google
-from tests.unit.parsers import test_linkedin as linkedin
-from tests.unit.parsers import test_linkedin_page as profile
-from tests.unit.parsers import test_mail as mail
-from tests.unit.parsers import test_sms as sms
-from tests.unit.parsers import test_telegram as telegram
-from tests.unit.parsers import test_transcript as transcript
-from tests.unit.parsers import test_twitter as twitter
-from tests.unit.parsers import test_webpage as website
-from tests.unit.parsers import test_whatsapp as whatsapp
 from tests.unit.parsers.builders import calendar, pdf
+from tests.unit.parsers.samples import chat_exports as exports
+from tests.unit.parsers.samples import chat_pages as pages
+from tests.unit.parsers.samples import discord, linkedin, mail, sms, telegram, transcript, twitter, whatsapp
+from tests.unit.parsers.samples import google_calendar as google
+from tests.unit.parsers.samples import linkedin_page as profile
+from tests.unit.parsers.samples import webpage as website
 from tests.unit.parsers.writers import DOCUMENT_WRITERS, MESSAGE_WRITERS, SANDBOXED_WRITERS, Entry
 
 NOTES = "# Notes\nDate: 3 May 2026\n\nI love ramen and I hate fog. Olá, até já!\n\n- tea\n- long walks\n"

@@ -1,5 +1,6 @@
 """Pytest plugin with one Postgres and one FalkorDB per session, and a fresh database per module."""
 
+import os
 import subprocess
 from collections.abc import AsyncIterator, Iterator
 from contextlib import contextmanager
@@ -16,7 +17,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
-from memory.postgres import Postgres
+from memory.postgres import Connection, Postgres
 from parley.clock import FixedClock
 
 
@@ -116,3 +117,16 @@ def clock() -> FixedClock:
 @pytest.fixture(scope="module")
 def journal(postgres: Postgres, clock: FixedClock) -> PostgresJournal:
     return PostgresJournal(postgres, clock)
+
+
+@pytest.fixture(scope="module")
+def mem0_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Where Mem0 writes when it is first imported."""
+    os.environ["MEM0_DIR"] = str(tmp_path_factory.mktemp("mem0"))
+
+
+async def get_conninfo(postgres: Postgres) -> str:
+    async def work(connection: Connection) -> str:
+        return connection.info.dsn
+
+    return await postgres.run(work)

@@ -11,7 +11,7 @@ from parley.settings import REPOSITORY
 from parley.text.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, load_locales
 from parley.text.words import COMPOUND, LETTERS, PIECE, WORD
 from tests.architecture.dead_names import DeadNames
-from tests.architecture.test_repository import list_tracked_files
+from tests.architecture.tracked_files import list_tracked_files
 
 REQUIREMENTS = "docs/reference/requirements.md"
 VOCABULARIES: dict[str, set[str]] = {

@@ -13,16 +13,12 @@ from huggingface_hub.constants import HF_HUB_CACHE
 
 from parley import settings
 from parley.settings import REPOSITORY, VENDOR_ENVIRONMENT
+from tests.architecture.tracked_files import list_tracked_files
 
 REGISTRIES = re.compile(
     r"https?://[\w.-]*(?:pypi|pythonhosted|artifactory|nexus|jfrog|devpi|registry)[\w.-]*|--(?:extra-)?index-url|--trusted-host"
 )
 LOCAL_PATHS = re.compile(r"/(?:(?<![\w.]/)(?:root|work|home)/\w+|tmp/lab\b)")  # the slash first: it is found fast
-
-
-def list_tracked_files() -> list[Path]:
-    listed = subprocess.run(["git", "ls-files", "-z"], cwd=REPOSITORY, capture_output=True, text=True, check=True)
-    return [REPOSITORY / name for name in listed.stdout.split("\0") if name and (REPOSITORY / name).is_file()]
 
 
 def read_text_files() -> Iterator[tuple[Path, str]]:

@@ -18,7 +18,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.ports import Embedder
 from serving.decision_log import DecisionLog, ProjectLog
 from serving.project_context import DecisionQuery, select_sources
-from tests.contracts.test_fact_graph import day
+from tests.contracts.facts import day
 from tests.fakes.room_people import issue, make_config
 from tests.graph_fixtures import WordsEmbedder
 

@@ -6,7 +6,7 @@ import pytest
 
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import document, named_entity, twin
-from tests.contracts.test_fact_graph import ANA, day, make_fact, make_vote_facts
+from tests.contracts.facts import ANA, day, make_fact, make_vote_facts
 from tests.graph_fixtures import NOW
 
 

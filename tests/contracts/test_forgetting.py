@@ -2,26 +2,20 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from graph.graphiti_graph import GraphitiGraph
 from graph.queries import FACT_IDS
 from memory.retrieval.mem0_store import Mem0Store
 from parley.ports import NO_EVENT
-from tests.contracts.test_fact_graph import day, list_texts
-from tests.contracts.test_fact_graph import make_fact as fact
-from tests.contracts.test_memory_store import (  # noqa: F401  fixtures
-    NOW,
-    MovingClock,
-    clock,
-    database,
-    embedder,
-    make_memory,
-    mem0_folder,
-    memory_store,
-    opened,
-)
+from tests.contracts.facts import day, list_texts
+from tests.contracts.facts import make_fact as fact
+from tests.contracts.memories import NOW, make_memory
+
+pytestmark = pytest.mark.usefixtures("mem0_folder")
 
 
-async def test_forget_deletes_all_parts_in_one_namespace(memory_store: Mem0Store) -> None:  # noqa: F811
+async def test_forget_deletes_all_parts_in_one_namespace(memory_store: Mem0Store) -> None:
     parts = [make_memory("j1", f"Part {n}.", extra={"part": n}) for n in range(3)]
     await memory_store.write("ana", [*parts, make_memory("j2", "I like camping.")])
     await memory_store.write("ben", [make_memory("j1", "I hate camping.")])
@@ -31,14 +25,14 @@ async def test_forget_deletes_all_parts_in_one_namespace(memory_store: Mem0Store
     assert [memory.text for memory in await memory_store.list_memories("ben")] == ["I hate camping."]
 
 
-async def test_forgotten_memory_can_be_rewritten(memory_store: Mem0Store) -> None:  # noqa: F811
+async def test_forgotten_memory_can_be_rewritten(memory_store: Mem0Store) -> None:
     await memory_store.write("ana", [make_memory("j1", "I like camping.")])
     await memory_store.forget("ana", ["j1"])
     await memory_store.write("ana", [make_memory("j1", "I like camping.")])
     assert [memory.text for memory in await memory_store.list_memories("ana")] == ["I like camping."]
 
 
-async def test_delete_expired_keeps_other_memories(memory_store: Mem0Store) -> None:  # noqa: F811
+async def test_delete_expired_keeps_other_memories(memory_store: Mem0Store) -> None:
     last_day = NOW.date().isoformat()
     await memory_store.write(
         "ana", [make_memory("j1", "small talk", expiration_date=last_day), make_memory("j2", "I like camping.")]

@@ -1,117 +1,26 @@
 """The `MemoryStore` contract, on Mem0 with pgvector and on Mem0 Cloud."""
 
 import asyncio
-import os
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pytest
-import pytest_asyncio
 
 from memory import embedded_postgres
-from memory.retrieval.mem0_cloud import Mem0Cloud
 from memory.retrieval.mem0_store import Mem0Store
 from memory.retrieval.namespace import is_expired
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id
-from parley.ports import Embedder, MemoryStore, NewMemory
-from parley.settings import Mem0Settings
-from tests.encoders import RememberingEmbedder
-from tests.fakes.mem0_platform import KEY, Mem0Platform
-from tests.stores_fixtures import Database, new_database
+from parley.ports import Embedder
+from tests.contracts.memories import NOW, ConstantEmbedder, MovingClock, make_memory, texts
+from tests.stores_fixtures import Database
 
-NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
+pytestmark = pytest.mark.usefixtures("mem0_folder")
+
 ON_POSTGRES = pytest.mark.parametrize("opened", ["by conninfo", "embedded"], indirect=True)
-
-
-class MovingClock:
-    def __init__(self) -> None:
-        self.at = NOW
-
-    def now(self) -> datetime:
-        return self.at
-
-
-class ConstantEmbedder:
-    """Returns the same vector for every text, under any model name."""
-
-    def __init__(self, model: str, dimension: int) -> None:
-        self.model = model
-        self.dimension = dimension
-
-    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
-        return [[1.0] + [0.0] * (self.dimension - 1) for _ in texts]
-
-
-def make_memory(journal_id: str, text: str, **changes: Any) -> NewMemory:
-    given = {
-        "journal_id": journal_id,
-        "text": text,
-        "whose": "own",
-        "domain": "chat",
-        "source": "chat",
-        "importance": 0.5,
-        "created_at": NOW,
-        "transaction_id": "t1",
-    }
-    return NewMemory.model_validate({**given, **changes})
-
-
-def texts(memories: Sequence[Any]) -> list[str]:
-    return [memory.text for memory in memories]
-
-
-@pytest.fixture(scope="module", autouse=True)
-def mem0_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Where Mem0 writes when it is first imported."""
-    os.environ["MEM0_DIR"] = str(tmp_path_factory.mktemp("mem0"))
-
-
-@pytest.fixture(scope="module")
-def database(postgres_folder: Path) -> Iterator[Database]:
-    with new_database(embedded_postgres.start_or_join(postgres_folder)) as database:
-        yield database
-
-
-@pytest.fixture(scope="module")
-def embedder() -> Embedder:
-    return RememberingEmbedder()
-
-
-@pytest.fixture(scope="module")
-def clock() -> MovingClock:
-    return MovingClock()
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by conninfo", "embedded", "cloud"])
-async def opened(
-    request: pytest.FixtureRequest, postgres_folder: Path, database: Database, embedder: Embedder, clock: MovingClock
-) -> AsyncIterator[MemoryStore]:
-    if request.param == "cloud":
-        with Mem0Platform(embedder).server as server:
-            async with Mem0Cloud(KEY, Mem0Settings(base_url=server.base_url), clock) as cloud:
-                yield cloud
-        return
-
-    def embedded() -> str:
-        return database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
-
-    source = embedded if request.param == "embedded" else embedded()
-    async with Mem0Store(source, embedder, clock) as memory_store:
-        yield memory_store
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def memory_store(opened: Mem0Store, clock: MovingClock) -> Mem0Store:
-    """A recall whose namespaces `ana` and `ben` are empty, at NOW."""
-    clock.at = NOW
-    for person in ("ana", "ben"):
-        await opened.clear(person)
-    return opened
 
 
 async def test_memory_round_trip(memory_store: Mem0Store) -> None:
@@ -285,15 +194,15 @@ async def test_concurrent_searches_are_independent(memory_store: Mem0Store) -> N
     assert [texts(answer) for answer in answers] == [["I am allergic to peanuts."], ["The train leaves at nine."]] * 6
 
 
-async def test_expiry_follows_injected_clock(memory_store: Mem0Store, clock: MovingClock) -> None:
+async def test_expiry_follows_injected_clock(memory_store: Mem0Store, moving_clock: MovingClock) -> None:
     expiring = [make_memory(f"j{n}", f"I had soup, bowl {n}.", expiration_date="2026-06-10") for n in range(70)]
     await memory_store.write("ana", [*expiring, make_memory("stays", "The tent is in the cellar.")])
 
-    clock.at = datetime(2026, 6, 10, 23, 59, 59, tzinfo=UTC)
+    moving_clock.at = datetime(2026, 6, 10, 23, 59, 59, tzinfo=UTC)
     assert len(await memory_store.search("ana", "soup", limit=100)) == 71
-    clock.at += timedelta(seconds=1)
+    moving_clock.at += timedelta(seconds=1)
     assert texts(await memory_store.search("ana", "soup", limit=1)) == ["The tent is in the cellar."]
-    left = [memory for memory in await memory_store.list_memories("ana") if not is_expired(memory, clock.at)]
+    left = [memory for memory in await memory_store.list_memories("ana") if not is_expired(memory, moving_clock.at)]
     assert texts(left) == ["The tent is in the cellar."]
 
 

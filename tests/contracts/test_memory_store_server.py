@@ -15,8 +15,10 @@ from memory.encoders.embedding import LocalEmbedder
 from memory.retrieval.mem0_store import Mem0Store
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
-from tests.contracts.test_memory_store import NOW, ConstantEmbedder, make_memory, mem0_folder, texts  # noqa: F401  a fixture
+from tests.contracts.memories import NOW, ConstantEmbedder, make_memory, texts
 from tests.stores_fixtures import new_database
+
+pytestmark = pytest.mark.usefixtures("mem0_folder")
 
 
 async def test_unavailable_server_is_retryable(tmp_path: Path) -> None:
@@ -45,7 +47,7 @@ async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> N
 
 FIRST_USE = """
 import asyncio, sys
-from tests.contracts.test_memory_store import ConstantEmbedder, NOW, make_memory
+from tests.contracts.memories import ConstantEmbedder, NOW, make_memory
 from memory.retrieval.mem0_store import Mem0Store
 from parley.clock import FixedClock
 

@@ -23,7 +23,7 @@ from serving.decision_log import DecisionLog, ProjectLog, derive_entries
 from serving.project_context import DecisionQuery, select_sources
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
 from tests.unit.actors.world import ManualClock
-from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel
+from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel
 
 PEOPLE = ("ana", "ben", "cleo")
 REQUIRE = "Should we require a photo?"

@@ -1,0 +1,5 @@
+"""Tests of a whole server."""
+
+import pytest
+
+pytest.register_assert_rewrite("tests.e2e.agent_protocols")

@@ -11,6 +11,7 @@ import httpx
 import pytest
 
 from parley.system.processes import find_free_port
+from tests.e2e.selftests import TOKENS_PER_DAY
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
@@ -142,3 +143,14 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ingestio
             client = ApiClient.at(server.url)
             yield IngestionEnv(server, client, watched, site, pages, settings)
             client.http.close()
+
+
+@pytest.fixture(scope="module")
+def selftest_owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiClient]:
+    """A client of a server that one module has to itself, because the nightly self-test covers everybody."""
+    settings = {"PARLEY_MODEL__TOKENS_PER_DAY": str(TOKENS_PER_DAY), "PARLEY_INGESTION__NIGHTLY": "17 0 1 * *"}
+    with running_server(tmp_path_factory.mktemp("selftest"), **SINGLE_PROCESS, **NO_ENTITIES, **settings) as server:
+        client = ApiClient.at(server.url)
+        wait_for(lambda: client.api.get_health().last_success["selftest"], "the run that was due at the start")
+        yield client
+        client.http.close()

@@ -117,3 +117,12 @@ def write_files(folder: Path, files: Mapping[str, str | bytes]) -> Path:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(data.encode() if isinstance(data, str) else data)
     return folder
+
+
+def make_busy_calendar(*busy: tuple[str, str, str]) -> str:
+    """An iCalendar file of events: start, end (as iCalendar writes them), title."""
+    events = [
+        f"BEGIN:VEVENT\nUID:{index}@test\nDTSTART:{start}\nDTEND:{end}\nSUMMARY:{title}\nEND:VEVENT\n"
+        for index, (start, end, title) in enumerate(busy)
+    ]
+    return "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//test//test//EN\n" + "".join(events) + "END:VCALENDAR\n"

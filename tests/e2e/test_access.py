@@ -3,17 +3,14 @@
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from typing import Any
-from uuid import uuid4
 
 import pytest
 from websockets.exceptions import InvalidStatus
 
 from serving.auth.rate_limits import RATES
 from serving.auth.tokens import issue_local_token
-from tests.e2e.mcp_client import call_expecting_error, connect_mcp
+from tests.e2e.agent_protocols import assert_agents_are_refused, make_user_message, open_socket, use
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
-from tests.e2e.test_chat_tools import use
-from tests.e2e.test_integrations import make_user_message, open_socket
 from tests.openapi import list_operations
 
 type SignedIn = Callable[..., ApiClient]
@@ -132,17 +129,6 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
         assert assert_problem(existing, 403) == assert_problem(
             stranger.request(each.method, each.format_path(), **each.body), 403
         ), each.path
-
-
-async def assert_agents_are_refused(server: RunningServer, who: str, reason: str, skill: str, **arguments: Any) -> None:
-    """Assert that MCP and A2A refuse a call for the same reason."""
-    token = issue_local_token(server.state, who)
-    async with connect_mcp(server, token) as mcp_client:
-        assert reason in await call_expecting_error(mcp_client, skill, **arguments)
-    message = {"messageId": uuid4().hex, "role": "ROLE_USER", "parts": [{"data": {"skill": skill, **arguments}}]}
-    request = {"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": {"message": message}}
-    with ApiClient.at(server.url, token).http as http:
-        assert reason in http.post("/a2a", json=request, headers={"A2A-Version": "1.0"}).json()["error"]["message"]
 
 
 @pytest.mark.usefixtures("club")

@@ -2,7 +2,6 @@
 
 import json
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 import pytest
 
@@ -12,6 +11,7 @@ from parley.profile.extraction import Author
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.exports import PHOTO, write_files
+from tests.e2e.monitoring import get_connection
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem, wait_for
 from tests.fakes.http_server import Answer
 from tests.fakes.web_site import page, robots
@@ -38,11 +38,6 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
     result = client.http.get(f"/people/{uid}/ingestion").json()
     assert sum(each["failed"] for each in result["sources"].values()) == 1
-
-
-def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:
-    [result] = client.http.get(f"/people/{uid}/ingestion").raise_for_status().json()["connections"]
-    return result
 
 
 def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv, client: ApiClient) -> None:

@@ -1,69 +1,13 @@
 """Decisions as commitments, and required or optional participants, over HTTP."""
 
-from dataclasses import dataclass
-from typing import Any
 from uuid import uuid4
 
 import pytest
 
+from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 pytestmark = pytest.mark.slow
-
-EARLY = "16 June 2026 10:00-11:00"
-LATE = "16 June 2026 15:00-16:00"
-NEXT_DAY = "17 June 2026 10:00-11:00"
-type State = dict[str, Any]
-
-
-@dataclass
-class Team:
-    """Ana prefers mornings. Nothing is known of Ben and Cleo."""
-
-    client: ApiClient
-    project: str
-    ana: str
-    ben: str
-    cleo: str
-
-    def open(self, *times: str, what: str = "budget meeting", remark: str = "", **body: Any) -> State:
-        body = {"project": self.project, "participants": [self.ana, self.ben], "mode": "poll", **body}
-        question = body.pop("question", f"When is the {what}: {' or '.join(times or (EARLY, LATE))}? {remark}")
-        return self.client.open_room(question=question, **body)
-
-    def wait(self, room: State, results: int = 1) -> State:
-        def check() -> State | None:
-            state = self.client.room(room["room_id"])
-            return state if state["phase"] == "done" and len(state["progress"]["rounds"]) >= results else None
-
-        return wait_for(check, "the room is done")
-
-    def decide(self, *times: str, **body: Any) -> State:
-        return self.wait(self.open(*times, **body))
-
-    def send(self, room: State, method: str, path: str, **body: Any) -> State:
-        self.client.http.request(method, f"/rooms/{room['room_id']}/{path}", json=body or None).raise_for_status()
-        return self.wait(room)
-
-    def vote(self, room: State, person: str, option: str) -> State:
-        return self.send(room, "PUT", f"votes/{person}", option=option, reopen=True)
-
-    def change(self, room: State, **body: Any) -> State:
-        self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()
-        return self.wait(room)
-
-    def answer(self, room: State, person: str, answer: str | dict[str, str]) -> State:
-        question, *_ = self.client.http.get(f"/people/{person}/questions?room={room['room_id']}").json()
-        body = {"question": question["id"], "answer" if isinstance(answer, str) else "ratings": answer}
-        self.client.http.post(f"/people/{person}/answers", json=body).raise_for_status()
-        return self.wait(room)
-
-    def block(self, person: str, day: int) -> None:
-        event = f"BEGIN:VEVENT\nUID:{day}\nDTSTART:202606{day}T090000Z\nDTEND:202606{day}T120000Z\nEND:VEVENT"
-        self.client.upload(person, {f"{day}.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\n{event}\nEND:VCALENDAR\n"})
-
-    def is_busy(self, person: str, time: str = EARLY) -> bool:
-        return "not free" in self.client.ask(person, f"Am I free on {time}?")["answer"]
 
 
 @pytest.fixture

@@ -2,13 +2,10 @@
 
 from typing import Any
 
+from tests.e2e.agent_protocols import use
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 QUESTION = "Dinner: peanut satay, pizza or sushi?"
-
-
-def use(client: ApiClient, person: str, name: str, **arguments: object) -> dict[str, Any]:
-    return client.ask(person, "I love buttons.", session_id="tools", tool={"name": name, "arguments": arguments})
 
 
 def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:

@@ -4,8 +4,8 @@ from contextlib import closing
 from typing import Any
 
 from serving.auth.tokens import issue_local_token
+from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
-from tests.e2e.test_guests import Choir
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
 QUESTION = "Dinner on Friday at 7pm: pizza, sushi or the steakhouse?"

@@ -12,6 +12,7 @@ import pytest
 
 from parley.settings import REPOSITORY
 from serving.auth.tokens import issue_local_token
+from tests.e2e.choir import DAY_AFTER, RETREAT, Choir
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import (
     JUNE,
@@ -26,7 +27,6 @@ from tests.e2e.server import (
     wait_for,
 )
 from tests.e2e.stores import damage_events, disable_compression, flush_tables
-from tests.e2e.test_guests import DAY_AFTER, RETREAT, Choir
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import search_files
 

@@ -1,32 +1,15 @@
 """Export of a person's data, and its import."""
 
-import io
 import json
 from hashlib import sha256
-from zipfile import ZipFile
 
-import httpx
 import pytest
 
-from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient, assert_problem, summarise_entry
+from tests.e2e.twin_exports import SAVED_EXPORT, fetch_export, post_import
 
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
-SAVED_EXPORT = REPOSITORY / "tests/fixtures/export-0.2.0.zip"
-"""Written by 0.2.0 for an invented person, who also used features that were removed since. Never edit it."""
-
-
-def fetch_export(client: ApiClient, uid: str) -> dict[str, str]:
-    with ZipFile(io.BytesIO(client.http.get(f"/people/{uid}/export").raise_for_status().content)) as archive:
-        return {name: archive.read(name).decode() for name in archive.namelist()}
-
-
-def post_import(client: ApiClient, uid: str, members: dict[str, str]) -> httpx.Response:
-    with ZipFile(file := io.BytesIO(), "w") as archive:
-        for name, text in members.items():
-            archive.writestr(name, text)
-    return client.http.post(f"/people/{uid}/import", files={"file": ("export.zip", file.getvalue())})
 
 
 @pytest.fixture(scope="module")

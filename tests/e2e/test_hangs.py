@@ -4,22 +4,13 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
+from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
+from tests.e2e.monitoring import wait_for_outage
+from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import count_activations
-from tests.e2e.test_kills import LIKES_SUSHI, QUESTION
 from tests.fakes.hanging import hanging
 
 pytestmark = pytest.mark.slow
-
-
-def wait_for_outage(client: ApiClient, *stores: str) -> None:
-    """Wait until exactly these stores are reported as unavailable. A slow one may be listed briefly too."""
-
-    def look() -> bool:
-        status = client.http.get("/healthz").json().get("stores", {})
-        return {name for name, is_up in status.items() if not is_up} == set(stores)
-
-    wait_for(look, f"{stores} are unavailable")
 
 
 def test_hanging_postgres_gives_503_and_stores_no_partial_message(

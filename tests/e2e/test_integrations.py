@@ -10,11 +10,11 @@ import openai
 import pytest
 from icalendar import Calendar
 from websockets.exceptions import InvalidStatus
-from websockets.sync.client import ClientConnection, connect
 
 from parley.client import AsyncClient, Problem
 from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
+from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 
 ANA = "ana-apis"
@@ -45,10 +45,6 @@ def make_openai_client(server: RunningServer, key: str) -> openai.OpenAI:
     return openai.OpenAI(
         base_url=f"{server.url}/v1", api_key=key, http_client=httpx2.Client(trust_env=False, timeout=90)
     )
-
-
-def make_user_message(text: Any) -> Any:
-    return {"role": "user", "content": text}
 
 
 def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: dict[str, str]) -> None:
@@ -170,18 +166,6 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
         completion = complete(*history, make_user_message(f"I am allergic to {food}."))
         assert [entry["description"] for entry in completion["recorded"]] == [f"Allergic to {food}"]
     assert client.list_preferences(uid) == [f"dealbreaker {food}" for food in left]
-
-
-def open_socket(server: RunningServer, uid: str, token: str, **options: Any) -> Any:
-    return connect(f"ws{server.url[4:]}/twin/{uid}/ws", subprotocols=["bearer", token], proxy=None, **options)
-
-
-def exchange(connection: ClientConnection, frame: object) -> list[dict[str, Any]]:
-    connection.send(frame if isinstance(frame, bytes) else json.dumps(frame))
-    frames = [json.loads(connection.recv(90))]
-    while frames[-1]["type"] == "token":
-        frames.append(json.loads(connection.recv(90)))
-    return frames
 
 
 def test_websocket_matches_sse_and_survives_bad_frames(

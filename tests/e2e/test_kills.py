@@ -11,12 +11,11 @@ import pytest
 from parley.client.calls import ServerEvent
 from parley.events.chat import MessageAnswered, MessageSent
 from tests.e2e import stores
+from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 
 pytestmark = pytest.mark.slow
 
-LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI like pizza.\n"
-QUESTION = "What do you like to eat?"
 ROUNDS = 2
 
 

@@ -12,11 +12,11 @@ from icalendar import Calendar
 
 from parley.system.processes import find_free_port
 from tests.e2e.conftest import IngestionEnv
+from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem, wait_for
-from tests.e2e.test_bookings import EARLY, LATE, NEXT_DAY, Team
 from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
-from tests.integration.test_connector_calendars import CHOIR, SECRET, make_calendar
+from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
 
 
 @pytest.fixture

@@ -4,17 +4,10 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.e2e.opera_model import KEY, OPERA, reply
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
 from tests.e2e.stores import expedite_job
-from tests.fakes.extraction import answer_extraction, claim
-from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
-
-KEY = "sk-never-shown-again"
-OPERA = "Für die Oper würde ich meilenweit laufen."
-
-
-def reply(request: Request) -> ChatReply:
-    return ChatReply(answer_extraction(request.prompt, [claim("like", OPERA, "opera")]))
+from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
 
 
 @pytest.fixture

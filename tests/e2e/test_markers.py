@@ -6,10 +6,10 @@ from contextlib import closing
 
 import pytest
 
+from tests.e2e.choir import Choir, offer
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
 from tests.e2e.stores import disable_compression, flush_tables
-from tests.e2e.test_guests import Choir, offer
 from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 from tests.raw_files import search_files

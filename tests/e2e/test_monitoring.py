@@ -7,12 +7,12 @@ import psycopg
 import pytest
 import redis
 import yaml
-from prometheus_client.parser import text_string_to_metric_families
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from parley.client.models import GoldenFact, ReconciliationReport
 from parley.settings import REPOSITORY
+from tests.e2e.monitoring import read_metric
 from tests.e2e.server import ApiClient, RunningServer, make_options, wait_for
 from tests.e2e.stores import facts, memories
 
@@ -26,11 +26,6 @@ DAMAGE = (
     """INSERT INTO memory SELECT gen_random_uuid(), vector, payload || '{"journal_id": "none"}'
        FROM memory WHERE payload->>'user_id' = %s LIMIT 1""",
 )
-
-
-def read_metric(client: ApiClient, name: str, **labels: str) -> float:
-    samples = [each for family in text_string_to_metric_families(client.api.get_metrics()) for each in family.samples]
-    return sum(each.value for each in samples if each.name == f"parley_{name}" and each.labels == labels)
 
 
 def test_dashboard_and_alerts_use_existing_metrics(client: ApiClient) -> None:

@@ -15,12 +15,11 @@ from graph import embedded_falkordb
 from parley.events.imports import EntitiesFound
 from parley.settings import Settings
 from serving.backup import create_backup
-from tests.e2e import test_model
+from tests.e2e import sushi_model
+from tests.e2e.food_diary import QUESTION
+from tests.e2e.monitoring import get_connection, wait_for_outage
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_problem, running_server, wait_for
 from tests.e2e.stores import read_events
-from tests.e2e.test_background_ingestion import get_connection
-from tests.e2e.test_hangs import wait_for_outage
-from tests.e2e.test_kills import QUESTION
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.mem0_platform import KEY, Mem0Platform
@@ -40,7 +39,7 @@ CLAIMS = (
     *(claim("like", f"love {thing}", thing) for thing in ("sushi", "bouldering", "sourdough")),
     claim("dislike", "hate gazpacho", "gazpacho"),
 )
-SCRIPTS = test_model.SCRIPTS | {
+SCRIPTS = sushi_model.SCRIPTS | {
     "ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS),
     "EntityResponse": lambda _: EntityReply({0: [("Reykjavik", "GPE")]}).text,
 }

@@ -9,7 +9,7 @@ from serving.auth.tokens import issue_local_token
 from serving.cli.console import describe_costs
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
-from tests.e2e.test_model import LIKES_SUSHI, Model
+from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
 
 pytestmark = pytest.mark.slow

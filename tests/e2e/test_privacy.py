@@ -25,7 +25,7 @@ from tests.e2e.server import (
     running_server,
     wait_for,
 )
-from tests.e2e.test_export import fetch_export, post_import
+from tests.e2e.twin_exports import fetch_export, post_import
 from tests.fakes.echo import PROSE, echo_answer
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer, HttpServer

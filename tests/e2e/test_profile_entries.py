@@ -7,7 +7,7 @@ import pytest
 
 from serving.api.profiles import EXAMPLE_VALUES
 from tests.e2e.server import ApiClient, assert_problem, make_options, wait_for
-from tests.e2e.test_export import fetch_export, post_import
+from tests.e2e.twin_exports import fetch_export, post_import
 
 
 def allergy(allergen: str, **fields: object) -> dict[str, Any]:

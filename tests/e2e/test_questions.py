@@ -4,8 +4,8 @@ from contextlib import closing
 
 import pytest
 
+from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, make_options, wait_for
-from tests.e2e.test_guests import Choir
 
 
 def list_kinds(client: ApiClient, person: str) -> list[str]:

@@ -17,6 +17,7 @@ from websockets.sync.client import connect
 
 from parley.settings import REPOSITORY
 from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.food_diary import QUESTION
 from tests.e2e.server import (
     JUNE,
     SINGLE_PROCESS,
@@ -26,7 +27,6 @@ from tests.e2e.server import (
     server_environment,
     wait_for,
 )
-from tests.e2e.test_kills import QUESTION
 
 _UNSHARE = "unshare --user --map-root-user --mount"
 _ON_A_SMALL_DISK = """

@@ -9,6 +9,7 @@ import pytest
 from parley.client.calls import ServerEvent
 from parley.options import Option
 from tests.e2e.conftest import IngestionEnv
+from tests.e2e.exports import make_busy_calendar
 from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
 
 DATED = "Date: 2026-05-20\n\n"
@@ -16,15 +17,6 @@ LIKES_SUSHI = DATED + "I love sushi.\nI like pizza.\n"
 NO_FISH = DATED + "I can't eat fish, because of operation Xylophon.\nI like pizza.\n"
 DINNER = "What shall we have for dinner?"
 MENU = [{"name": "Dinner", "options": make_options("Sushi", "Pizza", "Burgers")}]
-
-
-def calendar(*busy: tuple[str, str, str]) -> str:
-    """An iCalendar file of events: start, end (as iCalendar writes them), title."""
-    events = [
-        f"BEGIN:VEVENT\nUID:{index}@test\nDTSTART:{start}\nDTEND:{end}\nSUMMARY:{title}\nEND:VEVENT\n"
-        for index, (start, end, title) in enumerate(busy)
-    ]
-    return "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//test//test//EN\n" + "".join(events) + "END:VCALENDAR\n"
 
 
 def get_tally(state: dict[str, Any]) -> dict[str, Any]:
@@ -93,9 +85,9 @@ SUNDAY_TAKEN = ("20260712T120000Z", "20260712T140000Z", "Match")
 
 def test_result_follows_calendars(client: ApiClient) -> None:
     files = {
-        "ana": {"a.ics": calendar(SATURDAY_TAKEN)},
-        "ben": {"b.ics": calendar(SUNDAY_TAKEN)},
-        "free": {"b.ics": calendar()},
+        "ana": {"a.ics": make_busy_calendar(SATURDAY_TAKEN)},
+        "ben": {"b.ics": make_busy_calendar(SUNDAY_TAKEN)},
+        "free": {"b.ics": make_busy_calendar()},
     }
     ana, ben, free = client.create_group("calendars", files, opted_in=True)
     taken = client.decide("calendars", "When do we meet?", [ana, ben], issues=DAYS, seed=1)
@@ -118,7 +110,7 @@ def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
 def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ray_client: ApiClient) -> None:
     files: dict[str, dict[str, str]] = {
         "ana": {"a.md": LIKES_SUSHI, "old.md": "Date: 2025-05-20\n\nI love burgers.\nI don't like sushi.\n"},
-        "ben": {"b.md": NO_FISH, "b.ics": calendar(SATURDAY_TAKEN)},
+        "ben": {"b.md": NO_FISH, "b.ics": make_busy_calendar(SATURDAY_TAKEN)},
         "cleo": {"c.md": DATED + "I love burgers.\nI don't like pizza.\n"},
     }
     backwards = {name: dict(reversed(contents.items())) for name, contents in reversed(files.items())}

@@ -14,7 +14,7 @@ from scenarios.demo.command import list_twin_actors
 from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
 from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
-from tests.e2e.test_model import LIKES_SUSHI, Model
+from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
 
 pytestmark = pytest.mark.slow

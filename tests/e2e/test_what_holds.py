@@ -12,13 +12,13 @@ from uuid import uuid4
 import pytest
 
 from tests.e2e.conftest import IngestionEnv
+from tests.e2e.exports import make_busy_calendar
 from tests.e2e.server import ApiClient, assert_accepted, wait_for
-from tests.e2e.test_rooms import calendar
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 from tests.fakes.web_site import page
-from tests.integration.test_items import message, telegram
+from tests.integration.imports import message, telegram
 
 type Json = dict[str, Any]
 
@@ -76,7 +76,7 @@ class Team:
 
     def choose_day(self, project: str = "", occasion: str = "review") -> Json:
         """Ben can only come on the Tuesday."""
-        self.client.upload(self.ben, {"ben.ics": calendar(("20260708T060000Z", "20260708T160000Z", "Audit"))})
+        self.client.upload(self.ben, {"ben.ics": make_busy_calendar(("20260708T060000Z", "20260708T160000Z", "Audit"))})
         return self.decide(f"When is the {occasion}: 7 July 2026 10:00-11:00 or 8 July 2026 10:00-11:00?", project)
 
     def count_questions(self, room: Json) -> int:

@@ -9,6 +9,7 @@ from typing import Any
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_opening, build_submission_events
 from negotiation.people.submissions import BallotPaper
+from negotiation.record import format_markdown
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
@@ -211,3 +212,7 @@ def view_openly(events: Sequence[StoredEvent], reader: str | None = None) -> Roo
 
 async def decide(config: RoomConfig, *people: ScriptedTwin) -> Result:
     return await RoomHarness(config).room(*people).run()
+
+
+def read_record(events: Sequence[StoredEvent]) -> str:
+    return format_markdown(view_openly(events).build_state().record)

@@ -33,7 +33,7 @@ from parley.records import Evidence
 from parley.rooms.debate import Source
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
-from tests.unit.negotiation.test_plans import submit
+from tests.unit.negotiation.plan_reviews import submit
 from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]

@@ -9,7 +9,7 @@ from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
 from parley.records import Value
 from tests.integration.every_job import prepare_runs, write_right_answer
-from tests.unit.parley.test_llm_answers import HABITS, Edit, swap
+from tests.unit.parley.answer_habits import HABITS, Edit, swap
 
 
 class EditedModel:

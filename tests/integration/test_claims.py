@@ -26,9 +26,8 @@ from parley.profile.food import Diet
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, answer_extraction, claim
-from tests.integration.test_eraser import make_eraser
-from tests.integration.test_items import message, telegram
-from tests.integration.test_llm_import import drain, receive
+from tests.integration.erasure import make_eraser
+from tests.integration.imports import drain, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.world import ManualClock
 

@@ -10,8 +10,8 @@ from unittest.mock import patch
 import pytest
 
 from parley.settings import REPOSITORY, Settings, load_settings
+from tests.deploy_files import services
 from tests.e2e.server import wait_for
-from tests.unit.test_deploy_files import services
 from tools.rehearse_image import parse_dockerfile, run_copy
 
 pytestmark = pytest.mark.slow

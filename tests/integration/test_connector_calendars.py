@@ -19,22 +19,14 @@ from parley.identity import twin_address
 from parley.people import Person
 from parley.settings import CalendarSettings
 from tests.fakes.http_server import Answer, HttpServer
+from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
 
-SECRET = "nobody-may-see-this"
 SETTINGS = CalendarSettings.model_validate({"networks": "127.0.0.1/32"})
-CHOIR = (
-    "BEGIN:VEVENT\nUID:choir\nDTSTAMP:20260101T000000Z\nSUMMARY:Choir\n"
-    "DTSTART:20260603T070000Z\nDTEND:20260603T120000Z\nRRULE:FREQ=WEEKLY;COUNT=5\nEND:VEVENT"
-)
 PRIVATE_HOME = b"""<multistatus xmlns="DAV:" xmlns:C="urn:ietf:params:xml:ns:caldav"><response><href>/</href>
 <propstat><prop><current-user-principal><href>/</href></current-user-principal>
 <C:calendar-home-set><href>http://127.0.0.2/home/</href></C:calendar-home-set></prop>
 <status>HTTP/1.1 200 OK</status></propstat></response></multistatus>"""
 PRIVATE_REDIRECT = Answer(302, headers={"Location": f"http://127.0.0.2/{SECRET}"})
-
-
-def make_calendar(*parts: str) -> bytes:
-    return "\n".join(["BEGIN:VCALENDAR", "VERSION:2.0", *parts, "END:VCALENDAR\n"]).encode()
 
 
 @pytest.mark.parametrize(

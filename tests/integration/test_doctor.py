@@ -17,7 +17,7 @@ from parley.settings.groups import DEFAULT_MODELS
 from serving.doctor import check_llm, run_checks
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
 from tests.fakes.right_answers import answer_rightly
-from tests.integration.test_model_endpoint import connect_model
+from tests.integration.model_client import connect_model
 
 
 def reply_rightly(request: Request) -> ChatReply:

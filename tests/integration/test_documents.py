@@ -18,6 +18,7 @@ from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.people import Person, Project
+from tests.stores_fixtures import get_conninfo
 
 _numbers = count()
 
@@ -57,13 +58,6 @@ async def list_queued_jobs(postgres: Postgres, upload: str) -> list[dict[str, ob
             "SELECT args FROM procrastinate_jobs WHERE status = 'todo' AND args ->> 'upload' = %s ORDER BY id", [upload]
         )
         return [args for (args,) in await rows.fetchall()]
-
-
-async def get_conninfo(postgres: Postgres) -> str:
-    async def work(connection: Connection) -> str:
-        return connection.info.dsn
-
-    return await postgres.run(work)
 
 
 async def test_upload_is_stored_and_queued(documents: DocumentStore, originals: OriginalStore) -> None:

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
-from unittest.mock import AsyncMock, patch
+from unittest.mock import patch
 
 import psycopg
 import pytest
@@ -24,11 +24,11 @@ from parley.journal import NewEvent
 from parley.ports import FactGraph
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
-from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
 from tests.fakes.events import make_stated
+from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.profiles import NOW, make_entry
 from tests.raw_files import search_files
@@ -40,18 +40,6 @@ async def harness(
 ) -> AsyncIterator[TwinHarness]:
     async with open_harness(tmp_path_factory.mktemp("eraser"), fresh_database, falkordb_socket) as harness:
         yield harness
-
-
-def make_eraser(harness: TwinHarness, **options: object) -> Eraser:
-    settings = harness.adapters.settings.model_copy(update={"erasure": ErasureSettings.model_validate(options)})
-    return Eraser(
-        replace(harness.adapters, settings=settings),
-        harness.memory_store,
-        harness.graph,
-        harness.projector(),
-        AsyncMock(),
-        AsyncMock(),
-    )
 
 
 async def create_person(harness: TwinHarness, uid: str, notes: str) -> ErasureTarget:

@@ -16,7 +16,7 @@ from parley.llm.metered import MeteredModel, UsageMeter
 from parley.ports import ChatMessage
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
-from tests.integration.test_model_endpoint import connect_model
+from tests.integration.model_client import connect_model
 
 pytestmark = pytest.mark.usefixtures("one_root")
 

@@ -1,8 +1,6 @@
 """Item deduplication, edits, retractions and attribution on real stores."""
 
-import json
 from collections.abc import AsyncIterator
-from typing import Any
 from unittest.mock import patch
 
 import pytest
@@ -11,10 +9,10 @@ import pytest_asyncio
 from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
 from parley.events.project import PassageShared
-from parley.events.twin import PreferenceStated, Retracted, TwinEvent
-from parley.identity import new_transaction, person_group, project_address, twin_address
-from parley.journal import StoredEvent, select
+from parley.events.twin import PreferenceStated, Retracted
+from parley.identity import new_transaction, person_group, project_address
 from parley.people import Person as Registered
+from tests.integration.imports import events, load_knowledge, message, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -24,34 +22,6 @@ async def harness(
 ) -> AsyncIterator[TwinHarness]:
     async with open_harness(tmp_path_factory.mktemp("items"), fresh_database, falkordb_socket) as harness:
         yield harness
-
-
-def telegram(*messages: dict[str, Any], name: str = "Club") -> bytes:
-    return json.dumps({"name": name, "type": "private_group", "id": 77, "messages": list(messages)}).encode()
-
-
-def message(id: int, by: str, text: str, edited: int | None = None) -> dict[str, Any]:
-    record = {"id": id, "type": "message", "from": by, "from_id": f"user{len(by)}", "text": text}
-    record |= {"date": "2026-05-01T10:00:00", "date_unixtime": str(1777629600 + id)}
-    return record | ({"edited": "2026-05-02T10:00:00", "edited_unixtime": str(edited)} if edited else {})
-
-
-async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) -> list[StoredEvent[E]]:
-    return select(await harness.adapters.journal.read(twin_address(uid)), kind)
-
-
-async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], list[str], list[str]]:
-    """Return the profile, memory and graph texts once the projections have caught up."""
-    twin = harness.twins.get(uid) or await harness.activate(uid)
-    await harness.project_everything()
-    entries = await twin.memory.profile()
-    memories = await harness.memory_store.list_memories(uid)
-    facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
-    return (
-        sorted(each.value.describe() for each in entries.current),
-        sorted(memory.text for memory in memories),
-        sorted(fact.text.split(" (")[0] for fact in facts if fact.relation not in ("AUTHORED", "HAS_TWIN", "MENTIONS")),
-    )
 
 
 async def test_only_own_messages_become_preferences(harness: TwinHarness) -> None:

@@ -32,10 +32,9 @@ from serving.portability.importer import ExportImporter
 from serving.workers.tasks import Dispatcher, WorkerPool
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
-from tests.integration.test_eraser import make_eraser
-from tests.integration.test_items import events, message, telegram
-from tests.integration.test_llm_import import drain, read_batch, receive
-from tests.integration.test_rereading import Owner
+from tests.integration.erasure import make_eraser
+from tests.integration.imports import drain, events, message, read_batch, receive, telegram
+from tests.integration.rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 OLDEST = "I am vegan."

@@ -5,24 +5,18 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from actors.dependencies import Principal
-from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
-from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
+from memory.journal.uploads import FileRecord, NewFile
 from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
-from parley.events.twin import PreferenceStated
-from parley.identity import new_transaction, project_address
-from parley.profile.entries import Statement
+from parley.identity import project_address
 from serving.ingestion_composition import build_ingestion_stores
-from serving.workers.text_queue import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, claim
-from tests.fakes.twin_handle import make_handle
-from tests.integration.test_items import events, message, telegram
+from tests.integration.imports import build_file, drain, events, load_statements, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -38,28 +32,6 @@ TEXT = "I love sushi and sashimi."
 SUSHI, SASHIMI = (claim("like", "I love", thing) for thing in ("sushi", "sashimi"))
 
 
-def build_file(form: str, uid: str, *texts: str) -> NewFile:
-    if form == "note":
-        return NewFile(name="a.md", media_type="text/markdown", data="\n\n".join(texts).encode())
-    data = telegram(*(message(number, uid.title(), text) for number, text in enumerate(texts, 1)))
-    return NewFile(name="result.json", media_type="application/json", data=data)
-
-
-async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | None = None) -> FileKey:
-    upload = await harness.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
-    return FileKey(upload=upload, place=0)
-
-
-async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
-    twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
-    return await QueueReader(harness.adapters, uid, model).read_files(make_handle(twin) if model else None)
-
-
-async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:
-    while await read_batch(harness, uid, model):
-        pass
-
-
 async def import_file(
     harness: TwinHarness, uid: str, file: NewFile, model: ScriptedExtraction, project: str | None = None
 ) -> FileRecord:
@@ -69,10 +41,6 @@ async def import_file(
     ).again
     await drain(harness, uid, model)
     return (await harness.adapters.documents.get_upload(place.upload)).files[0]
-
-
-async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
-    return [each.event.statement for each in await events(harness, uid, PreferenceStated)]
 
 
 @pytest.mark.parametrize("form", ["note", "export"])

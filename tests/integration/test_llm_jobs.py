@@ -27,8 +27,7 @@ from serving.workers.tasks import Dispatcher, WorkerPool
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.twin_handle import make_handle
-from tests.integration.test_items import events
-from tests.integration.test_llm_import import build_file, load_statements, receive
+from tests.integration.imports import build_file, events, load_statements, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 FOODS = ("celery", "sesame", "mustard")

@@ -18,7 +18,7 @@ from parley.llm.endpoint import LlmEndpoint
 from parley.people import Person
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
-from tests.integration.test_model_endpoint import MESSAGES
+from tests.integration.model_client import MESSAGES
 
 pytestmark = pytest.mark.usefixtures("one_root")
 

@@ -8,10 +8,10 @@ from memory.retrieval.mem0_cloud import FAILURE_THRESHOLD, Mem0Cloud
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.settings import Mem0Settings
-from tests.contracts.test_memory_store import NOW, ConstantEmbedder, make_memory, mem0_folder, texts  # noqa: F401  a fixture
+from tests.contracts.memories import NOW, ConstantEmbedder, make_memory, texts
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 
-pytestmark = pytest.mark.usefixtures("one_root")
+pytestmark = pytest.mark.usefixtures("one_root", "mem0_folder")
 
 
 @pytest.fixture

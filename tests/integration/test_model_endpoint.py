@@ -1,44 +1,18 @@
 """The LLM client over real HTTP: the official client, our retries, the OpenAI wire protocol."""
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
-
 import pytest
 
 from parley.errors import LlmError, LlmUnavailable
-from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from parley.records import Value
-from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
+from tests.integration.model_client import MESSAGES, connect_model
 
 pytestmark = pytest.mark.usefixtures("one_root")
-
-MESSAGES = [
-    ChatMessage(role="system", content="You are Ana's twin."),
-    ChatMessage(role="user", content="Which day?"),
-    ChatMessage(role="assistant", content="Saturday."),
-    ChatMessage(role="user", content="And what to eat?"),
-]
 
 
 class Menu(Value):
     dishes: tuple[str, ...]
-
-
-@asynccontextmanager
-async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[ProviderModel]:
-    settings = Settings(
-        openai_base_url=endpoint.base_url,
-        openai_api_key="sk-scripted",
-        pause_scale=0,
-        model=ModelSettings(name="main-model", smaller=smaller, retries=1, timeout_s=5),
-    )
-    model = ProviderModel.from_settings(settings)
-    try:
-        yield model
-    finally:
-        await model.close()
 
 
 def script(*replies: Reply) -> list[Reply]:

@@ -13,10 +13,10 @@ from parley.errors import RequestError
 from parley.identity import new_transaction
 from serving.api.import_review import list_replacements, open_replacements
 from serving.erasure.receipts import ErasureTarget
-from tests.integration import test_items
-from tests.integration.test_eraser import make_eraser
+from tests.integration import imports
+from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
-from tests.unit.ingestion.test_removals import AUDIT, BOARD, CLASS, DINNER, fetch, meet, stamped
+from tests.unit.ingestion.calendar_versions import AUDIT, BOARD, CLASS, DINNER, fetch, meet, stamped
 from tests.unit.parsers.builders import calendar
 
 ONCE = "UID:a:b\nSUMMARY:lunch\nDTSTART:20260610T120000Z\nDTEND:20260610T130000Z"
@@ -92,7 +92,7 @@ class Uploader:
         await self.harness.activate(self.uid)
 
     async def load_knowledge(self) -> tuple[list[str], list[str], list[str]]:
-        return await test_items.load_knowledge(self.harness, self.uid)
+        return await imports.load_knowledge(self.harness, self.uid)
 
 
 def digest(data: bytes) -> str:
@@ -178,7 +178,7 @@ async def test_renamed_note_is_recognised_by_its_text(harness: TwinHarness) -> N
 async def test_edited_message_is_reported_and_restored(harness: TwinHarness) -> None:
     jo = Uploader(harness, await harness.person("jo"))
     first, second, third = (
-        test_items.telegram(test_items.message(1, "Jo", f"I love {thing}.", edited=1777716000 + at))
+        imports.telegram(imports.message(1, "Jo", f"I love {thing}.", edited=1777716000 + at))
         for at, thing in enumerate(["sushi", "tea", "jazz"])
     )
     for data in (first, second, third):

@@ -37,7 +37,7 @@ from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.events import AT
 from tests.fakes.twin_handle import make_handle
-from tests.integration.test_roles import act_as
+from tests.integration.callers import act_as
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 PEOPLE = ("owner", "ana", "ben")

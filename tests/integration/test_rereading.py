@@ -2,14 +2,12 @@
 
 import re
 from collections.abc import AsyncIterator
-from dataclasses import dataclass
 from typing import Any
 
 import pytest
 import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
-from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import NewFile
@@ -18,15 +16,14 @@ from parley.events.imports import ChunkImported
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import new_transaction
 from parley.journal import NewEvent
-from parley.profile.entries import Change, ProfileEntry
+from parley.profile.entries import Change
 from parley.rooms.debate import DisclosureRecord, Reach
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
-from tests.integration.test_llm_import import build_file, drain, receive
+from tests.integration.imports import drain, receive
+from tests.integration.rereading import JAZZ, SUSHI, Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-SUSHI = "I love sushi."
-JAZZ = "I love jazz."
 OPERA = "Für die Oper würde ich meilenweit laufen."
 FINDS_OPERA = claim("like", OPERA, "opera")
 both_forms = pytest.mark.parametrize("form", ["note", "export"])
@@ -38,30 +35,6 @@ async def harness(
 ) -> AsyncIterator[TwinHarness]:
     async with open_harness(tmp_path_factory.mktemp("rereading"), fresh_database, falkordb_socket) as harness:
         yield harness
-
-
-@dataclass
-class Owner:
-    harness: TwinHarness
-    uid: str
-    twin: Twin
-    queue: TextQueue
-
-    async def import_offline(self, form: str, *texts: str, project: str | None = None) -> None:
-        place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project)
-        await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
-
-    async def reread(self, model: ScriptedExtraction) -> str:
-        await self.queue.move("offline", "again")
-        await drain(self.harness, self.uid, model)
-        return "\n".join(model.prompts)
-
-    async def list_subjects(self) -> list[str]:
-        return sorted(each.value.key.partition(":")[2] for each in (await self.twin.memory.profile()).entries)
-
-    async def find(self, quote: str) -> ProfileEntry:
-        [entry] = [each for each in (await self.twin.memory.profile()).entries if each.quote == quote]
-        return entry
 
 
 @pytest.fixture

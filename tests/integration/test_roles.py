@@ -57,6 +57,7 @@ from serving.erasure.receipts import ErasureReceipt
 from serving.services import Services
 from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
+from tests.integration.callers import act_as
 from tests.integration.twin_fixtures import open_harness
 
 CLUB = "club"
@@ -111,11 +112,6 @@ def find_operations() -> dict[str, Operation[..., Any]]:
         if isinstance(each, Operation):
             assert operations.setdefault(each.name, each) is each, f"two operations are called {each.name}"
     return operations
-
-
-def act_as(services: Services, caller: Caller | str) -> Access:
-    caller = Caller(caller, caller) if isinstance(caller, str) else caller
-    return Access(caller, services.adapters.postgres, services.limiter)
 
 
 async def open_with_guests(services: Services, *guests: str) -> RoomOut:

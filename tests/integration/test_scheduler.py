@@ -35,7 +35,7 @@ from serving.composition import Adapters
 from serving.workers import scheduler
 from serving.workers.scheduler import Scheduler
 from serving.workers.watched_folder import FolderWatcher
-from tests.integration.test_documents import get_conninfo
+from tests.stores_fixtures import get_conninfo
 
 TIMEOUT_S = 30.0
 _numbers = count()

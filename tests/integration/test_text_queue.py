@@ -42,9 +42,9 @@ from serving.workers.text_queue import MAX_FAILURES_IN_A_ROW, QueueReader
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
-from tests.integration.test_eraser import make_eraser
-from tests.integration.test_llm_import import build_file, receive
-from tests.integration.test_rereading import JAZZ, SUSHI, Owner
+from tests.integration.erasure import make_eraser
+from tests.integration.imports import build_file, receive
+from tests.integration.rereading import JAZZ, SUSHI, Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 FILLER = [f"Look at photo number {number}." for number in range(40)]

@@ -1,8 +1,8 @@
 """Pages that only a sitemap names."""
 
 from tests.fakes.http_server import Answer
+from tests.fakes.network import FakeNetwork
 from tests.fakes.web_site import Pages, page, robots, web_site, with_etag
-from tests.integration.test_connector_website import FakeNetwork
 
 
 async def test_sitemap_only_pages_are_crawled() -> None:

@@ -7,8 +7,8 @@ from ingestion.connectors.website import WebsiteConnector
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
 from tests.fakes.http_server import Answer, Request
+from tests.fakes.network import FakeNetwork
 from tests.fakes.web_site import Pages, page, redirect, robots, web_site
-from tests.integration.test_connector_website import FakeNetwork
 
 
 @pytest.mark.parametrize(

@@ -19,9 +19,9 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.ports import NewMemory
 from serving.erasure.receipts import ErasureTarget
-from tests.contracts.test_memory_store import NOW, make_memory
+from tests.contracts.memories import NOW, make_memory
 from tests.e2e.exports import make_whatsapp_export
-from tests.integration.test_eraser import make_eraser
+from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 KAYAK = "The kayak is in the boathouse."

@@ -23,17 +23,10 @@ from serving.api.profiles import TWIN_GAUGES
 from serving.http.gate import build_proxy_middleware
 from serving.runtime.embedded_servers import list_embedded_servers
 from serving.workers.periodic import PERIODIC_TASKS
+from tests.deploy_files import read, services
 
 SETTINGS = set(re.findall(r"^# (\w+)=", render_env_example(), flags=re.MULTILINE)) | {"PARLEY_ENV_FILE"}
 RAY_SERVICE = "deploy/rayservice.yaml"
-
-
-def read(name: str) -> dict[str, Any]:
-    return yaml.safe_load((REPOSITORY / name).read_text(encoding="utf-8"))
-
-
-def services() -> dict[str, Any]:
-    return read("docker-compose.yml")["services"]
 
 
 def find_setting_names(text: str) -> set[str]:

@@ -10,7 +10,7 @@ from pydantic_core import from_json
 from actors.profile.validity import resolve_entries
 from parley.events.project import CONVERSATION
 from serving.portability.older_exports import convert_stored_event, rename_tags
-from tests.e2e.test_export import SAVED_EXPORT
+from tests.e2e.twin_exports import SAVED_EXPORT
 
 ID = "0b9f6c1e-52a4-5d0e-9c57-3f1d2a7e8b40"
 

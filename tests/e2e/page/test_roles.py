@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from serving.auth.tokens import issue_local_token
+from tests.e2e.choir import Choir
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import RunningServer
-from tests.e2e.test_guests import Choir
 
 pytestmark = pytest.mark.slow
 

@@ -4,18 +4,16 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
+from tests.e2e.selftests import enter_likings, run_night, vote
 from tests.e2e.server import ApiClient
-from tests.e2e.test_selftest import enter_likings, owner, run_night, vote
-
-__all__ = ["owner"]
 
 
 @pytest.mark.slow
-def test_the_profile_shows_the_last_selftest(owner: ApiClient, tab: Tab) -> None:
-    ana = vote(owner, "page-selftest", "Pizza", "I love oregano.")
-    enter_likings(owner, ana, "chess")
-    run_night(owner, ana)
-    tab.open_as(ana, str(owner.http.base_url.join("/#/profile")))
+def test_the_profile_shows_the_last_selftest(selftest_owner: ApiClient, tab: Tab) -> None:
+    ana = vote(selftest_owner, "page-selftest", "Pizza", "I love oregano.")
+    enter_likings(selftest_owner, ana, "chess")
+    run_night(selftest_owner, ana)
+    tab.open_as(ana, str(selftest_owner.http.base_url.join("/#/profile")))
     tab.unfold("How well it knows you")
     expect(tab.page.get_by_role("listitem").filter(has_text="right answers about entries")).to_contain_text(
         "confirmed100"

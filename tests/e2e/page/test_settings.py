@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.e2e.opera_model import KEY, OPERA, reply
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
-from tests.e2e.test_llm_settings import KEY, OPERA, reply
 from tests.fakes.model_endpoint import ModelEndpoint
 
 

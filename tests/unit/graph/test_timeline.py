@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from itertools import permutations
 
 from graph.rows import FactInterval, compute_end_times, select_changed
-from tests.contracts.test_fact_graph import make_fact
+from tests.contracts.facts import make_fact
 
 
 def day(number: int) -> datetime:

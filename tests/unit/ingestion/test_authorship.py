@@ -1,9 +1,7 @@
 """What in a file is the uploader's, and when they are asked."""
 
 import json
-from datetime import UTC, datetime
 from io import BytesIO
-from typing import Any
 from zipfile import ZipFile
 
 import pytest
@@ -11,45 +9,17 @@ import pytest
 from ingestion.events.authorship import DocumentAuthorship
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
-from ingestion.events.upload import UploadContext
 from ingestion.parsers.assistants import split_conversations
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ParsedDocument, RejectedInputError
 from ingestion.parsers.office.parser import read_last_author
-from ingestion.parsers.registry import parse_file
 from ingestion.unpacking import Unpacker
-from memory.journal.file_queries import AnsweredFile
-from parley.profile.extraction import Author
-from parley.settings import REPOSITORY
+from tests.unit.ingestion.authorship import ASKS, REPORTED, UPLOAD, answer, decide, list_read, parse
 from tests.unit.parsers.builders import four_letter_pieces
-
-NOW = datetime(2026, 11, 20, tzinfo=UTC)
-UPLOAD = UploadContext(person=Author(uid="ana", name="Ana Sousa"), sha256="new", name="file", size=1, uploaded_at=NOW)
-REPORTED = REPOSITORY / "tests/fixtures/reported"
-ASKS = None
-
-
-def parse(name: str, data: str | bytes | None = None) -> ParsedDocument:
-    content = data.encode() if isinstance(data, str) else data or (REPORTED / name).read_bytes()
-    return parse_file(name, content, ParseOptions(now=NOW, names=("Ana Sousa",)))
 
 
 def chat(*authors: str) -> ParsedDocument:
     items = [Item(kind="message", author=name, own=name == "Me" or None, text="Hi", start=0, end=2) for name in authors]
     return ParsedDocument(name="chat", media_type="text/plain", text="Hi", text_is_upload=True, items=tuple(items))
-
-
-def decide(document: ParsedDocument, **upload: Any) -> set[str] | None:
-    speakers = DocumentAuthorship(document, UPLOAD.replace(**upload)).speakers
-    return ASKS if speakers.needs_answer else speakers.own_names
-
-
-def answer(document: ParsedDocument, *names: str) -> list[AnsweredFile]:
-    return [AnsweredFile(sha256="old", speakers=DocumentAuthorship(document, UPLOAD).speakers, names=frozenset(names))]
-
-
-def list_read(document: ParsedDocument) -> list[str]:
-    items = DocumentItems(document, UPLOAD, lambda _: [])
-    return [item.text for item in document.items if items.build_source(item)]
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
 from ingestion.extraction.offline.extractor import find_plain_allergies
 from ingestion.parsers.base import ParsedDocument
-from tests.unit.ingestion.test_authorship import ASKS, UPLOAD, answer, decide, list_read, parse
+from tests.unit.ingestion.authorship import ASKS, UPLOAD, answer, decide, list_read, parse
 
 WORDS = "I am allergic to celery."
 FILLER = "<p>This page is written by hand and changes a few times a year, whenever the boatyard is quiet.</p>"

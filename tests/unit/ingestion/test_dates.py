@@ -17,8 +17,7 @@ from ingestion.parsers.media import pictures
 from ingestion.parsers.office.parser import read_timestamps
 from ingestion.parsers.registry import parse_file
 from parley.profile.extraction import Extraction, SourceText
-from tests.unit.ingestion.test_items import ANA
-from tests.unit.ingestion.test_replies import REPORTED, read_reply
+from tests.unit.ingestion.uploads import ANA, REPORTED, read_reply
 from tests.unit.parsers.builders import NOW, make_parse_options
 
 DAY = "2023-03-14"

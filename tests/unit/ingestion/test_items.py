@@ -8,15 +8,12 @@ import pytest
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.items import DocumentItems, build_appointment_events
 from ingestion.events.upload import UploadContext
-from ingestion.events.versions import ItemVersion
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated
 from parley.profile.extraction import Author
+from tests.unit.ingestion.uploads import ANA, item_versions, make_upload
 from tests.unit.parsers.builders import NOW, four_letter_pieces
-
-ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678"))
 
 
 def make_chat(*authors: str, own: bool | None = None) -> ParsedDocument:
@@ -36,21 +33,8 @@ def make_chat(*authors: str, own: bool | None = None) -> ParsedDocument:
     )
 
 
-def item_versions(document: ParsedDocument, upload: UploadContext) -> list[ItemVersion]:
-    items = DocumentItems(document, upload, four_letter_pieces)
-    sources = [(item, items.build_source(item)) for item in document.items]
-    return [
-        items.build_version(item, OfflineExtractor().extract_sync([source], ANA).statements if source else ())
-        for item, source in sources
-    ]
-
-
 def find_own_authors(document: ParsedDocument, upload: UploadContext) -> set[str]:
     return DocumentAuthorship(document, upload).speakers.own_names
-
-
-def make_upload(own: bool | None = None) -> UploadContext:
-    return UploadContext(person=ANA, sha256="ab" * 32, name="chat.txt", size=1, uploaded_at=NOW, own=own)
 
 
 @pytest.mark.parametrize(

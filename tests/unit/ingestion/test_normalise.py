@@ -2,22 +2,13 @@
 
 import pytest
 
-from ingestion.events.normalise import ChatTurnInput, build_message_event
-from ingestion.events.upload import UploadContext
+from ingestion.events.normalise import build_message_event
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated
-from parley.journal import NewEvent, select
-from parley.profile.extraction import Author
-from scenarios.volatile_import import build_file_events
-from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
-
-ANA = Author(uid="ana", name="Ana Sousa")
-
-
-def events(name: str, data: bytes, project: str | None = None) -> list[NewEvent]:
-    upload = UploadContext(person=ANA, sha256="ab" * 32, name=name, size=len(data), uploaded_at=NOW, project=project)
-    return build_file_events(parse_file(name, data, make_parse_options()), upload, four_letter_pieces)
+from parley.journal import select
+from tests.unit.ingestion.normalising import events, turn
+from tests.unit.parsers.builders import NOW, calendar, make_parse_options, pdf
 
 
 def test_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
@@ -67,13 +58,6 @@ def test_same_upload_gives_the_same_events() -> None:
     data = b"# Likes\n- fado\n- chess\n"
     assert events("n.md", data) == events("n.md", data)
     assert len({new.key for new in events("n.md", data)}) == 4
-
-
-def turn(role: str, content: str, message: str = "m1") -> ChatTurnInput:
-    return ChatTurnInput.model_validate(
-        {"person": ANA, "session_id": "s", "message_id": message, "role": role, "sender": "x", "turn": 1,
-         "content": content, "said_at": NOW}
-    )  # fmt: skip
 
 
 @pytest.mark.parametrize("role", ["person", "guest"])

@@ -18,9 +18,9 @@ from parley.text.prices import parse_prices
 from parley.text.times import parse_times
 from scenarios.volatile_import import build_file_events
 from serving.api.chat import ChatIn
+from tests.unit.ingestion.normalising import events, turn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
-from tests.unit.ingestion.test_items import make_upload
-from tests.unit.ingestion.test_normalise import events, turn
+from tests.unit.ingestion.uploads import make_upload
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 pytestmark = pytest.mark.slow

@@ -13,7 +13,6 @@ from actors.profile.fold import ProfileFold
 from ingestion.events.items import build_appointment_events
 from ingestion.events.normalise import build_document_events
 from ingestion.events.upload import UploadContext, build_event
-from ingestion.parsers.calendars.ics import LIVE_HEADER
 from ingestion.parsers.registry import parse_file
 from ingestion.replacements.store import FileHistory
 from parley.events.imports import FilesLinked
@@ -21,6 +20,7 @@ from parley.events.twin import Retracted
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.extraction import Author
 from parley.settings import REPOSITORY
+from tests.unit.ingestion.calendar_versions import AUDIT, BOARD, CLASS, DINNER, export, fetch, meet, stamped
 from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 
 ANA = Author(uid="ana", name="Ana", timezone="Europe/Lisbon")
@@ -79,10 +79,6 @@ class Stream:
 
 def message(event: str, method: str = "CANCEL") -> bytes:
     return calendar(event).replace(b"VERSION:2.0", f"VERSION:2.0\r\nMETHOD:{method}".encode())
-
-
-def export(*events: str, name: str = "Work") -> bytes:
-    return calendar(*events).replace(b"VERSION:2.0", f"VERSION:2.0\r\nX-WR-CALNAME:{name}".encode())
 
 
 def make_stream(*events: str) -> Stream:
@@ -168,15 +164,6 @@ def test_cancellation_is_idempotent() -> None:
     assert len(select(stream.stored, Retracted)) == 1
 
 
-def meet(uid: str, day: int, more: str = "") -> str:
-    return f"UID:{uid}\nSUMMARY:{uid}\nDTSTART:202606{day}T100000Z\nDTEND:202606{day}T110000Z\n{more}".strip()
-
-
-def stamped(day: int, *events: str, name: str = "Work") -> bytes:
-    """An export of that day in May."""
-    return export(*(f"{each}\nDTSTAMP:202605{day:02}T080000Z" for each in events), name=name)
-
-
 def read_all(*files: bytes) -> Stream:
     stream = Stream()
     for data in files:
@@ -184,10 +171,6 @@ def read_all(*files: bytes) -> Stream:
     return stream
 
 
-AUDIT = meet("Audit", 10)
-BOARD = meet("Board", 11)
-CLASS = meet("Class", 12)
-DINNER = meet("Dinner", 13)
 INVITED = meet("Launch", 20, "ORGANIZER:mailto:ben@example.org")
 CLIPPED = "Work\r\nX-CLIPSTART:20260611T000000Z\r\nX-CLIPEND:20260614T000000Z"
 
@@ -269,10 +252,6 @@ def test_numbered_uids_do_not_make_two_calendars_one() -> None:
 
     stream = read_all(stamped(1, *number(AUDIT, BOARD)), stamped(2, *number(CLASS, DINNER)))
     assert stream.busy == ["06-10", "06-11", "06-12", "06-13"]
-
-
-def fetch(source: str, *events: str) -> bytes:
-    return export(*events).replace(b"BEGIN:VCALENDAR\r\n", f"{LIVE_HEADER}{source}\n".encode())
 
 
 def test_snapshot_replaces_only_its_own_connection() -> None:

@@ -1,32 +1,21 @@
 """The extractor is shown what a message answers, in each format that records it."""
 
 import json
-from pathlib import Path
 
 import pytest
 
-from ingestion.events.items import DocumentItems
 from ingestion.extraction.llm import trim_context
 from ingestion.parsers.registry import parse_file
-from parley.profile.extraction import SourceText
 from serving.erasure.redaction import SentenceRedactor, dump_event
-from tests.unit.ingestion.test_items import item_versions, make_upload
-from tests.unit.parsers.builders import four_letter_pieces, make_parse_options
+from tests.unit.ingestion.uploads import REPORTED, item_versions, make_upload, read_reply
+from tests.unit.parsers.builders import make_parse_options
 
-REPORTED = Path(__file__).parents[2] / "fixtures" / "reported"
 ASKED = "Can you do 16 March 2027?"
 OTHER = "Can you do 17 March 2027?"
 NO = "No, I can't."
 BEN = "Ben Hall <ben@mail.example>"
 SELF = "Ana Sousa <ana@mail.example>"
 CHAT = [(1, "Ben Hall", ASKED), (2, "Ben Hall", OTHER), (3, "Ana Sousa", NO)]
-
-
-def read_reply(name: str, content: str | bytes) -> SourceText:
-    """Return Ana's last message as the extractor gets it."""
-    document = parse_file(name, content.encode() if isinstance(content, str) else content, make_parse_options())
-    items = DocumentItems(document, make_upload(), four_letter_pieces)
-    return [source for item in document.items if (source := items.build_source(item))][-1]
 
 
 def write_slack(*messages: tuple[str, str, int | None]) -> str:

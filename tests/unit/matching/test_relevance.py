@@ -15,7 +15,7 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics_by_issue
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
-from tests.unit.parley.test_topics import add_option, configure
+from tests.unit.parley.questions import add_option, configure
 
 PEANUTS = Allergy(allergen="peanut")
 WHEELCHAIR = AccessNeed(need="step_free")

@@ -1,1 +1,5 @@
 """Unit tests of the negotiation package."""
+
+import pytest
+
+pytest.register_assert_rewrite("tests.unit.negotiation.plan_reviews", "tests.unit.negotiation.scripted_parsing")

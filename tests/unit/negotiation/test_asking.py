@@ -19,8 +19,7 @@ from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesRevie
 from serving.api.submissions.ballots import build_ballot_paper
 from serving.notifications.rules import derive_notifications
 from tests.fakes.room_people import issue, make_config, make_options, veto
-from tests.unit.negotiation.test_plans import add_entry
-from tests.unit.privacy.group import Group, list_ruled_out
+from tests.unit.privacy.group import Group, add_entry, list_ruled_out
 from tests.unit.privacy.polls import Poll, ask
 
 FOOD = ask("food", "pizza", "sushi", "satay")

@@ -5,8 +5,7 @@ import pytest
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.issues.request import IssueRequest
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
-from tests.unit.negotiation.test_result import read_record
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, read_record
 
 WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing, from €55 a head": 5}
 

@@ -1,78 +1,26 @@
 """What cannot win, what "no" means, and who is booked. Real twins, and votes through the ballot form."""
 
 from datetime import UTC, datetime, timedelta
-from typing import Any, Self
+from typing import Any
 
 import pytest
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import OptionOutput, convert_option
-from negotiation.people.ballot_form import BallotAnswer, BallotForm
 from negotiation.people.submissions import SKIP
-from parley.events.twin import TimeBooked
-from parley.journal import select
 from parley.profile.conditions import TextLimit
-from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, Vote
-from tests.unit.negotiation.test_plans import add_entry
-from tests.unit.privacy.group import Group
+from parley.rooms.submissions import CloseRequested
+from tests.unit.negotiation.polls import FILMS, PEOPLE, Poll, make_issue, name_result
+from tests.unit.privacy.group import Group, add_entry
 
-PEOPLE = ("ana", "ben", "cem", "dev", "eva", "fay", "gus")
-ANSWERS: dict[str, BallotAnswer] = {"y": "yes", "i": "if_need_be", "n": "no"}
 WEDNESDAY = "16 September 2026 10:00-11:00"
 THURSDAY = "17 September 2026 10:00-11:00"
 DINNER = "Dinner on 16 September 2026 at 7pm: pizza or sushi?"
 
 
-def make_issue(name: str, *labels: str, **fields: Any) -> dict[str, Any]:
-    return {"name": name, "options": [{"label": label} for label in labels], **fields}
-
-
 TIMES = make_issue("when", WEDNESDAY, THURSDAY)
-FILMS = make_issue("film", "Alien", "Heat")
 BYLAWS = make_issue("bylaws", "Agree", "Abstain", "Disagree")
 EXTRAS = make_issue("extras", "raffle", "fireworks", kind="subset", personal=True)
-
-
-class Poll:
-    def __init__(self, group: Group, room: str) -> None:
-        self.group = group
-        self.room = room
-
-    @classmethod
-    async def open(cls, *issues: dict[str, Any], size: int = 3, ana: str = "", **terms: Any) -> Self:
-        group = await Group.create(**dict.fromkeys(PEOPLE[:size], "") | {"ana": ana})
-        return cls(group, await group.decide(issues=issues, **{"question": "What do we do?"} | terms))
-
-    async def vote(self, ballots: str) -> Result:
-        """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of their form."""
-        proposal = (await self.group.get_history(self.room)).get_config().proposal
-        votes = list[Vote]()
-        for person, letters in zip(PEOPLE, ballots.split(), strict=False):
-            form = BallotForm(proposal, proposal.issues, person)
-            rows = [(section.issue, row.option.id) for section in form.list_sections([], {}) for row in section.rows]
-            answers: dict[str, dict[str, BallotAnswer]] = {}
-            for (issue, id), letter in zip(rows, letters, strict=True):
-                if letter != "-":
-                    answers.setdefault(issue, {})[id] = ANSWERS[letter]
-            if answers:
-                votes.append(form.parse(answers, {}))
-        return await self.group.submit(self.room, *votes)
-
-    async def accept(self, result: Result) -> Result:
-        return await self.group.submit(self.room, CloseRequested(accept=result.best_attended[0].option), reopen=False)
-
-    async def count_slots(self) -> list[int]:
-        """Return how many times each person has booked."""
-        counts = []
-        for person in self.group.twins:
-            bookings = list(select(await self.group.world.journal.read(f"twin/{person}"), TimeBooked))
-            counts.append(len(bookings[-1].event.booking.slots) if bookings else 0)
-        return counts
-
-
-def name_result(result: Result) -> str:
-    return result.winner.label if result.winner else result.outcome
 
 
 @pytest.mark.parametrize(

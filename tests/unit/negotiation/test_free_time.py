@@ -22,9 +22,9 @@ from parley.profile.work import Capacity
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
-from tests.unit.negotiation.test_plans import add_entry, list_causes, submit
-from tests.unit.negotiation.test_task_plans import ANA, MONDAY, NOW, TWO_WEEKS, configure, list_rows, plan, task
-from tests.unit.privacy.group import Group
+from tests.unit.negotiation.plan_reviews import list_causes, submit
+from tests.unit.negotiation.task_plans import ANA, MONDAY, NOW, TWO_WEEKS, configure, list_rows, plan, task
+from tests.unit.privacy.group import Group, add_entry
 
 WEEK = Period(start=MONDAY, end=date(2030, 1, 13))
 WEEKDAYS = "MO,TU,WE,TH,FR"

@@ -1,44 +1,13 @@
 """The LLM question parser and its checks. Every model answer here is scripted."""
 
-import json
-from collections.abc import AsyncIterator, Sequence
 from datetime import UTC, datetime
 
 import pytest
 
 from negotiation.parsing.ability import check_ability
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from negotiation.parsing.job import build_parser
-from parley.errors import LlmError, LlmTooLarge, LlmUnusable
-from parley.ports import ChatMessage
+from parley.errors import LlmTooLarge, LlmUnusable
 from parley.profile.money import PriceLimit
-from parley.records import Value
-
-type Json = dict[str, object]
-
-
-class ScriptedModel:
-    def __init__(self, *answers: Json | LlmError) -> None:
-        self._answers = iter(answers)
-
-    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        assert schema is not None
-        if isinstance(answer := next(self._answers), LlmError):
-            raise answer
-        return json.dumps(answer)
-
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        raise AssertionError("parsing never streams")
-
-
-def choice(*options: object, **fields: object) -> Json:
-    return {"issues": [{"type": "choice", "name": "place", "options": options, **fields}]}
-
-
-async def parse(question: str, *answers: Json | LlmError, given: Sequence[object] = ()) -> ParsedQuestion:
-    request = {"question": question, "participants": {"ana": "Ana", "ben": "Ben"}, "asked_at": "2026-06-01T09:00Z"}
-    issues = [{"name": "place", "options": given}] if given else []
-    return await build_parser(ScriptedModel(*answers)).parse(ParseRequest.model_validate({**request, "issues": issues}))
+from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice, parse
 
 
 async def test_typed_values_that_no_rule_could_read_are_kept() -> None:

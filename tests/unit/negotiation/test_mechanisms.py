@@ -24,8 +24,7 @@ from scenarios.simulation.room import (
     build_stored_event,
     simulate_room,
 )
-from tests.fakes.room_people import make_config
-from tests.unit.negotiation.test_result import read_record
+from tests.fakes.room_people import make_config, read_record
 
 HOUR = timedelta(hours=1)
 

@@ -1,7 +1,6 @@
 """The steps of a pass, and when one runs. The twins and the mediator's LLM are scripted; the AutoGen team is real."""
 
 import asyncio
-import json
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
@@ -10,13 +9,10 @@ import pytest
 
 from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
-from negotiation.record import format_markdown
 from negotiation.room import Room, hold_group_chat
 from negotiation.turns import take_turns
 from parley.errors import LlmRefusal, RequestError
-from parley.ports import ChatMessage
 from parley.rooms.debate import Message, Withdrawal
-from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CloseRequested,
     GuestsAdmitted,
@@ -24,53 +20,10 @@ from parley.rooms.submissions import (
     NoteCorrected,
     PassRequested,
     ProfileChanged,
-    Submission,
 )
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
-from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
-
-EXPLANATION = {"decision": ["We go on Saturday."], "reasons": ["Most want to swim."]}
-PROPOSAL = {"proposal": [{"label": "Lido"}], "decision": ["We go to the lido."], "reasons": ["It has shade."]}
-
-
-class Outing(RoomHarness):
-    """Two want the lake, and Cara is against it. The mediator gives the `answers` in turn, and repeats the last."""
-
-    def __init__(self, *answers: Any, twins: Sequence[ScriptedTwin] = (), **terms: Any) -> None:
-        self.twins = list(twins) or [
-            ScriptedTwin("ana", {"lake": 5, "hill": 2}, says="I want to swim.", rates_proposal=4.5),
-            ScriptedTwin("ben", {"lake": 4, "hill": 2}, replies="I can drive.", rates_proposal=4),
-            ScriptedTwin("cara", {"lake": 1, "hill": 4}, says="I will not agree to the lake.", rates_proposal=4),
-        ]
-        self.ana, self.ben, self.cara = self.twins[:3]
-        self.answers = list(answers)
-        self.read = list[Any]()
-        self.chat = hold_group_chat
-        terms = {"issues": [issue("place", "lake", "hill")]} | terms
-        super().__init__(make_config([x.person for x in self.twins], terms, model="scripted" if answers else None))
-
-    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
-        self.read.append(json.loads(messages[1].content))
-        answer = self.answers.pop(0) if len(self.answers) > 1 else self.answers[0]
-        if isinstance(answer, Exception):
-            raise answer
-        return json.dumps(answer)
-
-    async def run(self, *submissions: Submission) -> Result:
-        for twin in self.twins:
-            twin.asked.clear()
-        for submission in submissions:
-            await self.submit(submission, reopen=False)
-        return await self.room(
-            *self.twins, chat=self.chat, mediator=build_mediator(self if self.answers else None)
-        ).run()
-
-    async def record(self) -> str:
-        return format_markdown(view_openly(await self.events(), "ana").build_state().record)
-
-    async def everything(self) -> str:
-        view = view_openly(await self.events(), "ana")
-        return f"{view.build_state()} {[view.publish_event(each) for each in view.events]}"
+from tests.fakes.room_people import ScriptedTwin, issue, view_openly
+from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 
 @pytest.mark.parametrize("chat", [hold_group_chat, take_turns])

@@ -12,8 +12,8 @@ from parley.rooms.debate import Message, Opening, Withdrawal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import GuestsAdmitted, PassRequested
 from tests.fakes.room_people import view_openly
-from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
-from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
+from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 RED_LINE = {"message": 2, "words": "I will not agree", "refuses": [{"label": "lake"}], "crossed": False}
 

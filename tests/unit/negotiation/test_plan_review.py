@@ -22,10 +22,10 @@ from parley.rooms.debate import Withdrawal
 from parley.rooms.public import PlanReview
 from tests.fakes.judgements import make_judgement
 from tests.plans import type_plan
-from tests.unit.negotiation.test_llm_parser import Json
-from tests.unit.negotiation.test_plans import DRAFT, PROSE, add_entry, list_causes, list_objections, submit
-from tests.unit.negotiation.test_project_context import Project
-from tests.unit.privacy.group import Group
+from tests.unit.negotiation.plan_reviews import DRAFT, PROSE, list_causes, list_objections, submit
+from tests.unit.negotiation.project_context import Project
+from tests.unit.negotiation.scripted_parsing import Json
+from tests.unit.privacy.group import Group, add_entry
 
 FOUR_WEEKS = {"start": "2026-07-06", "end": "2026-08-02"}
 ENDINGS = {3: "It plays karaoke.", 9: "It shows income.", 11: "It sets cookies."}

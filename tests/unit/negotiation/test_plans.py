@@ -2,87 +2,31 @@
 
 import json
 from dataclasses import replace
-from typing import Any
 from unittest.mock import AsyncMock
-from uuid import uuid4
 
 import pytest
 
 from actors.matching.job import build_matcher
-from actors.profile.forms import Form
 from graph.projection import build_project_facts
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.context.reader import inherit_context
-from negotiation.panel import ProjectRecords
 from negotiation.parsing.interface import ParseRequest
 from negotiation.plans.reading import parse_plan
-from negotiation.state import RoomHistory
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
 from parley.identity import room_address
 from parley.issues.request import PlanRequest
-from parley.ports import ChatModel
 from parley.profile.conditions import TextLimit
-from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
-from parley.profile.values import ProfileValue
-from parley.rooms.public import PlanReview
 from tests.fakes.judgements import make_judgement
-from tests.plans import type_plan
-from tests.profiles import NOW, make_entry
+from tests.profiles import NOW
 from tests.unit.actors.world import PROJECT
-from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, parse
-from tests.unit.privacy.group import Group
-
-PROSE = "Dear all, here is my idea. We start with chicken satay. Afterwards we go hiking. It comes to €30 a head."
-SATAY = {"label": "chicken satay", "sentences": [2]}
-HIKING = {"label": "hiking", "sentences": [3]}
-TOTAL = {"label": "€30 a head", "prices": [{"amount": 30, "currency": "EUR", "per": "person"}], "sentences": [4]}
-DRAFT: Json = {"items": [SATAY, HIKING], "total": TOTAL, "background": [1]}
+from tests.unit.negotiation.plan_reviews import DRAFT, HIKING, PROSE, SATAY, TOTAL, list_causes, list_objections, submit
+from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, parse
+from tests.unit.privacy.group import Group, add_entry
 
 
 @pytest.fixture
 async def group() -> Group:
     ana = "I am allergic to peanuts. I can't spend more than €36. I am away from 12 to 14 June."
     return await Group.create(ana=ana, ben="I love hiking. I love jazz.")
-
-
-async def submit(
-    group: Group,
-    text: str,
-    *answers: Json,
-    title: str = "Outing",
-    revises: str = "",
-    secret: bool = False,
-    project: ProjectRecords | None = None,
-    model: ChatModel | None = None,
-    **terms: Any,
-) -> PlanReview:
-    """Run a plan's room, and return the review as Ben sees it. Without a model, `text` lists typed items."""
-    if not (answers or model):
-        text, terms = "", type_plan(text) | terms
-    world = group.world
-    room = uuid4().hex[:8]
-    request = RoomRequest(project=PROJECT, question=title, participants=tuple(group.twins), mode="poll", secret=secret)
-    environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
-    previous = RoomHistory(await world.journal.read(room_address(revises))).get_config().proposal if revises else None
-    plan = PlanRequest(title=title, text=text, **terms)
-    model = ScriptedModel(*answers) if answers else model
-    parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
-    config = build_room_config(request, environment, parsed)
-    if previous:
-        config = config.replace(proposal=inherit_context(config.proposal, previous))
-    await group.run(config, project=project)
-    review = (await group.read(room, "ben")).review
-    assert review is not None
-    return review
-
-
-def list_causes(review: PlanReview) -> dict[str, str]:
-    return {each.label: " ".join(each.causes) for each in review.findings if each.blocks}
-
-
-def list_objections(review: PlanReview) -> list[tuple[str, str]]:
-    return [(finding.label, each.kind) for finding in review.findings for each in finding.objections]
 
 
 async def test_a_veto_is_anonymous_even_if_the_group_may_hear_the_limit(group: Group) -> None:
@@ -115,15 +59,6 @@ async def test_having_nothing_against_a_plan_neither_accepts_nor_blocks_it(group
 async def test_revisions_with_close_prices_are_judged_by_the_real_limit(group: Group) -> None:
     statuses = [(await submit(group, f"Hiking, €{price} each")).status for price in (35, 36, 37)]
     assert statuses == ["accepted", "accepted", "needs_revision"]
-
-
-async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed: bool = True) -> None:
-    statement = Statement.model_validate(
-        make_entry(value).model_dump(include=set(Statement.model_fields)) | {"status": "confirmed"}
-    )
-    await group.twins[person].editor.save_form(Form(statements=(statement,), transaction=value.key))
-    if disclosed:
-        await group.allow_everything(person)
 
 
 async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group) -> None:

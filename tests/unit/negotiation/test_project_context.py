@@ -1,41 +1,22 @@
 """Project context in rooms. Every model answer here is scripted."""
 
-from collections.abc import Sequence
-
 import pytest
 
-from negotiation.context.reader import ContextReader, build_context
+from negotiation.context.reader import build_context
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
-from parley.context import ContextSource
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
-from parley.rooms.config import RoomConfig
 from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
-from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
-from tests.unit.negotiation.test_result import read_record
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, read_record
+from tests.unit.negotiation.project_context import Project
+from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice
 
 PEOPLE = ("ana", "ben")
 TRIP = "Disneyland (£2600) or Cornwall (£1500)?"
 SOLD_OUT = "Disneyland is sold out for the whole summer."
 LIMIT = "Our budget is now £2000 at most."
 LIKES = {"disneyland": 5, "cornwall": 3, "brittany": 4, "bali": 5, "yes": 5, "no": 0, "plane": 5, "bus": 4}
-
-
-class Project:
-    """Entries, as text or typed values, and the model's answers in order. A further call fails."""
-
-    def __init__(self, *entries: str | Json, answers: Sequence[Json | LlmError] | None = None) -> None:
-        self.reader = ContextReader(None if answers is None else ScriptedModel(*answers))
-        fields = ({"quote": x} if isinstance(x, str) else {"quote": x["type"], "value": x} for x in entries)
-        self.sources = [ContextSource.model_validate({"source": str(at), **x}) for at, x in enumerate(fields)]
-
-    async def load_room_sources(self, config: RoomConfig) -> list[ContextSource]:
-        return self.sources
-
-    async def load_decisions(self, config: RoomConfig) -> list[ContextSource]:
-        return [each for each in self.sources if each.origin == "result"]
 
 
 def budget(amount: int, topic: str | None = None, **limit: str) -> Json:

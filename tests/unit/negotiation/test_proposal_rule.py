@@ -15,7 +15,7 @@ from parley.rooms.submissions import IssuesReviewed, PassRequested, ProfileChang
 from serving.api.participants import fill_proposal
 from serving.api.submissions.ballots import VoteIn, build_ballot_form, parse_vote
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, issue, veto
-from tests.unit.negotiation.test_pass import PROPOSAL, Outing
+from tests.unit.negotiation.outing import PROPOSAL, Outing
 
 UNKNOWN = {"score": 2.5, "confidence": 0.5, "basis": "unknown"}
 MONDAY = {"label": "Monday", "start": "2026-06-08T10:00:00Z", "end": "2026-06-08T12:00:00Z"}

@@ -19,9 +19,8 @@ from parley.rooms.outcomes import PendingCheck
 from parley.rooms.results import Result
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
 from serving.erasure.redaction import HiddenWords, Pseudonym
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
-from tests.unit.negotiation.test_result import read_record
-from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config, read_record
+from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
 
 FANS = ScriptedTwin("ben", {"a": 5, "b": 3}), ScriptedTwin("cem", {"a": 5, "b": 3})
 UNSURE = ScriptedTwin("ana", unchecked=frozenset("a"))

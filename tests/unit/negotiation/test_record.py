@@ -11,7 +11,7 @@ from parley.rooms.debate import Message
 from parley.rooms.public import DecisionRecord
 from parley.rooms.submissions import Reopened, RoomCancelled
 from tests.fakes.room_people import ScriptedTwin
-from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 

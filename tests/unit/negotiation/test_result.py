@@ -6,20 +6,22 @@ from typing import Any
 
 import pytest
 
-from negotiation.record import format_markdown
 from negotiation.tally import count_room
 from negotiation.validation import admit_ballot
 from parley.errors import VoteError
-from parley.journal import StoredEvent
 from parley.rooms.ballots import Ballot, IssueRatings, Rating
 from parley.rooms.results import Result
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, veto, view_openly
+from tests.fakes.room_people import (
+    OPENED_AT,
+    RoomHarness,
+    ScriptedTwin,
+    issue,
+    make_config,
+    read_record,
+    veto,
+)
 
 PEOPLE = ("ana", "ben", "cara")
-
-
-def read_record(events: Sequence[StoredEvent]) -> str:
-    return format_markdown(view_openly(events).build_state().record)
 
 
 def make_harness(names: Sequence[str] = "abc", **terms: Any) -> RoomHarness:

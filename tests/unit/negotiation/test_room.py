@@ -7,25 +7,10 @@ from datetime import timedelta
 
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config
-
-PEOPLE = ("ana", "ben", "cara")
-FILMS = [issue("film", "a", "b", "c").model_dump()]
-
-
-def films(people: Sequence[str] = PEOPLE, **overrides: object) -> RoomConfig:
-    return make_config(people, {"issues": FILMS}, **overrides)
-
-
-def make_voters() -> list[ScriptedTwin]:
-    return [
-        ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}),
-        ScriptedTwin("ben", {"a": 4, "b": 5, "c": 1}),
-        ScriptedTwin("cara", {"a": 4, "b": 2, "c": 5}),
-    ]
+from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
 
 def get_winner(result: Result) -> str | None:

@@ -9,12 +9,12 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
-from parley.journal import NewEvent
 from parley.options import Candidate
 from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.question import RoomQuestion
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, veto
-from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, make_voters
+from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
+from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
 
 async def test_rejected_ballot_is_an_absence() -> None:
@@ -61,32 +61,6 @@ async def test_result_adds_one_memory_per_twin() -> None:
         assert (type(memory.event), memory.key) == (ResultRemembered, "result:r1")
         assert memory.event.text == 'We were asked: "Which one?" Decided: a.'  # without anybody's reasons
         assert (memory.event.room, memory.event.project) == ("r1", "p")
-
-
-class SimulatedCrash(Exception):
-    """The process dies here."""
-
-
-class CrashingJournal:
-    """Passes on `lives` appends, then dies before it writes, or right after."""
-
-    def __init__(self, harness: RoomHarness, lives: int, after: bool) -> None:
-        self._harness = harness
-        self._lives = lives
-        self._after = after
-
-    def __getattr__(self, name: str) -> object:
-        return getattr(self._harness.journal, name)
-
-    async def append(self, events: Sequence[NewEvent], transaction_id: str, **more: object) -> object:
-        self._lives -= 1
-        if self._lives < 0 and not self._after:
-            raise SimulatedCrash
-        written = await self._harness.journal.append(events, transaction_id, **more)
-        if self._lives < 0:
-            self._after = False  # no writes after the crash
-            raise SimulatedCrash
-        return written
 
 
 def make_crashing_room(harness: RoomHarness, lives: int, after: bool) -> Room:

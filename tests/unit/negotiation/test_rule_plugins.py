@@ -12,8 +12,7 @@ from negotiation.rules.registry import describe_win, list_rules, load_rule, load
 from parley.errors import RequestError
 from scenarios.simulation.games import Delegate, build_issues, build_utility_table
 from scenarios.simulation.room import simulate_room
-from tests.fakes.room_people import issue, make_config
-from tests.unit.negotiation.test_result import read_record
+from tests.fakes.room_people import issue, make_config, read_record
 
 NASH = "examples.studies.nash:nash_product"
 

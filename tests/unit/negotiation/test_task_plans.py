@@ -1,12 +1,12 @@
 """Task plans with dates, from people's profiles to what each member reads."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Any
 
 import pytest
 
 from actors.rating.workload import list_exceeded
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
+from negotiation.config import RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_split, plan_tasks
 from negotiation.options.tasks.search import Program, Solution
@@ -20,51 +20,34 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.rooms.config import RoomConfig
 from parley.rooms.results import Pool
 from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
-from serving.api.room_view import RoomState
 from serving.erasure.redaction import Pseudonym
 from tests.unit.negotiation.brute_force import generate_small, matches_brute_force
+from tests.unit.negotiation.task_plans import (
+    ANA,
+    ENVIRONMENT,
+    MONDAY,
+    NOW,
+    TWO_WEEKS,
+    configure,
+    list_rows,
+    make_request,
+    plan,
+    task,
+)
 from tests.unit.privacy.group import Group
 
-NOW = datetime(2030, 1, 6, tzinfo=UTC)
-MONDAY = date(2030, 1, 7)
-TWO_WEEKS = Period(start=MONDAY, end=date(2030, 1, 20))
 SPLIT = "Split over the next six weeks: design the screens (12 h), then build the backend (20 h)."
-ANA = "I am good at backend work. I can work at most 10 hours a week."
 BEN = "I am good at design. I can work at most 9 hours a week."
-ENVIRONMENT = RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW)
 WEEKLY = Capacity(amount=10, per="week")
 AWAY = Availability(intervals=[span_days(MONDAY, MONDAY + timedelta(days=2), load_zone("UTC"))])
-
-
-def task(name: str, hours: float, *people: str, **rules: Any) -> IssueRequest:
-    return IssueRequest(name=name, hours=hours, options=[{"label": each.title()} for each in people], **rules)
-
-
-def make_request(*tasks: IssueRequest, question: str = "Who does what?", **terms: Any) -> RoomRequest:
-    return RoomRequest(project="p", question=question, participants=("ana", "ben"), issues=tasks, **terms)
-
-
-def configure(*tasks: IssueRequest, **terms: Any) -> RoomConfig:
-    return build_room_config(make_request(*tasks, **terms), ENVIRONMENT)
 
 
 def make_profile(*values: Any) -> Profile:
     stated = {"quote": "", "origin": "form", "stated_at": NOW, "valid_from": NOW}
     return Profile(person="ana", name="Ana", entries=[ProfileEntry(id=x.type, value=x, **stated) for x in values])
-
-
-async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
-    """Return what Ben reads."""
-    room = await group.decide(**{"question": "Who does what?", "issues": tasks, "period": TWO_WEEKS} | terms)
-    return await group.read(room, "ben")
-
-
-def list_rows(state: RoomState) -> list[tuple[str, str, int, int]]:
-    return [(each.task, each.person, each.start.day, each.end.day) for each in state.result.timeline]
 
 
 def test_solver_equals_brute_force() -> None:

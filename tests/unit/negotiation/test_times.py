@@ -8,7 +8,7 @@ import pytest
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.rooms.question import AWAKE, list_outside
-from tests.unit.negotiation.test_llm_parser import choice, parse
+from tests.unit.negotiation.scripted_parsing import choice, parse
 
 
 def read(question: str, zone: str = "Europe/Berlin") -> ParsedQuestion:

@@ -5,7 +5,7 @@ import pytest
 from parley.options import Candidate
 from parley.rooms.submissions import BallotAccepted, CloseRequested, IssuesReviewed
 from serving.api.submissions.ballots import build_ballot_form
-from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
+from tests.unit.negotiation.polls import FILMS, Poll, make_issue, name_result
 from tests.unit.privacy.group import Group
 
 

@@ -2,23 +2,9 @@
 
 import pytest
 
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.understanding import describe_understanding
-from parley.issues.request import build_candidate
-from parley.rooms.config import RoomConfig
-from parley.rooms.question import RoomQuestion
 from parley.rooms.topics import find_topics, find_topics_by_issue
-from tests.profiles import NOW
-
-
-def configure(question: str, **fields: object) -> RoomConfig:
-    request = RoomRequest(project="club", question=question, participants=("ana", "ben"), **fields)
-    return build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
-
-
-def add_option(proposal: RoomQuestion, label: str) -> RoomQuestion:
-    (issue,) = proposal.issues
-    return proposal.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])
+from tests.unit.parley.questions import add_option, configure
 
 
 @pytest.mark.parametrize(

@@ -15,22 +15,11 @@ from parley.events.project import PassageShared
 from parley.journal import select_events
 from parley.profile.extraction import Author
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
-
-
-def parse_events(*events: str, **changes: object) -> ParsedDocument:
-    return parse_file("c.ics", calendar(*events), make_parse_options(**changes))
+from tests.unit.parsers.calendars import WEEKLY, occurrences, parse_events
 
 
 def starts(document: ParsedDocument) -> list[str]:
     return [event.start.isoformat() for event in document.events]
-
-
-def occurrences(document: ParsedDocument) -> list[tuple[str, str]]:
-    """Return (recurrence ID, start) pairs in UTC, without the year."""
-    return [(event.recurrence[5:16], event.start.astimezone(UTC).isoformat()[5:16]) for event in document.events]
-
-
-WEEKLY = "UID:w\nSUMMARY:Choir\nDTSTART:20260604T190000Z\nDTEND:20260604T210000Z\nRRULE:FREQ=WEEKLY;COUNT=4"
 
 
 def test_weekly_series_applies_exclusions_and_overrides() -> None:

@@ -4,7 +4,7 @@ import pytest
 
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import calendar, make_parse_options
-from tests.unit.parsers.test_calendar import WEEKLY, occurrences, parse_events
+from tests.unit.parsers.calendars import WEEKLY, occurrences, parse_events
 
 
 def test_cancel_one_occurrence() -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.unit.parsers.test_calendar_exports import export, starts
+from tests.unit.parsers.calendars import export, starts
 
 
 def test_exclusion_in_old_version_is_ignored() -> None:

@@ -4,21 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.parsers.base import ParsedDocument, RejectedInputError
+from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
-from tests.unit.parsers.builders import calendar, make_parse_options
-
-
-def export(
-    *events: str, headers: str = "X-WR-CALNAME:Home", name: str = "home.ics", **changes: object
-) -> ParsedDocument:
-    data = calendar(*events).replace(b"VERSION:2.0", f"VERSION:2.0\n{headers}".replace("\n", "\r\n").encode())
-    return parse_file(name, data, make_parse_options(**changes))
-
-
-def starts(document: ParsedDocument) -> list[str]:
-    return [event.start.astimezone(UTC).isoformat()[5:16] for event in document.events]
-
+from tests.unit.parsers.builders import make_parse_options
+from tests.unit.parsers.calendars import export, starts
 
 # --- events marked free
 

@@ -9,8 +9,8 @@ from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
 from parley.profile.extraction import Author
 from tests.unit.parsers.chats import list_messages, parse_chat
+from tests.unit.parsers.samples.chat_pages import telegram, telegram_message, text
 from tests.unit.parsers.sources import list_own_texts, pack
-from tests.unit.parsers.test_chat_pages import telegram, telegram_message, text
 
 ANA = "Ana Sousa"
 BEN = "Ben Hall"

@@ -7,7 +7,8 @@ import pytest
 
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.test_linkedin import MESSAGES, check_ranges, export
+from tests.unit.parsers.fuzzing import check_ranges
+from tests.unit.parsers.samples.linkedin import MESSAGES, export
 
 
 def test_messages_until_2020_have_other_columns_and_dates() -> None:

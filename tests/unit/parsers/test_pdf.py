@@ -1,8 +1,6 @@
 """PDF text extraction, layout and limits."""
 
-import re
 import zlib
-from collections.abc import Callable
 from io import BytesIO
 from typing import override
 
@@ -14,6 +12,7 @@ from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.pdf.paragraphs import join_lines
 from ingestion.parsers.registry import parse_file, validate_file
 from tests.unit.parsers.builders import make_parse_options, pdf
+from tests.unit.parsers.pdfs import draw_pdf, extract_text, rebuild_xref
 
 RIVER = (
     "I have lived in Porto for seven years and I love the river, the fog in the morning and the custard tarts of my "
@@ -23,19 +22,6 @@ CITY = (
     "Lisbon never was my city: too many hills, too many people and far too little sleep for somebody who has to be up "
     "at five. I go there twice a year, to see my sister and her dogs, and am glad to be home again on Sunday. "
 )
-
-
-def draw_pdf(draw: Callable[[FPDF], None], pages: int = 1, document: type[FPDF] = FPDF) -> bytes:
-    canvas = document()
-    canvas.set_font("Times", size=12)
-    for _ in range(pages):
-        canvas.add_page()
-        draw(canvas)
-    return bytes(canvas.output())
-
-
-def extract_text(data: bytes) -> str:
-    return parse_file("a.pdf", data, make_parse_options()).text
 
 
 METHODS = ("RC4-40", "RC4-128", "AES-128", "AES-256-R5", "AES-256")
@@ -214,15 +200,6 @@ def test_ligatures_are_expanded() -> None:
         b"/BaseFont /Helvetica", b"/BaseFont /Helvetica /Encoding << /Differences [174 /fi] >>"
     )
     assert extract_text(rebuild_xref(ligature)) == "fine"
-
-
-def rebuild_xref(data: bytes) -> bytes:
-    body = data[: data.index(b"xref\n")]
-    offsets = [match.start() + 1 for match in re.finditer(rb"\n\d+ 0 obj", body)]
-    table = b"".join(b"%010d 00000 n \n" % offset for offset in offsets)
-    head = b"xref\n0 %d\n0000000000 65535 f \n" % (len(offsets) + 1)
-    tail = b"trailer\n<< /Size %d /Root 1 0 R >>\nstartxref\n%d\n%%%%EOF\n" % (len(offsets) + 1, len(body))
-    return body + head + table + tail
 
 
 def with_stream(content: bytes, filters: str = "/FlateDecode") -> bytes:

@@ -3,7 +3,7 @@
 import re
 
 from tests.unit.parsers.builders import pdf
-from tests.unit.parsers.test_pdf import extract_text, rebuild_xref
+from tests.unit.parsers.pdfs import extract_text, rebuild_xref
 
 
 def form(text: str, *fields: str) -> bytes:

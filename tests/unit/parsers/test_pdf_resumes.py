@@ -5,7 +5,7 @@ from fpdf import FPDF
 
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.test_pdf import draw_pdf, extract_text
+from tests.unit.parsers.pdfs import draw_pdf, extract_text
 
 SUMMARY = (
     "I have built wooden boats for twelve years and I love to teach others how it is done. I never work on Sundays, "

@@ -5,15 +5,8 @@ from hypothesis import given, settings
 
 from ingestion.parsers.base import RejectedInputError
 from tests.unit.parsers.chats import assert_parsed_or_rejected, format_time, list_messages, mutations, parse_chat
+from tests.unit.parsers.samples.transcript import PLAIN
 
-PLAIN = (
-    "Ana: hi all, what do we eat on Saturday?\n"
-    "Ben: I want sushi.\n"
-    "one thing: no wasabi for me\n"
-    "Budget: 20 each\n"
-    "Ana: I'd love ramen, I can't stand raw fish\n"
-    "Ben: ok, ramen it is\n"
-)
 STAMPED = (
     "2024-05-01\n"
     "[23:58] Ana: who wants to climb tomorrow?\n"

@@ -12,7 +12,7 @@ from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
 from ingestion.parsers.twitter import TwitterApiParser, TwitterArchiveParser
 from tests.unit.parsers.builders import make_parse_options
-from tests.unit.parsers.test_twitter import API_TWEETS, NOTE, TWEETS, api_tweet, items, make_zip, page, script, tweet
+from tests.unit.parsers.samples.twitter import API_TWEETS, NOTE, TWEETS, api_tweet, items, make_zip, page, script, tweet
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from typing import Any, Self
 
 from pydantic_core import to_json
 
+from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_submission_events
@@ -15,6 +16,8 @@ from negotiation.turns import take_turns
 from negotiation.visibility import Reader
 from parley.identity import room_address
 from parley.issues.request import IssueRequest, OptionRequest
+from parley.profile.entries import Statement
+from parley.profile.values import ProfileValue
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
 from parley.rooms.question import format_option
@@ -22,6 +25,7 @@ from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from serving.api.room_view import RoomState, RoomView
 from serving.api.submissions.ballots import VoteIn, parse_vote
+from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 
@@ -125,3 +129,12 @@ def label_options(state: RoomState) -> dict[str, str]:
 
 def list_ruled_out(state: RoomState) -> list[str]:
     return sorted(label_options(state)[each.option] for each in state.totals if each.ruled_out)
+
+
+async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed: bool = True) -> None:
+    statement = Statement.model_validate(
+        make_entry(value).model_dump(include=set(Statement.model_fields)) | {"status": "confirmed"}
+    )
+    await group.twins[person].editor.save_form(Form(statements=(statement,), transaction=value.key))
+    if disclosed:
+        await group.allow_everything(person)

@@ -12,7 +12,7 @@ from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChang
 from serving.api.room_view import RoomView
 from serving.api.submissions.ballots import build_ballot_paper
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
-from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
+from tests.unit.negotiation.outing import EXPLANATION, PROPOSAL, Outing
 
 BEN = Reader("ben", insider=True)
 GUEST = Reader("zoe", insider=True, is_guest=True)

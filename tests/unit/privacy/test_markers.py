@@ -29,7 +29,7 @@ from serving.api.submissions.ballots import build_ballot_paper
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.privacy.group import Group
-from tests.unit.privacy.test_messages import post, withdraw
+from tests.unit.privacy.posts import post, withdraw
 
 ANAS = (
     "I love sushi with zqxsaid, because of zqxcause.",

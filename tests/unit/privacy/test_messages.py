@@ -9,28 +9,14 @@ import pytest
 
 from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
-from negotiation.messages import compose_message
-from parley.events.project import MessagePosted
-from parley.journal import StoredEvent
-from parley.posts import build_message_events, build_withdrawal_events
+from parley.posts import build_withdrawal_events
 from parley.profile.extraction import Extraction
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group, list_ruled_out
-
-
-async def post(group: Group, person: str, text: str, *context: StoredEvent) -> StoredEvent[MessagePosted]:
-    message = MessagePosted(message=compose_message(PROJECT, person, text, None, None, None), by=person)
-    at = group.world.clock.advance(timedelta(minutes=1))
-    events = build_message_events(PROJECT, message, at, [str(each.id) for each in context])
-    return (await group.world.journal.append(events, message.message.id))[0].narrow(MessagePosted)
-
-
-async def withdraw(group: Group, message: StoredEvent[MessagePosted]) -> None:
-    await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
-    await group.twins[message.event.by].memory.profile()
+from tests.unit.privacy.posts import post, withdraw
 
 
 async def restart(group: Group, person: str, **dependencies: Any) -> None:

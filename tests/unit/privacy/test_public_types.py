@@ -19,7 +19,7 @@ from serving.api.room_view import RoomState
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
 from tests.fakes.room_people import view_openly
-from tests.unit.negotiation.test_pass import PROPOSAL, Outing
+from tests.unit.negotiation.outing import PROPOSAL, Outing
 
 ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")

@@ -11,7 +11,7 @@ from tests.fakes.events import make_stated
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
-from tests.unit.profile.test_values import DIARY, VALUE, Pair
+from tests.unit.profile.pair import DIARY, VALUE, Pair
 
 YESTERDAY = NOW - timedelta(days=1)
 COPY = {"quote": "I love sushi.", "stated_at": YESTERDAY, "audience": "group"}

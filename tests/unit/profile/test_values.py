@@ -1,132 +1,24 @@
 """Reasons, soft limits, one-off entries and the value summary, with real twins and a scripted LLM."""
 
-import json
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import suppress
-from dataclasses import replace
 from datetime import timedelta
-from typing import Any
 
 import pytest
 
-from actors.matching.job import build_matcher
-from actors.matching.offline import OfflineMatcher
 from actors.profile.citations import cite_value
-from actors.profile.forms import Form
-from actors.profile.value_summary import build_summary
-from actors.twin import Twin
-from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import NewEvent
-from parley.ports import ChatMessage
 from parley.profile.decisions import OwnChoice
-from parley.profile.entries import Change, Statement
+from parley.profile.entries import Change
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
-from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from serving.api.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
-from tests.unit.privacy.group import Group, find_scores, list_ruled_out
-
-DIARY = "I love pizza.\n\nI hate karaoke.\n\nI like hiking."
-VALUE = "I put zqxvalue before speed."
-
-
-class ScriptedModel:
-    """Extracts `claims` once, writes `values`, and fails other jobs. It keeps `prompts`."""
-
-    def __init__(self) -> None:
-        self.claims: list[dict[str, Any]] = []
-        self.values: list[dict[str, Any]] = [{"text": VALUE, "cites": [1]}]
-        self.prompts: dict[str, list[str]] = {}
-        self.meanwhile: Callable[[], Awaitable[object]] | None = None
-
-    async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
-        self.prompts.setdefault(schema.__name__, []).append(str(messages))
-        if schema.__name__ == "ExtractionResponse":
-            claims = self.claims
-            self.claims = []
-            return json.dumps({"statements": claims})
-        if self.meanwhile:
-            await self.meanwhile()
-        if schema.__name__ != "WrittenValues":
-            raise LlmError("not scripted")
-        return json.dumps({"values": self.values})
-
-    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        self.prompts.setdefault("chat", []).append(str(messages))
-        yield "[statement]"
-
-
-class ShownMatcher(OfflineMatcher):
-    """Scores by code, after showing the model the prompts that it would get."""
-
-    def __init__(self, model: ScriptedModel) -> None:
-        self._llm = build_matcher(model)
-
-    async def match(self, request: MatchRequest) -> MatchResult:
-        with suppress(LlmError):
-            await self._llm.match(request)
-        return await super().match(request)
-
-
-class Pair(Group):
-    """Ana, who has a diary, and Ben."""
-
-    def __init__(self) -> None:
-        self.model = ScriptedModel()
-        self.scheduled = list[str]()
-        super().__init__(TwinWorld({"ana": "Ana", "ben": "Ben"}, self.model), {})
-        self.world.dependencies = replace(
-            self.world.dependencies,
-            extractor=build_extractor(self.model),
-            matcher=ShownMatcher(self.model),
-            schedule_values=self._schedule,
-        )
-
-    async def _schedule(self, person: str) -> None:
-        self.scheduled.append(person)
-
-    @property
-    def ana(self) -> Twin:
-        return self.twins["ana"]
-
-    async def restart(self) -> None:
-        self.twins = {uid: await self.world.twin(uid) for uid in self.world.names}
-
-    async def say(self, text: str, asker: str = "", **claim: Any) -> str:
-        self.model.claims = [{"quote": " ".join(text.split()[:3]), **claim}] if claim else []
-        [answer] = await self.world.chat("ana", text, asker=asker, session=asker or "own")
-        await self.restart()
-        return answer
-
-    async def enter(self, value: ProfileValue, **fields: Any) -> None:
-        now = self.world.clock.advance(timedelta(minutes=1))
-        statement = Statement(value=value, quote="", origin="form", stated_at=now, valid_from=now, **fields)
-        await self.ana.editor.save_form(Form(statements=(statement.restate(),), transaction=str(now)))
-
-    async def list_values(self) -> list[str]:
-        await self.restart()
-        value_summary = (await self.ana.memory.profile()).value_summary
-        stored = " ".join(each.text for each in await self.world.memory_store.list_memories("ana"))
-        assert (VALUE in stored) == any(each.text == VALUE for each in value_summary)
-        return [each.text for each in value_summary]
-
-    async def summarise(self) -> TwinSummary:
-        await self.restart()
-        return build_summary(await self.ana.memory.profile(), self.world.clock.now())
-
-    async def confirm(self) -> None:
-        summary = await self.summarise()
-        await self.ana.editor.confirm_summary(summary.id)
-
-    async def score_pizza(self) -> float:
-        return find_scores(await self.read(await self.decide("Pizza", "Soup"), "ana"), "ana")["Pizza"]
+from tests.unit.privacy.group import find_scores, list_ruled_out
+from tests.unit.profile.pair import DIARY, VALUE, Pair
 
 
 @pytest.fixture

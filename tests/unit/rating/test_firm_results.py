@@ -22,8 +22,8 @@ from parley.rooms.submissions import CloseRequested, ProfileChanged
 from parley.schedule import Recurrence
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.profiles import NOW, make_entry, make_profile
+from tests.unit.rating.dinner import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
 from tests.unit.rating.fixtures import PEANUT, like, make_proposal, pick
-from tests.unit.rating.test_ratings import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
 
 TUESDAYS = "FREQ=WEEKLY;BYDAY=TU"
 

@@ -3,7 +3,6 @@
 import asyncio
 from dataclasses import replace
 from datetime import time, timedelta
-from decimal import Decimal
 from typing import Any, cast
 
 import pytest
@@ -11,7 +10,7 @@ import pytest
 from actors.matching.job import build_matcher
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.scores import RatingBuilder
-from parley.attributes import LimitCheck, OptionAttributes, Price
+from parley.attributes import LimitCheck
 from parley.issues import Issue
 from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.issues.time import TimeIssue
@@ -19,20 +18,16 @@ from parley.llm.cause import limit_llm_time
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.profile.assessment import Assessment
-from parley.profile.entries import Profile
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
-from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.rooms.ballots import PrivateRating
 from parley.schedule import Recurrence
-from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import build_profile_event, simulate_room
+from scenarios.simulation.room import simulate_room
 from tests.profiles import NOW, make_entry, make_profile
+from tests.unit.rating.dinner import ALLERGY, CURRY, DINNER, LIMIT, STEW, list_ratings, make_twin, price
 from tests.unit.rating.fixtures import (
     PEANUT,
-    LiteralMatcher,
     evaluate,
     like,
     make_evaluator,
@@ -40,30 +35,6 @@ from tests.unit.rating.fixtures import (
     make_policy,
     make_proposal,
 )
-
-DINNER = make_issue("dinner", "Peanut curry", "Mystery stew", "Rice")
-CURRY, STEW, _ = DINNER.candidates
-ALLERGY = make_entry(PEANUT)
-LIMIT = make_entry(PriceLimit(amount=Decimal(40), currency="EUR"))
-
-
-async def list_ratings(profile: Profile, issue: Issue = DINNER) -> tuple[PrivateRating, ...]:
-    return (await evaluate(profile, issue)).list_ratings(issue)
-
-
-def price(label: str, amount: int, currency: str = "EUR") -> Candidate:
-    return Candidate(
-        id=label, label=label, attributes=OptionAttributes(prices=(Price(amount=Decimal(amount), currency=currency),))
-    )
-
-
-def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
-    return ProfileTwin(
-        person,
-        [build_profile_event(person, each.key, make_entry(each)) for each in values],
-        NOW,
-        matcher=LiteralMatcher(),
-    )
 
 
 async def test_a_rating_has_the_status_of_a_constraint_but_does_not_name_it() -> None:

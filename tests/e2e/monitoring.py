@@ -1,0 +1,27 @@
+"""Read what a server reports about itself: metrics, outages and the state of connections."""
+
+from typing import Any
+
+from prometheus_client.parser import text_string_to_metric_families
+
+from tests.e2e.server import ApiClient, wait_for
+
+
+def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:
+    [result] = client.http.get(f"/people/{uid}/ingestion").raise_for_status().json()["connections"]
+    return result
+
+
+def wait_for_outage(client: ApiClient, *stores: str) -> None:
+    """Wait until exactly these stores are reported as unavailable. A slow one may be listed briefly too."""
+
+    def look() -> bool:
+        status = client.http.get("/healthz").json().get("stores", {})
+        return {name for name, is_up in status.items() if not is_up} == set(stores)
+
+    wait_for(look, f"{stores} are unavailable")
+
+
+def read_metric(client: ApiClient, name: str, **labels: str) -> float:
+    samples = [each for family in text_string_to_metric_families(client.api.get_metrics()) for each in family.samples]
+    return sum(each.value for each in samples if each.name == f"parley_{name}" and each.labels == labels)

@@ -1,0 +1,70 @@
+"""Build files, import them into a twin of a `TwinHarness`, and read what it has learnt."""
+
+import json
+from typing import Any
+
+from actors.dependencies import Principal
+from actors.twin import Twin
+from memory.journal.uploads import FileKey, NewFile, NewUpload
+from parley.events.twin import PreferenceStated, TwinEvent
+from parley.identity import new_transaction, person_group, twin_address
+from parley.journal import StoredEvent, select
+from parley.profile.entries import Statement
+from serving.workers.text_queue import QueueReader
+from tests.fakes.extraction import ScriptedExtraction
+from tests.fakes.twin_handle import make_handle
+from tests.integration.twin_fixtures import TwinHarness
+
+
+def telegram(*messages: dict[str, Any], name: str = "Club") -> bytes:
+    return json.dumps({"name": name, "type": "private_group", "id": 77, "messages": list(messages)}).encode()
+
+
+def message(id: int, by: str, text: str, edited: int | None = None) -> dict[str, Any]:
+    record = {"id": id, "type": "message", "from": by, "from_id": f"user{len(by)}", "text": text}
+    record |= {"date": "2026-05-01T10:00:00", "date_unixtime": str(1777629600 + id)}
+    return record | ({"edited": "2026-05-02T10:00:00", "edited_unixtime": str(edited)} if edited else {})
+
+
+async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) -> list[StoredEvent[E]]:
+    return select(await harness.adapters.journal.read(twin_address(uid)), kind)
+
+
+async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], list[str], list[str]]:
+    """Return the profile, memory and graph texts once the projections have caught up."""
+    twin = harness.twins.get(uid) or await harness.activate(uid)
+    await harness.project_everything()
+    entries = await twin.memory.profile()
+    memories = await harness.memory_store.list_memories(uid)
+    facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
+    return (
+        sorted(each.value.describe() for each in entries.current),
+        sorted(memory.text for memory in memories),
+        sorted(fact.text.split(" (")[0] for fact in facts if fact.relation not in ("AUTHORED", "HAS_TWIN", "MENTIONS")),
+    )
+
+
+def build_file(form: str, uid: str, *texts: str) -> NewFile:
+    if form == "note":
+        return NewFile(name="a.md", media_type="text/markdown", data="\n\n".join(texts).encode())
+    data = telegram(*(message(number, uid.title(), text) for number, text in enumerate(texts, 1)))
+    return NewFile(name="result.json", media_type="application/json", data=data)
+
+
+async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | None = None) -> FileKey:
+    upload = await harness.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
+    return FileKey(upload=upload, place=0)
+
+
+async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
+    twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
+    return await QueueReader(harness.adapters, uid, model).read_files(make_handle(twin) if model else None)
+
+
+async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:
+    while await read_batch(harness, uid, model):
+        pass
+
+
+async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
+    return [each.event.statement for each in await events(harness, uid, PreferenceStated)]
