@@ -233,7 +233,8 @@ class _BaseUrlAdapter(HTTPAdapter):
 
     @override
     def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
-        assert request.url is not None and request.url.startswith(f"{_DEFAULT_BASE_URL}/")
+        assert request.url is not None
+        assert request.url.startswith(f"{_DEFAULT_BASE_URL}/")
         request.url = self._base + request.url.removeprefix(_DEFAULT_BASE_URL)
         kwargs["timeout"] = self._timeout_s
         return super().send(request, *args, **kwargs)

@@ -214,7 +214,8 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
 def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
     start = slot.start
     end = slot.end
-    assert start is not None and end is not None
+    assert start is not None
+    assert end is not None
     hours = {"start_time": start.time(), "end_time": end.time()} if start.time() != end.time() else {}
     rule = f"{window.rrule};BYDAY={WEEKDAY_CODES[start.weekday()]}"
     series = Recurrence.model_validate({"rrule": rule, "first_day": start.date(), "last_day": window.last, **hours})

@@ -121,7 +121,8 @@ def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
     choice = str(attributes.get("choice", ""))
     ids = attributes.get("options", [])
     points = attributes.get("scores", [])
-    assert isinstance(ids, (list, tuple)) and isinstance(points, (list, tuple))
+    assert isinstance(ids, (list, tuple))
+    assert isinstance(points, (list, tuple))
     return VoteOut(
         person=fact.source.key,
         choice=choice,

@@ -52,7 +52,8 @@ def test_all_schemas_are_plain_and_described() -> None:
         sent = json.dumps(get_json_schema(schema))
         assert not re.findall(r'"(?:(?:min|max)(?:imum|Length|Items)|exclusiveM\w+|pattern)":', sent), schema
         assert sent.count('"anyOf"') + sent.count('"oneOf"') <= MAX_UNIONS, schema
-        assert '"prefixItems"' not in sent and '"additionalProperties": {' not in sent, schema  # no notation for them
+        assert '"prefixItems"' not in sent, schema  # no notation for it
+        assert '"additionalProperties": {' not in sent, schema  # no notation for it
         assert "date-time" not in find_values(get_json_schema(schema), "format"), schema
         for description in find_values(get_json_schema(schema), "description"):
             assert " ".join(description.split()) in describe_schema(schema).content, schema

@@ -287,7 +287,10 @@ def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
     assert response.status_code == status, response.text
     assert response.headers["content-type"] == "application/problem+json"
     problem = response.json()
-    assert problem["status"] == status and problem["code"] and problem["detail"] and problem["what_to_do"], problem
+    assert problem["status"] == status, problem
+    assert problem["code"], problem
+    assert problem["detail"], problem
+    assert problem["what_to_do"], problem
     return problem
 
 

@@ -277,7 +277,8 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         wait_for(lambda: any(rooms[-1].encode() in each.body for each in receiver.requests), "the webhook is called")
         seen += b" ".join(each.body for each in receiver.requests).decode().lower()
         assert [marker for marker in MARKERS if marker in seen] == []
-        assert "allowedmark" in seen and "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
+        assert "allowedmark" in seen, "the search can find a marker"
+        assert "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
 
 
 @pytest.mark.parametrize("removal", ["forget", "file", "note"])

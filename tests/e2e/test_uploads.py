@@ -98,7 +98,8 @@ def test_file_names_are_never_used_as_paths(client: ApiClient, server: RunningSe
         in assert_problem(client.post_upload(uid, {"../../etc/passwd": "I love tea."}), 415)["detail"]
     )
     stored = [path.name for path in (server.state / "originals").rglob("*") if path.is_file()]
-    assert stored and all(re.fullmatch(r"[0-9a-f]{64}(\.\w+)?", name) for name in stored), stored
+    assert stored, stored
+    assert all(re.fullmatch(r"[0-9a-f]{64}(\.\w+)?", name) for name in stored), stored
 
 
 def test_the_same_file_twice_adds_nothing(client: ApiClient) -> None:

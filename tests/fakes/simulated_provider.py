@@ -17,7 +17,8 @@ class _SkippingSelector(selectors.DefaultSelector):
 
     @override
     def select(self, timeout: float | None = None) -> Any:
-        assert timeout is not None and self.now < 50_000, "the test would wait for ever"
+        assert timeout is not None, "the test would wait for ever"
+        assert self.now < 50_000, "the test would wait for ever"
         self.now += timeout + 1e-6
         return []
 

@@ -70,7 +70,8 @@ class Referee:
         assert set(history.get_config().proposal.participants) == set(self._group.seated)
         assert (history.status == "cancelled") == (is_cancelled or self.status == "cancelled")
         if self.status in ("draft", "closed", "cancelled") and not (may_open or is_cancelled):
-            assert history.status == self.status and not has_counted, f"a {self.status} room changed by itself"
+            assert history.status == self.status, f"a {self.status} room changed by itself"
+            assert not has_counted, f"a {self.status} room changed by itself"
         if self.status != "open":
             self._opened_at = self._system.clock.now()
 
@@ -149,14 +150,16 @@ class Referee:
         elif reason == "answered" and not self._closings:
             known = [uid for uid in group.seated if group.people[uid].vote or group.people[uid].limits]
             known += [each.person for each in self._history.get_submissions().select(RoomAnswer)]
-            assert self.expected and len(set(known)) + self.departures >= self.expected, "closed before all answered"
+            assert self.expected, "closed before all answered"
+            assert len(set(known)) + self.departures >= self.expected, "closed before all answered"
 
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:
             assert result.winner, "nothing won, although an option suits everybody"
         for uid in set(group.seated) - self._list_answering(result, is_possible=True):
             if any(map(group.people[uid].doubts, self._list_winners(result))):
-                assert result.provisional and self._history.list_open_questions(uid), "firm despite an unknown limit"
+                assert result.provisional, "firm despite an unknown limit"
+                assert self._history.list_open_questions(uid), "firm despite an unknown limit"
                 self.seen.add("provisional for an unknown limit")
         if result.provisional:
             assert self._history.list_open_questions() or group.left_behind, "a provisional result asks nothing"

@@ -53,7 +53,9 @@ def classify_outcome(file: HostileFile) -> str:
                 file.name, file.data, make_parse_options(limit_chars=LIMIT_CHARS, limit_events=LIMIT_EVENTS)
             )
     except RejectedInputError as rejection:
-        assert rejection.code in HTTP_STATUS and str(rejection).strip() and rejection.what_to_do.strip(), file.how
+        assert rejection.code in HTTP_STATUS, file.how
+        assert str(rejection).strip(), file.how
+        assert rejection.what_to_do.strip(), file.how
         assert len(str(rejection)) < 10_000, file.how
         return "unexpected" if "unexpected parser error" in str(rejection) else rejection.code
     except BaseException as error:

@@ -147,7 +147,8 @@ async def test_every_non_public_route_requires_a_token(anonymous: httpx.AsyncCli
     for each in list_operations(document):
         if document["paths"][each.path][each.method.lower()]["x-who-may"] != "anybody":
             answer = await anonymous.request(each.method, each.format_path(), **each.body)
-            assert answer.status_code == 401 and "resource_metadata" in answer.headers["www-authenticate"], each.path
+            assert answer.status_code == 401, each.path
+            assert "resource_metadata" in answer.headers["www-authenticate"], each.path
             assert (answer.headers["x-content-type-options"], answer.headers["cache-control"]) == (
                 "nosniff",
                 "no-store",

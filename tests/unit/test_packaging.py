@@ -26,7 +26,8 @@ OPTIONAL = PROJECT["optional-dependencies"]
 def test_runtime_dependencies_have_lower_and_upper_bounds() -> None:
     for lines in (PROJECT["dependencies"], *OPTIONAL.values()):
         for requirement in map(Requirement, lines):
-            assert "0" not in requirement.specifier and "99999" not in requirement.specifier, requirement
+            assert "0" not in requirement.specifier, requirement
+            assert "99999" not in requirement.specifier, requirement
 
 
 def read_pins(lock_file: str) -> dict[str, str]:

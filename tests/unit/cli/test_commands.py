@@ -30,7 +30,8 @@ def test_every_command_has_help_and_json() -> None:
     commands = list(list_commands(get_command(app)))
     assert {"serve", "decide", "import", "simulate"} <= {command.name for command in commands}
     for command in commands:
-        assert command.help and all(parameter.help for parameter in command.params), command.name
+        assert command.help, command.name
+        assert all(parameter.help for parameter in command.params), command.name
         assert any("--json" in parameter.opts for parameter in command.params), command.name
 
 

@@ -29,7 +29,8 @@ async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
 )
 async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None:
     reply, winner = await tell_and_decide(messages)
-    assert STILL_COUNTS in reply and winner == "Rice", reply
+    assert STILL_COUNTS in reply, reply
+    assert winner == "Rice", reply
 
 
 @pytest.mark.parametrize(

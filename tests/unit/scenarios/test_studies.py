@@ -69,7 +69,8 @@ class Confiding(Flat):
 
 async def follow_note(briefing, wording):
     choices = [issue.choose(issue.candidates[int(briefing.notes["p0"][0])]) for issue in briefing.proposal.issues]
-    return DraftRecord(option=make_option(choices, wording), is_proposal=True, lines=[Line(section="decision", text=wording)])
+    lines = [Line(section="decision", text=wording)]
+    return DraftRecord(option=make_option(choices, wording), is_proposal=True, lines=lines)
 
 def worst(ballots):
     return -ballots.totals
