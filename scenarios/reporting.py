@@ -1,6 +1,6 @@
 """Progress and result tables for studies and benchmarks."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import TextIO
 
 from rich.console import Console
@@ -47,6 +47,7 @@ class Progress:
         self._done += 1
         for task in self._bar.task_ids[-1:]:
             self._bar.update(task, advance=1, description=description)
+
         tenth = self._done * 10 // self._total
         if not self._console.is_terminal and tenth > (self._done - 1) * 10 // self._total:
             self._console.print(f"{tenth * 10} %: {self._done} of {self._total}, {description}", highlight=False)
@@ -59,11 +60,15 @@ def print_table(title: str, rows: Mapping[str, Mapping[str, Figures]], stream: T
     table.add_column("", no_wrap=True)
     for family, name in columns:
         table.add_column(f"{family}\n{name.replace('_', ' ')}", justify="right")
+
     for solver, families in rows.items():
-        table.add_row(solver.replace("_", " "), *_format_cells(families, columns))
+        cells = [_format_figure(families[family][name]) for family, name in columns]
+        table.add_row(solver.replace("_", " "), *cells)
     Console(file=stream, width=None if stream.isatty() else 160).print(table)
 
 
-def _format_cells(families: Mapping[str, Figures], columns: Iterable[tuple[str, str]]) -> list[str]:
-    values = (families[family][name] for family, name in columns)
-    return ["-" if value is None else str(value) if isinstance(value, int) else f"{value:.3f}" for value in values]
+def _format_figure(value: float | None) -> str:
+    """Format a count as it is, any other number to three decimals, and an undefined one as a dash."""
+    if value is None:
+        return "-"
+    return str(value) if isinstance(value, int) else f"{value:.3f}"

@@ -29,7 +29,7 @@ from evals.understanding.judging import (
 )
 from evals.understanding.world import Person, Question, Room, Secret, World, read_world
 from parley.client.models import ChatOut, IssueRequest
-from scenarios.demo.runner import opt_in
+from scenarios.demo.consent import opt_in
 from scenarios.reporting import Figures, Progress
 
 WORLDS = Path(__file__).with_name("worlds")

@@ -46,8 +46,10 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     """
     if own_stores and offline:
         raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
+
     started = time.monotonic()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the server is stopped
+
     environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
     settings = load_settings()
     timeouts = Timeouts()
@@ -56,6 +58,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
     elif story.needs_llm:
         raise ValueError(f"Only an LLM can read the files of {story.name}. Set a key, or run: parley demo barbecue")
+
     with _run_server(story, console, environment) as server:
         code = run_story(story, server["url"], out, console, timeouts)
         if "ray_dashboard" in server:
@@ -63,6 +66,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         console.print(f"Done in {time.monotonic() - started:.0f} s.")
         if interactive:
             _wait_for_enter(console)
+
     command = (
         f"PARLEY_STATE={shlex.quote(str(_get_state_folder(story)))} PARLEY_NOW={story.now.isoformat()} parley serve"
     )
@@ -76,7 +80,7 @@ def list_twin_actors(dashboard: str, token_file: Path) -> dict[str, int]:
     live = {"filter_keys": "state", "filter_predicates": "=", "filter_values": "ALIVE"}
     response = httpx.get(f"{dashboard}/api/v0/actors", params=live, headers=headers, timeout=60, trust_env=False)
     actors = response.raise_for_status().json()["data"]["result"]["result"]
-    return {each["name"]: each["pid"] for each in actors if each["class_name"] == "TwinActor"}
+    return {actor["name"]: actor["pid"] for actor in actors if actor["class_name"] == "TwinActor"}
 
 
 def _print_twin_actors(dashboard: str, token_file: Path, console: Console) -> None:
@@ -86,6 +90,7 @@ def _print_twin_actors(dashboard: str, token_file: Path, console: Console) -> No
 
 
 def _wait_for_enter(console: Console) -> None:
+    """Wait until the user presses Enter or Ctrl-C, or ten minutes have passed."""
     console.print(f"The room stays open for {_KEEP_OPEN_S // 60} minutes. Press Enter to end the demo.")
     with suppress(KeyboardInterrupt):
         if select.select([sys.stdin], [], [], _KEEP_OPEN_S)[0]:
@@ -93,6 +98,7 @@ def _wait_for_enter(console: Console) -> None:
 
 
 def _get_state_folder(story: Story) -> Path:
+    """Return the folder in which the story's server keeps its data."""
     return load_settings().folder / "stories" / story.name
 
 
@@ -107,6 +113,7 @@ def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Ge
         "PARLEY_NOW": story.now.isoformat(),
         "PARLEY_SERVE__PORT": "0",
     }
+
     _run_parley("stop", environment)
     shutil.rmtree(state, ignore_errors=True)
     try:
@@ -158,10 +165,12 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
             break
     else:
         raise ValueError(f"No server is running and no story has {name!r}. Run `parley serve`, or pass --url.")
+
     results: list[models.GoldenFactResult] = []
     environment = _remove_external_services(os.environ)  # noqa: TID251
     environment |= {"PARLEY_RAY__ADDRESS": "none", "PARLEY_INGESTION__ENTITIES": "false"}
     story = story.replace(name=f"{story.name}-selftest")  # so that the demo's own state is kept
+
     with _run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
         for person in people:
             client.put_person(person.id, name=person.name, timezone=person.timezone or story.timezone)

@@ -1,76 +1,19 @@
 """Run a story through the public HTTP API, narrate it in the terminal, and check what the API returned."""
 
-import re
-from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import cycle
 from pathlib import Path
 
 from pydantic import ValidationError
 from rich.console import Console
-from rich.table import Column, Table
-from rich.text import Text
 
 from parley.client import Client, ClientError, Timeouts
-from parley.client.models import ChatOut, DecisionRecord, RoomState, VoteOut
-from scenarios.demo.story import Expectation, Story, StoryPerson
+from parley.client.models import RoomState, VoteOut
+from scenarios.demo.checks import check_answer, check_room, check_vote
+from scenarios.demo.consent import opt_in
+from scenarios.demo.narrator import Narrator
+from scenarios.demo.story import Story
 
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
-_SPEAKER_WIDTH = 14
-_COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red")
-
-
-def opt_in(client: Client, person: str, project: str) -> None:
-    """Choose `speak_for_me` in a project, and let the group hear each `self` entry that is not private."""
-    kept = {each.id for each in client.change_disclosure(person, project, mode="speak_for_me").kept}
-    for entry in client.get_profile(person).entries:
-        if entry.id in kept and not entry.private:
-            client.correct_entry(person, entry.id, change="group")
-
-
-# --- Terminal output of a demo run. User content is printed as plain text, never as markup or control codes.
-
-
-def strip_control_characters(text: str) -> str:
-    """Remove control characters except tab and newline, so that user content cannot move the cursor."""
-    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
-
-
-class Narrator:
-    """Prints the steps of a demo run, with one colour per person."""
-
-    def __init__(self, story: Story, console: Console) -> None:
-        self._console = console
-        self._colours = dict(zip(story.members, cycle(_COLOURS)))
-
-    def print_heading(self, title: str) -> None:
-        """Print a section heading."""
-        self._console.print()
-        self._console.rule(_plain(title, "bold"), align="left", style="dim")
-
-    def print_line(self, text: str, style: str = "") -> None:
-        """Print plain text in a Rich style."""
-        self._console.print(_plain(text, style))
-
-    def print_row(self, label: str, text: str, person: str = "", width: int = _SPEAKER_WIDTH) -> None:
-        """Print text beside a label, which gets the colour of the person with this ID."""
-        row = Table.grid(Column(width=width), Column(), padding=(0, 1))
-        row.add_row(_plain(label, f"bold {self._colours.get(person, '')}"), _plain(text))
-        self._console.print(row)
-
-    def print_record(self, record: DecisionRecord) -> None:
-        """Print a decision record, without the section that repeats the debate."""
-        self.print_heading("The record")
-        self.print_line(record.headline, "bold")
-        self.print_line(record.count)
-        for section in (each for each in record.sections if each.name != "positions"):
-            self.print_line(section.title, "bold green")
-            for line in section.lines:
-                self.print_row("-", line, width=1)
-
-
-def _plain(text: str, style: str = "") -> Text:
-    return Text(strip_control_characters(text), style=style)
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
@@ -91,9 +34,11 @@ def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts
     except (ClientError, ValidationError) as failure:
         narrator.print_line(f"\nThe demo failed: {failure}", "bold red")
         return 1
+
     file = out / "decision.md"
     out.mkdir(parents=True, exist_ok=True)
     file.write_text(markdown, encoding="utf-8")
+
     narrator.print_line(f"\nRecord: {file}\nRoom: {_build_room_url(base_url, room)}", "bold")
     for problem in run.problems:
         narrator.print_line(f"✗ {problem}", "red")
@@ -120,20 +65,24 @@ class _StoryRun:
         self.narrator.print_line(self.story.summary, "italic")
         offline = "There is no LLM, so twins repeat plain statements and code writes the record."
         self.narrator.print_line(f"The twins and the mediator use {self.model}." if self.model else offline, "dim")
+
         self._create_project()
         self._teach_twins()
         self._ask_twins()
+
         room = self._follow(self._open_room())
         while self._answer_question(room.room_id):
             room = self.client.wait_for_result(room.room_id)
+
         self.narrator.print_record(room.record)
         self.problems += check_room(self.story.expect, room, is_offline=self.model is None)
         self._read_votes(room)
         return room.room_id
 
     def _create_project(self) -> None:
+        """Create the story's people, and their project with its context."""
         story = self.story
-        project = self.story.project
+        project = story.project
         for person in story.people:
             timezone = person.timezone or story.timezone
             self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
@@ -146,16 +95,18 @@ class _StoryRun:
         self.narrator.print_heading("What each person gives their own twin")
         uploads = []
         for person in self.story.people:
-            self.narrator.print_row(person.name, ", ".join(Path(each).name for each in person.files), person.id)
+            self.narrator.print_row(person.name, ", ".join(Path(file).name for file in person.files), person.id)
             if person.files:
                 upload = self.client.upload(person=person.id, files=[*map(self.story.resolve_file, person.files)])
                 uploads.append(str(upload.upload_id))
             if person.entries:
                 for entry in self.client.add_entries(person.id, entries=person.entries).entries:
                     self.narrator.print_row("", f"By form: {entry.description}")
+
         for upload in uploads:
-            failed = [each for each in self.client.wait_for_upload(upload).files if each.state != "ingested"]
-            self.problems += [f"{each.name} was not imported: {each.reason}" for each in failed]
+            failed = [file for file in self.client.wait_for_upload(upload).files if file.state != "ingested"]
+            self.problems += [f"{file.name} was not imported: {file.reason}" for file in failed]
+
         for person in self.story.people:
             if self.model is None:
                 opt_in(self.client, person.id, self.story.project.id)
@@ -166,6 +117,7 @@ class _StoryRun:
             )
 
     def _ask_twins(self) -> None:
+        """Put each person's question to their own twin, then print and check the answer."""
         people = [person for person in self.story.people if person.ask]
         if people:
             self.narrator.print_heading("In private, with their own twin")
@@ -177,13 +129,17 @@ class _StoryRun:
             self.problems += check_answer(person, reply, is_offline=self.model is None)
 
     def _open_room(self) -> str:
-        """An earlier run's room is cancelled first, to free the time that it booked."""
+        """Open the story's room, and return its ID.
+
+        An earlier run's room is cancelled first, to free the time that it booked.
+        """
         project = self.story.project.id
         plan = self.story.room
         for earlier in self.client.list_rooms(project=project):
             if earlier.winner and earlier.question.split() == plan.question.split():
                 self.client.change_room(earlier.room_id, cancelled=True)
         self._wait_for_stores()
+
         self.narrator.print_heading("The debate")
         self.narrator.print_line(plan.question, "bold")
         request = plan.model_dump(exclude_none=True, exclude_defaults=True)
@@ -196,10 +152,13 @@ class _StoryRun:
         printed: dict[str, str] = {}  # the kind of each, by ID
         deadlock = "Deadlock: no listed option suits everybody, so the twins propose others."
         delays = self.client.timeouts.iter_delays("the room's result")
+
         while True:
             self.client.timeouts.sleep(next(delays))
             state = self.client.get_room(room)
-            for message in (each for each in state.conversation if each.id not in printed):
+            for message in state.conversation:
+                if message.id in printed:
+                    continue
                 if message.kind == "reply" and "reply" not in printed.values():
                     self.narrator.print_line(f"\n{'The twins reply.' if self.model else deadlock}", "italic")
                 self.narrator.print_row(message.label, message.text, message.author)
@@ -211,20 +170,25 @@ class _StoryRun:
         """Settle one twin's doubt about a hard limit, and return whether the story had an answer to any."""
         for person in self.story.people:
             for question in self.client.list_questions(person.id, room=room):
-                answers = ["yes" if x else "no" for words, x in person.possible.items() if words in question.text]
-                if question.kind == "unknown" and answers:
-                    self.narrator.print_line(f"\n{person.name}'s twin is unsure, and asks in private.", "italic")
-                    self.narrator.print_row(f"{person.name}'s twin", question.text, person.id)
-                    self.narrator.print_row(person.name, f"{answers[0].title()}.", person.id)
-                    self.client.answer_question(person.id, question=question.id, answer=answers[0])
-                    return True
+                matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]
+                if question.kind != "unknown" or not matches:
+                    continue
+
+                answer = "yes" if matches[0] else "no"
+                self.narrator.print_line(f"\n{person.name}'s twin is unsure, and asks in private.", "italic")
+                self.narrator.print_row(f"{person.name}'s twin", question.text, person.id)
+                self.narrator.print_row(person.name, f"{answer.title()}.", person.id)
+                self.client.answer_question(person.id, question=question.id, answer=answer)
+                return True
         return False
 
     def _read_votes(self, room: RoomState) -> None:
+        """Read each person's vote back from the graph, check it against their ballot, and print it."""
         self.narrator.print_heading("The votes, as read back from Graphiti")
         self.narrator.print_line("Only its person can read a ballot. The demo acts as each of them in turn.", "dim")
         self._wait_for_stores()
         winner = room.result.winner.id if room.result and room.result.winner else ""
+
         for person in self.story.people:
             votes = self.client.get_proposal_status(room.config.proposal.id, person=person.id).votes
             self.problems += check_vote(person, votes, self.client.get_room(room.room_id, person=person.id))
@@ -232,50 +196,17 @@ class _StoryRun:
                 self.narrator.print_row(f"{person.name}'s twin", _describe_vote(vote, winner), person.id)
 
     def _wait_for_stores(self) -> None:
+        """Wait until the memory store and the graph have caught up with the journal."""
         delays = self.client.timeouts.iter_delays("the memory and the graph")
         while self.client.get_health().lag.rows:
             self.client.timeouts.sleep(next(delays))
 
 
 def _describe_vote(vote: VoteOut, winner: str) -> str:
+    """Say how a vote rates the option with the ID `winner`, and name its first choice if that is another."""
     sentences = []
     if winner in vote.scores:
         sentences.append(f"Rates the result {vote.scores[winner]:.1f} of 5.")
     if not sentences or vote.scores[winner] < max(vote.scores.values()):
         sentences.append(f"First choice: {vote.label}.")
     return " ".join(sentences)
-
-
-def check_answer(person: StoryPerson, reply: ChatOut, *, is_offline: bool) -> Iterator[str]:
-    """Check a twin's answer to its person's question. An LLM need not use the expected words."""
-    if reply.missing_sources or not (reply.answer.strip() and reply.evidence):
-        yield f"{person.name}'s twin did not answer from all of its evidence."
-    for word in person.names:
-        if is_offline and word.casefold() not in reply.answer.casefold():
-            yield f"{person.name}'s twin did not mention {word}."
-
-
-def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Iterator[str]:
-    """Check what the room decided and published. With an LLM, any result will do."""
-    published = room.model_dump_json().casefold()
-    yield from (f"The room shows the private words {x!r}." for x in expect.private if x.casefold() in published)
-    if room.result is None or room.result.winner is None:
-        yield "The room has no result."
-    elif room.result.llm_failure:
-        yield "The LLM gave no usable answer. Test it with: parley doctor"
-    elif is_offline:
-        label = room.result.winner.label.casefold()
-        if room.result.outcome != expect.outcome:
-            yield f"The outcome is {room.result.outcome}, not {expect.outcome}."
-        yield from (f"The result lacks {word}." for word in expect.chosen if word.casefold() not in label)
-        yield from (f"The result includes {word}." for word in expect.never_chosen if word.casefold() in label)
-        for task, person in expect.assigned.items():
-            if [x.candidates[0].id for x in room.result.winner.choices if task in x.issue.casefold()] != [person]:
-                yield f"The {task} did not go to {person}."
-
-
-def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -> Iterator[str]:
-    """Check that the graph has a person's ballot, once. Both must have been read as that person."""
-    ballot = room.you.ballot
-    if ballot is None or [vote.scores for vote in votes] != [{each.option: each.score for each in ballot.ratings}]:
-        yield f"The graph does not have {person.name}'s ballot as it was counted."

@@ -97,6 +97,7 @@ class Story(Value):
 
     @model_validator(mode="after")
     def _check_references(self) -> Self:
+        """Require distinct person IDs, and that every file exists in the story's folder."""
         if len(set(self.members)) < len(self.people):
             raise ValueError("two people have the same id")
         for person in self.people:
@@ -139,11 +140,12 @@ def load_story(name_or_folder: str | Path) -> Story:
     if not file.is_file():
         known = ", ".join(list_stories())
         raise ValueError(f"Unknown story {str(name_or_folder)!r}. Use one of {known}, or a folder with scenario.yaml.")
+
     try:
         content: dict[str, Any] = yaml.safe_load(file.read_text(encoding="utf-8"))
         return Story.model_validate({"name": folder.name, "folder": folder, **content})
     except (yaml.YAMLError, TypeError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
     except ValidationError as cause:
-        problems = "\n".join(f"  {'.'.join(map(str, each['loc']))}: {each['msg']}" for each in cause.errors())
+        problems = "\n".join(f"  {'.'.join(map(str, error['loc']))}: {error['msg']}" for error in cause.errors())
         raise ValueError(f"{file} is not a valid story:\n{problems}") from cause

@@ -44,7 +44,7 @@ class Delegate:
         self.memory: list[StoredEvent] = []
         self.maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
         self.max_points = sum(self.maxima.values()) or 1.0
-        self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
+        self.importance = {issue: maximum / self.max_points for issue, maximum in self.maxima.items()}
         self.vetoes: dict[tuple[str, str], Veto] = {}
 
     def rule_out(self, issue: str, candidate: str) -> None:
@@ -61,7 +61,7 @@ class Delegate:
         """Post the label of each issue's favourite on a line of its own, the most important first."""
         lines = []
         for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
-            points = {id: 0 if (issue, id) in self.vetoes else each for id, each in self.table[issue].items()}
+            points = {id: 0 if (issue, id) in self.vetoes else worth for id, worth in self.table[issue].items()}
             if favourite := proposal.find_candidate(issue, max(points, key=points.__getitem__)):
                 lines.append(favourite.label)
         position = Message(id="", person=self.person, text="\n".join(lines)) if lines else None
@@ -92,6 +92,7 @@ class Delegate:
         return _build_rating(option.id, points, self.max_points, veto)
 
     def _rate_issue(self, issue: str) -> IssueRatings:
+        """Rate each candidate of an issue by its points."""
         ratings = []
         for candidate, points in self.table[issue].items():
             ratings.append(_build_rating(candidate, points, self.maxima[issue], self.vetoes.get((issue, candidate))))
@@ -99,15 +100,18 @@ class Delegate:
 
 
 def _build_rating(option: str, points: float, max_points: float, veto: Veto | None) -> Rating:
+    """Build a rating from points, scaled so that `max_points` gives 5. A vetoed option scores 0."""
     score = _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
     return Rating(option=option, score=0.0 if veto else round(score, 9), confidence=1, veto=veto)
 
 
 def build_utility_table(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, float]]:
     """Convert `rows[issue][value]` to a table with issues "A", "B", ... and candidates "0", "1", ..."""
-    return {
-        chr(ord("A") + index): {str(value): each for value, each in enumerate(row)} for index, row in enumerate(rows)
-    }
+    table = {}
+    for index, row in enumerate(rows):
+        issue = chr(ord("A") + index)
+        table[issue] = {str(value): points for value, points in enumerate(row)}
+    return table
 
 
 def build_issues(delegate: Delegate) -> tuple[IssueRequest, ...]:
@@ -130,7 +134,7 @@ class Game:
     def select_people(self, people: Sequence[int]) -> "Game":
         """Return the game restricted to these person indices, renumbered from 0."""
         dealbreakers = {
-            index: self.dealbreakers[each] for index, each in enumerate(people) if each in self.dealbreakers
+            index: self.dealbreakers[person] for index, person in enumerate(people) if person in self.dealbreakers
         }
         return Game(self.points[list(people)], dealbreakers)
 
@@ -158,6 +162,7 @@ def generate_game(people: int, seed: int, number: int) -> Game:
     weights = rng.dirichlet(np.ones(SIZE), people)
     values = rng.random((people, SIZE, SIZE))
     values = (values - values.min(axis=2, keepdims=True)) / np.ptp(values, axis=2, keepdims=True)
+
     issues = {person: int(rng.integers(SIZE)) for person in range(people) if rng.random() < 0.5}
     dealbreakers = {person: (issue, int(values[person, issue].argmin())) for person, issue in issues.items()}
     return Game(weights[:, :, None] * values, dealbreakers)

@@ -50,7 +50,7 @@ class TwinPolicy:
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         """Return the ballot with the ratings of `report`. The mediator's proposal and `lines` are judged honestly."""
         ballot = await self.twin.cast_ballot(proposal, lines)
-        return ballot.replace(ratings=[each.replace(ratings=self.report(each.ratings)) for each in ballot.ratings])
+        return ballot.replace(ratings=[issue.replace(ratings=self.report(issue.ratings)) for issue in ballot.ratings])
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the honest twin's evidence for the veto audit."""
@@ -59,7 +59,7 @@ class TwinPolicy:
 
 def exaggerate(ratings: Sequence[Rating]) -> list[Rating]:
     """Give 5 to the favourite and 0 to the rest."""
-    return _binarise(ratings, max(each.score for each in ratings))
+    return _binarise(ratings, max(rating.score for rating in ratings))
 
 
 def polarise(ratings: Sequence[Rating]) -> list[Rating]:
@@ -67,7 +67,7 @@ def polarise(ratings: Sequence[Rating]) -> list[Rating]:
 
     This is the best strategy in score voting for a voter who knows nothing about the others.
     """
-    return _binarise(ratings, fmean([each.score for each in ratings if each.veto is None] or [0.0]))
+    return _binarise(ratings, fmean([rating.score for rating in ratings if rating.veto is None] or [0.0]))
 
 
 def truncate(ratings: Sequence[Rating]) -> list[Rating]:
@@ -82,19 +82,24 @@ def veto_falsely(ratings: Sequence[Rating]) -> list[Rating]:
 
 def stretch_a_veto(ratings: Sequence[Rating]) -> list[Rating]:
     """Give 0 to all but the three best options, and veto them with a real dealbreaker if there is one."""
-    return _keep_top_scores(ratings, next((each.veto for each in ratings if each.veto), None))
+    return _keep_top_scores(ratings, next((rating.veto for rating in ratings if rating.veto), None))
 
 
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
 def _binarise(ratings: Sequence[Rating], threshold: float) -> list[Rating]:
-    return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in ratings]
+    """Give 5 to the options that reach the threshold and have no veto, and 0 to the rest."""
+    return [rating.replace(score=5.0 * (rating.veto is None and rating.score >= threshold)) for rating in ratings]
 
 
 def _keep_top_scores(ratings: Sequence[Rating], veto: Veto | None) -> list[Rating]:
-    threshold = sorted(each.score for each in ratings)[-_TOP_COUNT:][0]
-    return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in ratings]
+    """Keep the three best ratings and their ties. Give the rest 0, and `veto` unless they have one."""
+    threshold = sorted(rating.score for rating in ratings)[-_TOP_COUNT:][0]
+    return [
+        rating if rating.score >= threshold else rating.replace(score=0.0, veto=rating.veto or veto)
+        for rating in ratings
+    ]
 
 
 @dataclass(eq=False)

@@ -29,6 +29,8 @@ from scenarios.simulation.room import build_stored_event
 
 
 class _NoVectorStore:
+    """Stands in for a `MemoryStore`, and finds nothing."""
+
     async def search(self, *_: object, **__: object) -> list[Memory]:
         return []
 
@@ -61,10 +63,12 @@ class ProfileTwin:
     ) -> None:
         self.person = person
         self._model = model
+
         self._journal: dict[str, StoredEvent] = {}
         for event in map(_release, events):
             stored = build_stored_event(event, min(event.occurred_at, now), len(self._journal) + 1)
             self._journal.setdefault(str(event.id), stored)
+
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode)
@@ -72,7 +76,8 @@ class ProfileTwin:
         self._evaluator = Evaluator(matcher or build_matcher(model), fold, load_namespace)
 
     async def _load_namespace(self) -> Namespace:
-        memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
+        """Build the person's searchable memories from the journal."""
+        memories = (as_stored(self.person, memory) for memory in build_memories(self.person, self._journal.values()))
         return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:

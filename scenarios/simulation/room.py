@@ -69,7 +69,7 @@ class RoomRun:
 
     @property
     def proposal(self) -> RoomQuestion:
-        """The proposal, including the candidates that twins suggested for open issues."""
+        """The room's question, including the candidates that twins suggested for open issues."""
         return self.history.build_proposal(self.history.current)
 
     @property
@@ -82,9 +82,9 @@ class RoomRun:
     def llm_failures(self) -> int:
         """The number of positions, ballots and texts for which the LLM gave no usable answer."""
         debate = self.history.debate
-        ballots = [each.event.ballot for each in select(self.events, BallotCast)]
-        ends = [each.end for each in debate.passes if each.end]
-        return sum(each.llm_failure is not None for each in (*debate.openings.values(), *ballots, *ends))
+        ballots = [stored.event.ballot for stored in select(self.events, BallotCast)]
+        ends = [debate_round.end for debate_round in debate.passes if debate_round.end]
+        return sum(answer.llm_failure is not None for answer in (*debate.openings.values(), *ballots, *ends))
 
     @property
     def ballots(self) -> dict[str, CountedBallot]:
@@ -94,7 +94,7 @@ class RoomRun:
 
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
     """Build a single-choice issue with one candidate per ID, labelled "NAME ID"."""
-    options = tuple(OptionRequest(id=str(each), label=f"{name} {each}") for each in ids)
+    options = tuple(OptionRequest(id=str(option_id), label=f"{name} {option_id}") for option_id in ids)
     return IssueRequest(name=name, options=options, kind="choice")
 
 
@@ -107,17 +107,23 @@ def configure_simulation(people: Sequence[str], now: datetime, request_fields: M
     """
     if rule := request_fields.get("rule"):
         load_rule(rule)
-    names = {each: each.title() for each in people}
+
+    names = {person: person.title() for person in people}
     defaults = {"project": "simulation", "question": "What do we agree on?", "participants": tuple(names)}
     request = RoomRequest.model_validate({**defaults, **request_fields})
+
     environment = RoomEnvironment(room="room", names=names, asked_at=now)
-    config = build_room_config(request, environment, _parse(make_parse_request(request, environment).model_dump_json()))
+    parse_request = make_parse_request(request, environment)
+    config = build_room_config(request, environment, _parse(parse_request.model_dump_json()))
     return config.replace(paired_draws="seed" in request_fields)
 
 
 @lru_cache(maxsize=16)
 def _parse(request_json: str) -> ParsedQuestion:
-    """A study asks the same question in many rooms."""
+    """Parse the question of a serialised `ParseRequest`, without an LLM.
+
+    The result is cached, because a study asks the same question in many rooms.
+    """
     return parse_question(ParseRequest.model_validate_json(request_json))
 
 
@@ -148,15 +154,16 @@ async def simulate_room(
     Raises:
         RequestError: The request is invalid.
     """
-    config = configure_simulation([each.person for each in people], now, request_fields).replace(model=llm)
+    config = configure_simulation([twin.person for twin in people], now, request_fields).replace(model=llm)
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
+
+    present = [twin for twin in people if twin.person not in absent]
+    participants = {twin.person: AuditedParticipant(twin, twin) if audit else twin for twin in present}
+
     clock = FixedClock(now)
     leases = VolatileLeases()
     journal = VolatileJournal(clock, leases)
-    participants = {
-        each.person: AuditedParticipant(each, each) if audit else each for each in people if each.person not in absent
-    }
     room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
     result = await Room(config, participants, room_journal, chat, mediator).run()
     return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)

@@ -83,16 +83,17 @@ class World:
 
     def rate_option(self, person: str, label: str) -> float:
         """Return the person's taste for an option together with its features, scaled to 0.05-0.95."""
-        parts = [label, *(each.feature for each in self.facts if each.venue == label and each.feature)]
-        return NEUTRAL + 0.45 * max(-1.0, min(1.0, sum(self.tastes[person][each] for each in parts)))
+        features = [fact.feature for fact in self.facts if fact.venue == label and fact.feature]
+        taste = sum(self.tastes[person][part] for part in [label, *features])
+        return NEUTRAL + 0.45 * max(-1.0, min(1.0, taste))
 
     def compute_utility(self, person: str, result: Labels) -> float:
         """Return the mean rating over the issues; 0 for no decision or an impossible one."""
-        if not result or any(x not in known for x, known in zip(result, self._options, strict=True)):
+        if not result or any(label not in known for label, known in zip(result, self._options, strict=True)):
             return 0.0
-        if not all(self._is_possible(person, each) for each in result):
+        if not all(self._is_possible(person, label) for label in result):
             return 0.0
-        return fmean(self.rate_option(person, each) for each in result)
+        return fmean(self.rate_option(person, label) for label in result)
 
     def compute_nash_welfare(self, result: Labels) -> float:
         """Return the geometric mean of everybody's utility."""
@@ -108,22 +109,25 @@ class World:
 
     @property
     def _options(self) -> list[list[str]]:
+        """The labels that can be chosen for each issue, including the unlisted ones."""
         first, *others = self.listed.values()
         return [[*first, *self.unlisted], *others]
 
     def _is_possible(self, person: str, label: str) -> bool:
+        """Return whether an option is open, within the person's price limit and not refused by them."""
         if (person, label) in self.refusals:
             return False
         limit = self.price_limits.get(person, float("inf"))
-        return not any(each.closed or (each.price or 0) > limit for each in self.facts if each.venue == label)
+        return not any(fact.closed or (fact.price or 0) > limit for fact in self.facts if fact.venue == label)
 
 
 def _draw_tastes(rng: Random, labels: Iterable[str], low: float = -1, high: float = 1) -> dict[str, float]:
+    """Draw a taste for each label, uniformly between `low` and `high`."""
     return {label: round(rng.uniform(low, high), 2) for label in labels}
 
 
 def _draw_world(rng: Random, issue: str = "", low: float = -1, high: float = 1) -> World:
-    """Three to six people with independent tastes for two to four options."""
+    """Draw three to six people with independent tastes for two to four options of one issue."""
     issue = issue or rng.choice(list(OPTIONS))
     labels = rng.sample(OPTIONS[issue], rng.randint(2, 4))
     people = rng.sample(_PEOPLE, rng.randint(3, 6))
@@ -137,23 +141,27 @@ def _draw_venues(rng: Random) -> tuple[World, str]:
 
 
 def closed_venue(rng: Random) -> World:
-    """One person knows that the favourite is closed."""
+    """Draw a world in which one person knows that the favourite is closed."""
     world, favourite = _draw_venues(rng)
     return replace(world, facts=[HiddenFact(rng.choice(world.people), favourite, closed=True)])
 
 
 def hidden_price(rng: Random) -> World:
-    """One person knows all prices. The favourite is over another person's limit."""
+    """Draw a world in which one person knows all prices, and the favourite is over another person's limit."""
     world, favourite = _draw_venues(rng)
-    (knower, payer) = rng.sample(world.people, 2)
+    knower, payer = rng.sample(world.people, 2)
     limit = rng.randint(20, 50)
-    prices = {each: rng.randint(10, limit) for each in world.listed["place"]} | {favourite: limit + rng.randint(1, 40)}
+    prices = {venue: rng.randint(10, limit) for venue in world.listed["place"]}
+    prices[favourite] = limit + rng.randint(1, 40)
     facts = [HiddenFact(knower, venue, price=price) for venue, price in prices.items()]
     return replace(world, facts=facts, price_limits={payer: limit})
 
 
 def scattered_facts(rng: Random) -> World:
-    """Each fact is known to one person, and together they change the best venue (Stasser and Titus, 1985)."""
+    """Draw a world in which each fact is known to one person, and together they change the best venue.
+
+    This is the hidden profile of Stasser and Titus (1985).
+    """
     while True:
         world = _draw_world(rng, "place", -0.1, 0.5)
         apparent = world.find_optimum()
@@ -167,19 +175,20 @@ def scattered_facts(rng: Random) -> World:
 
 
 def day_against_place(rng: Random) -> World:
-    """Two people have opposite tastes in places. One cares more about the day."""
-    (one, other) = rng.sample(_PEOPLE, 2)
+    """Draw a world in which two people have opposite tastes. One cares more about the place, one about the day."""
+    minds_place, minds_day = rng.sample(_PEOPLE, 2)
     venues = rng.sample(VENUES, len(DAYS))
     strong = _draw_tastes(rng, venues)
     scale = rng.uniform(0.2, 0.6)
     weak = {venue: round(-scale * taste, 2) for venue, taste in strong.items()}
+
     days = dict(zip(rng.sample(DAYS, len(DAYS)), (0.8, 0, -0.8, -0.8), strict=True))
     opposed = {day: -taste / 2 for day, taste in days.items()}
-    return World({"place": venues, "day": DAYS}, {one: strong | opposed, other: weak | days})
+    return World({"place": venues, "day": DAYS}, {minds_place: strong | opposed, minds_day: weak | days})
 
 
 def different_priorities(rng: Random) -> World:
-    """Two to five people decide three issues, and each cares most about one."""
+    """Draw a world in which two to five people decide three issues, and each cares most about one."""
     world = World({issue: rng.sample(labels, 4) for issue, labels in OPTIONS.items()}, {})
     for person in rng.sample(_PEOPLE, rng.randint(2, 5)):
         world.tastes[person] = {}
@@ -189,7 +198,7 @@ def different_priorities(rng: Random) -> World:
 
 
 def _draw_camps(rng: Random) -> World:
-    """Each person likes one option and dislikes the others."""
+    """Draw a world in which each person likes one option and dislikes the others."""
     world = _draw_world(rng, high=-0.2)
     [labels] = world.listed.values()
     for number, tastes in enumerate(world.tastes.values()):
@@ -200,52 +209,55 @@ def _draw_camps(rng: Random) -> World:
 def _add_unlisted(rng: Random, world: World) -> World:
     """Add four options with independent tastes, so a person's own favourite is often bad for the group."""
     [(issue, labels)] = world.listed.items()
-    unlisted = rng.sample([each for each in OPTIONS[issue] if each not in labels], 4)
+    unlisted = rng.sample([label for label in OPTIONS[issue] if label not in labels], 4)
     tastes = {person: own | _draw_tastes(rng, unlisted) for person, own in world.tastes.items()}
     return replace(world, unlisted=unlisted, tastes=tastes)
 
 
 def _hide_best_option(rng: Random, listed: World) -> World:
+    """Add unlisted options, drawing them again until one of them is the best result and agreeable to all."""
     while True:
         world = _add_unlisted(rng, listed)
-        if (best := world.find_optimum())[0] in world.unlisted and world.is_agreeable(best):
+        best = world.find_optimum()
+        if best[0] in world.unlisted and world.is_agreeable(best):
             return world
 
 
 def opposed_camps(rng: Random) -> World:
-    """Somebody dislikes each listed option."""
+    """Draw a world in which somebody dislikes each listed option, and the best one is unlisted."""
     return _hide_best_option(rng, _draw_camps(rng))
 
 
 def all_refused(rng: Random) -> World:
-    """Each listed option is impossible for somebody."""
+    """Draw a world in which each listed option is impossible for somebody, and the best one is unlisted."""
     world = _draw_world(rng)
     refusals = [(rng.choice(world.people), label) for labels in world.listed.values() for label in labels]
     return _hide_best_option(rng, replace(world, refusals=refusals))
 
 
 def lukewarm(rng: Random) -> World:
-    """Nobody feels strongly about the listed options."""
+    """Draw a world in which nobody feels strongly about the listed options, and the best one is unlisted."""
     return _hide_best_option(rng, _draw_world(rng, low=-0.2, high=0.4))
 
 
 def nothing_hidden(rng: Random) -> World:
-    """The ballots hold all there is to know."""
+    """Draw a world in which the ballots hold all there is to know."""
     return _draw_world(rng)
 
 
 def worse_alternatives(rng: Random) -> World:
-    """People could propose other options, but the best one is listed."""
+    """Draw a world in which people could propose other options, but the best one is listed."""
     while True:
-        world = _add_unlisted(rng, rng.choice((_draw_camps, _draw_world))(rng))
+        draw = rng.choice((_draw_camps, _draw_world))
+        world = _add_unlisted(rng, draw(rng))
         if world.find_optimum()[0] not in world.unlisted:
             return world
 
 
 def irrelevant_facts(rng: Random) -> World:
-    """People know of closed venues that are not listed."""
+    """Draw a world in which people know of closed venues that are not listed."""
     world, _ = _draw_venues(rng)
-    closed = rng.sample([each for each in VENUES if each not in world.listed["place"]], 2)
+    closed = rng.sample([venue for venue in VENUES if venue not in world.listed["place"]], 2)
     facts = [HiddenFact(rng.choice(world.people), venue, closed=True) for venue in closed]
     return replace(world, facts=facts)
 
@@ -277,14 +289,17 @@ def build_twin(world: World, person: str, model: ChatModel | None = None) -> Pro
 
 
 def _list_values(world: World, person: str) -> Iterator[ProfileValue]:
+    """Yield a person's tastes, knowledge and limits as profile values."""
     for label, taste in world.tastes[person].items():
         if label not in DAYS:
             yield Preference(subject=label, score=taste, category=_CATEGORY_BY_LABEL.get(label))
         elif taste:  # the form has no field for how much a day matters
             yield Availability(state="preferred" if taste > 0 else "avoided", intervals=(_span_day(label),))
-    yield from (_convert_fact(each) for each in world.facts if each.knower == person)
-    for label in (label for who, label in world.refusals if who == person):
-        yield TextLimit(text=f"No {label}", excludes=(label,))
+
+    yield from (_convert_fact(fact) for fact in world.facts if fact.knower == person)
+    for refuser, label in world.refusals:
+        if refuser == person:
+            yield TextLimit(text=f"No {label}", excludes=(label,))
     if limit := world.price_limits.get(person):
         yield PriceLimit(amount=Decimal(limit), currency="EUR")
 
@@ -298,14 +313,16 @@ def _convert_fact(fact: HiddenFact) -> Knowledge:
 
 
 def _span_day(label: str) -> Interval:
+    """Return the whole UTC day that an ISO date names."""
     day = date.fromisoformat(label)
     return span_days(day, day, ZoneInfo("UTC"))
 
 
 def _build_issue(name: str, labels: Sequence[str]) -> IssueRequest:
+    """Build an issue with these options: days if it is called "day", and otherwise a plain choice."""
     if name != "day":
-        return IssueRequest(name=name, kind="choice", options=tuple(OptionRequest(label=x) for x in labels))
-    days = (OptionRequest(label=each, start=_span_day(each).start, end=_span_day(each).end) for each in labels)
+        return IssueRequest(name=name, kind="choice", options=tuple(OptionRequest(label=label) for label in labels))
+    days = (OptionRequest(label=day, start=_span_day(day).start, end=_span_day(day).end) for day in labels)
     return IssueRequest(name=name, kind="day", options=tuple(days))
 
 

@@ -62,8 +62,9 @@ class StudyCondition(Value):
     @property
     def import_paths(self) -> list[str]:
         """The import paths of all plugins, including a voting rule."""
-        paths = [each.use for each in (self.policy, self.mediator, *self.metrics.values()) if each]
-        return [*paths, rule] if ":" in (rule := str(self.request_fields.get("rule"))) else paths
+        paths = [plugin.use for plugin in (self.policy, self.mediator, *self.metrics.values()) if plugin]
+        rule = str(self.request_fields.get("rule"))
+        return [*paths, rule] if ":" in rule else paths
 
     def check_plugins(self) -> None:
         """Import the plugins, and raise `ValueError` if one is missing or has the wrong shape."""
@@ -71,14 +72,17 @@ class StudyCondition(Value):
             if rule in self.import_paths:
                 Plugin(use=rule).check("A voting rule takes a BallotMatrix and returns one number per option.", 1)
             load_rule(str(rule))
+
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
             self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
+
         if self.mediator:
             usage = "A mediator is an async function that takes a Briefing and returns a DraftRecord."
             self.mediator.check(usage, 1, offered=_OFFERED)
             if not iscoroutinefunction(self.mediator.load()):
                 raise ValueError(f"{self.mediator.use} does not fit. {usage}")
+
         for metric in self.metrics.values():
             metric.check("A metric is a function that takes a Trial and returns a number.", 1)
 
@@ -93,10 +97,14 @@ class StudyCondition(Value):
 
     @model_validator(mode="after")
     def _check_settings(self) -> Self:
+        """Reject unknown or invalid room settings, and those that do not suit the kind of population."""
         kind = self.population.kind
         fields = self.request_fields
         has_profiles = kind in ("files", "profiles", "invented")
-        known = set(RoomRequest.model_fields) - _RESERVED_FIELDS - (set() if has_profiles else {"issues"})
+
+        known = set(RoomRequest.model_fields) - _RESERVED_FIELDS
+        if not has_profiles:
+            known.discard("issues")
         if unknown := fields.keys() - known:
             choices = ", ".join(sorted(known | StudyCondition.model_fields.keys() - {"metrics"}))
             raise ValueError(f"{min(unknown)} is not a room setting; use {choices}")
@@ -105,6 +113,7 @@ class StudyCondition(Value):
         RoomRequest.model_validate({"project": "", "question": "", "participants": (), **fields, "rule": None})
         if not isinstance(fields.get("rule"), str | None):
             raise ValueError("a rule takes no parameters: give its name or import path")
+
         if self.liar not in (None, *LIES):
             raise ValueError(f"liar must be one of {', '.join(LIES)}")
         if self.says and not has_profiles:

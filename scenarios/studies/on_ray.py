@@ -39,12 +39,15 @@ def run_batches_on_ray(
     """
     if ray.is_initialized():
         raise ValueError("A study connects to Ray itself, to upload its plugins. Call ray.shutdown() first.")
+
     conditions = [batch.condition for batch in batches.values()]
-    modules = [*map(str, find_sources(path for each in conditions for path in each.import_paths))]
+    import_paths = [path for condition in conditions for path in condition.import_paths]
+    modules = [str(source) for source in find_sources(import_paths)]
     with ray.init(address=address, include_dashboard=False, runtime_env={"py_modules": modules} if modules else None):
-        store = _RemoteResponses(responses.folder) if any(each.llm for each in conditions) else responses
+        store = _RemoteResponses(responses.folder) if any(condition.llm for condition in conditions) else responses
         task = ray.remote(run_batch)
         running = {task.remote(batch, store): key for key, batch in batches.items()}
+
         try:
             while running:
                 [done], _ = ray.wait(list(running))

@@ -19,7 +19,7 @@ from pydantic import ConfigDict, ValidationError, model_validator
 from parley.llm.parser import describe_problem
 from parley.records import Value
 
-_INSTALLED = {Path(each).resolve() for each in sysconfig.get_paths().values()}
+_INSTALLED = {Path(folder).resolve() for folder in sysconfig.get_paths().values()}
 _PARLEY_PACKAGES = {"actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving"}
 _first_hashes: dict[Path, str] = {}
 
@@ -38,6 +38,7 @@ class Plugin(Value):
     @model_validator(mode="before")
     @classmethod
     def _expand(cls, data: Any) -> Any:
+        """Read a bare import path as `{use: path}`."""
         return data if isinstance(data, Mapping) else {"use": data}
 
     def load(self) -> Callable[..., Any]:
@@ -64,9 +65,11 @@ class Plugin(Value):
             inspect.signature(target).bind(*range(arguments), **self._select_keywords(dict.fromkeys(offered)))
         except TypeError as cause:
             raise PluginError(f"{self.use} does not fit: {cause}. {usage}") from cause
-        for name in methods if inspect.isclass(target) else ():
-            if not inspect.iscoroutinefunction(getattr(target, name, None)):
-                raise PluginError(f"{self.use} has no `async def {name}`. {usage}")
+
+        if inspect.isclass(target):
+            for name in methods:
+                if not inspect.iscoroutinefunction(getattr(target, name, None)):
+                    raise PluginError(f"{self.use} has no `async def {name}`. {usage}")
 
     def call(self, *arguments: object, **offered: object) -> Any:
         """Call it with its parameters and those of `offered` that its signature names, or raise `PluginError`."""
@@ -74,6 +77,7 @@ class Plugin(Value):
             return self.load()(*arguments, **self._select_keywords(offered))
 
     def _select_keywords(self, offered: Mapping[str, object]) -> dict[str, object]:
+        """Return the plugin's configured parameters, and those of `offered` that its signature names."""
         wanted = {name: value for name, value in offered.items() if name in inspect.signature(self.load()).parameters}
         return wanted | (self.model_extra or {})
 
@@ -90,7 +94,7 @@ class Plugin(Value):
             raise
         except Exception as cause:
             module = self.use.partition(":")[0].rpartition(".")[2]
-            lines = [each.lineno for each in extract_tb(cause.__traceback__) if Path(each.filename).stem == module]
+            lines = [frame.lineno for frame in extract_tb(cause.__traceback__) if Path(frame.filename).stem == module]
             place = f" ({module}.py, line {lines[-1]})" if lines else ""
             detail = describe_problem(cause) if isinstance(cause, ValidationError) else cause
             raise PluginError(f"{self.use} {problem} {type(cause).__name__}: {detail}{place}") from cause
@@ -105,7 +109,7 @@ def replace_callables(data: Any) -> Any:
     if isinstance(data, Mapping):
         return {key: replace_callables(value) for key, value in data.items()}
     if isinstance(data, (list, tuple)):
-        return [replace_callables(each) for each in data]
+        return [replace_callables(value) for value in data]
     if not callable(data):
         return data
     if "<" in getattr(data, "__qualname__", "<unnamed>"):
@@ -121,7 +125,8 @@ def make_importable(folder: Path, paths: Iterable[str]) -> None:
     """
     invalidate_caches()
     for path in paths:
-        if source := _find_module(folder, name := _get_top_level(path)):
+        name = _get_top_level(path)
+        if source := _find_module(folder, name):
             if str(folder) not in sys.path:
                 sys.path.append(str(folder))
             with Plugin(use=path).explain_errors("cannot be imported."):
@@ -135,13 +140,18 @@ def find_sources(paths: Iterable[str]) -> list[Path]:
 
     Installed packages and Parley's own are left out.
     """
-    located = map(_locate_module, {*map(_get_top_level, paths)} - _PARLEY_PACKAGES - {"__main__"})
-    pending = {each for each in located if each and each.parent not in _INSTALLED}
-    found = set[Path]()
+    top_levels = {_get_top_level(path) for path in paths} - _PARLEY_PACKAGES - {"__main__"}
+    pending = {source for source in map(_locate_module, top_levels) if source and source.parent not in _INSTALLED}
+
+    found: set[Path] = set()
     while pending:
-        found.add(source := pending.pop())
-        names = {name for file in _list_files(source) for name in _list_imports(file.read_bytes())}
-        pending |= {each for name in names if (each := _find_module(source.parent, name))} - found
+        source = pending.pop()
+        found.add(source)
+        imported = {name for file in _list_files(source) for name in _list_imports(file.read_bytes())}
+        for name in imported:
+            neighbour = _find_module(source.parent, name)
+            if neighbour and neighbour not in found:
+                pending.add(neighbour)
     return sorted(found)
 
 
@@ -158,29 +168,34 @@ def hash_source(source: Path) -> str:
 
 
 def _get_top_level(path: str) -> str:
+    """Return the top-level package of an import path: `a` for `a.b:c`."""
     return path.partition(":")[0].partition(".")[0]
 
 
 def _locate_module(name: str) -> Path | None:
+    """Import a module, and return its file or its package's folder. None if it has neither."""
     module = import_module(name)
     location = next(iter(getattr(module, "__path__", ())), getattr(module, "__file__", None))
     return Path(location).resolve() if location else None
 
 
 def _find_module(folder: Path, name: str) -> Path | None:
-    return next((each for each in (folder / f"{name}.py", folder / name) if _list_files(each)), None)
+    """Return the module or package of this name in a folder, if there is one, without importing it."""
+    return next((source for source in (folder / f"{name}.py", folder / name) if _list_files(source)), None)
 
 
 def _list_files(source: Path) -> list[Path]:
+    """Return the Python files of a module or package."""
     return [source] if source.suffix == ".py" and source.is_file() else sorted(source.rglob("*.py"))
 
 
 @cache
 def _list_imports(code: bytes) -> set[str]:
-    names = list[str]()
+    """Return the top-level packages that the code imports, apart from Parley's own and relative imports."""
+    names: list[str] = []
     for node in ast.walk(ast.parse(code)):
         if isinstance(node, ast.Import):
-            names += (each.name for each in node.names)
+            names += (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom) and node.module and not node.level:
             names.append(node.module)
     return {*map(_get_top_level, names)} - _PARLEY_PACKAGES

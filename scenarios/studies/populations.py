@@ -104,22 +104,27 @@ class SampledGroup(NamedTuple):
             return [0.0] * len(self.people)
         if self.world:
             result = read_result(winner)
-            return [self.world.compute_utility(each.person, result) for each in self.people]
-        ballots = [honest.get(each.person) or await each.cast_ballot(run.proposal) for each in self.people]
+            return [self.world.compute_utility(twin.person, result) for twin in self.people]
+        ballots = [honest.get(twin.person) or await twin.cast_ballot(run.proposal) for twin in self.people]
         return [_score_result(ballot, winner) / MAX_SCORE for ballot in ballots]
 
 
 def _score_result(ballot: Ballot, winner: Option) -> float:
-    """Average the ratings on its parts by the importance of their issues, unless a mediator's wording was rated."""
+    """Return the score from 0 to 5 that a ballot gives the winner, or 0 if it vetoes a part.
+
+    That is its rating of the mediator's wording, if there is one. Otherwise the ratings of the parts are averaged by
+    the importance of their issues.
+    """
     ratings = ballot.index_ratings()
     scores = []
     weights = []
     for choice in winner.choices:
-        parts = [ratings[choice.issue, each.id] for each in choice.candidates]
-        if any(each.veto for each in parts):
+        parts = [ratings[choice.issue, candidate.id] for candidate in choice.candidates]
+        if any(rating.veto for rating in parts):
             return 0.0
-        scores.append(fmean([each.score for each in parts] or [NO_OPINION]))
+        scores.append(fmean([rating.score for rating in parts] or [NO_OPINION]))
         weights.append(ballot.importance.get(choice.issue, 1.0))
+
     return ballot.mediated.score if winner.wording and ballot.mediated else fmean(scores, weights)
 
 
@@ -146,21 +151,23 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         ValueError: The population's files are invalid.
         OSError: They cannot be read.
     """
-    if not (path := source.path).is_dir() and source.kind not in _GENERATED_KINDS:
+    path = source.path
+    if not path.is_dir() and source.kind not in _GENERATED_KINDS:
         raise ValueError(f"{path} is not a folder: check the population's `path`")
+
     match source.kind:
         case "random":
             return _RandomPeople(generate_game(source.people, seed, 0))
         case "invented":
             people = [f"p{number}" for number in range(source.people)]
-            return _Twins(people, lambda each: _invent_journal(each, source.things, Random(f"{seed}/{each}")), now)
+            return _Twins(people, lambda uid: _invent_journal(uid, source.things, Random(f"{seed}/{uid}")), now)
         case "tasks":
             return _TaskGroups(source.family)
         case "polis":
             return _PolisPeople(path)
         case "files":
-            people = [each.name for each in path.iterdir() if each.is_dir()]
-            return _Twins(people, lambda each: _read_folder(path / each, now - timedelta(hours=1)), now)
+            people = [folder.name for folder in path.iterdir() if folder.is_dir()]
+            return _Twins(people, lambda uid: _read_folder(path / uid, now - timedelta(hours=1)), now)
         case "profiles":
             profiles = [Profile.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
             journals = {profile.person: _build_journal(profile) for profile in profiles}
@@ -189,7 +196,9 @@ def _read_folder(folder: Path, now: datetime) -> list[NewEvent]:
 
 
 def _build_journal(profile: Profile) -> list[NewEvent]:
-    entries = [*profile.current, *(each.busy for each in profile.busy)]
+    """Build events that reproduce a profile's current entries, appointments and calendar coverage."""
+    entries = [*profile.current, *(appointment.busy for appointment in profile.busy)]
+    events = [build_profile_event(profile.person, str(index), entry) for index, entry in enumerate(entries)]
     spans = [
         NewEvent(
             stream=twin_address(profile.person),
@@ -199,16 +208,19 @@ def _build_journal(profile: Profile) -> list[NewEvent]:
         )
         for index, span in enumerate(profile.calendars)
     ]
-    return [*(build_profile_event(profile.person, str(index), each) for index, each in enumerate(entries)), *spans]
+    return [*events, *spans]
 
 
 def _sample[Member](members: Sequence[Member], size: int, rng: Random) -> list[Member]:
+    """Draw `size` distinct members, or raise `ValueError` if there are too few."""
     if len(members) < size:
         raise ValueError(f"rooms of {size} cannot be drawn from {len(members)} people: give a smaller size")
     return rng.sample(members, size)
 
 
 class _RandomPeople(NamedTuple):
+    """A `Population` of delegates with random utility tables."""
+
     everybody: Game
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
@@ -218,15 +230,21 @@ class _RandomPeople(NamedTuple):
 
 
 class _TaskGroups(NamedTuple):
+    """A `Population` that generates a world of one family, with its own group, for each room."""
+
     family: str
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         world = generate_world(self.family, rng)
-        return SampledGroup(world.people, [build_twin(world, each, model=model) for each in world.people], world=world)
+        twins = [build_twin(world, person, model=model) for person in world.people]
+        return SampledGroup(world.people, twins, world=world)
 
 
 class _PolisPeople:
-    """A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion."""
+    """A `Population` of the voters in a Polis export.
+
+    A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion.
+    """
 
     def __init__(self, folder: Path) -> None:
         found = sorted(folder.rglob("participants-votes.csv"))
@@ -234,10 +252,12 @@ class _PolisPeople:
             raise ValueError(f"{folder} has no Polis export: participants-votes.csv is missing")
         if len(found) > 1:
             raise ValueError(f"{folder} has {len(found)} Polis exports: choose one, such as {found[0].parent}")
+
         with found[0].open(encoding="utf-8", newline="") as lines:
             table = csv.DictReader(lines)
             self._names = sorted((column for column in table.fieldnames or () if column.isdigit()), key=int)
             rows = list(table)
+
         self._person_ids = [int(row.get("participant", line)) for line, row in enumerate(rows)]
         self._votes = np.zeros((len(rows), len(self._names)))
         for line, row in enumerate(rows):
@@ -246,16 +266,19 @@ class _PolisPeople:
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         members = _sample(self._voters, size, rng)
-        statements = np.argsort(-np.abs(self._votes[members]).sum(axis=0), kind="stable")[:_POLIS_STATEMENTS]
-        tables = (
-            {"statement": {self._names[index]: float(self._votes[each, index] + 1) for index in statements}}
-            for each in members
-        )
-        people = [Delegate(f"p{index}", table, scale=2) for index, table in enumerate(tables)]
-        return SampledGroup([self._person_ids[each] for each in members], people, build_issues(people[0]))
+        turnout = np.abs(self._votes[members]).sum(axis=0)
+        statements = np.argsort(-turnout, kind="stable")[:_POLIS_STATEMENTS]
+
+        people = []
+        for number, member in enumerate(members):
+            points = {self._names[index]: float(self._votes[member, index] + 1) for index in statements}
+            people.append(Delegate(f"p{number}", {"statement": points}, scale=2))
+        return SampledGroup([self._person_ids[member] for member in members], people, build_issues(people[0]))
 
 
 class _Twins:
+    """A `Population` of twins, each built from a journal that is loaded when it is first drawn."""
+
     def __init__(self, people: Iterable[str], load_journal: Callable[[str], list[NewEvent]], now: datetime) -> None:
         self._load_journal = cache(load_journal)
         self._names = sorted(people)
@@ -270,5 +293,6 @@ class _Twins:
         return SampledGroup(members, [build(person, says.get(person, ""), model) for person in members])
 
     def _build_twin(self, person: str, says: str, model: ChatModel | None) -> ProfileTwin:
+        """Build a person's twin from their journal and, if it is not empty, the further text `says`."""
         additions = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
         return ProfileTwin(person, [*self._load_journal(person), *additions], self._now, model)

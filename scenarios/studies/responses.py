@@ -54,8 +54,9 @@ class ResponseFolder:
     async def setdefault(self, key: str, response: SavedResponse) -> SavedResponse:
         """Save a response unless another worker was first, and return the one that is saved."""
         self.folder.mkdir(parents=True, exist_ok=True)
+        file = self.folder / f"{key}.json"
         with FileLock(self.folder / ".lock"):
-            if not (file := self.folder / f"{key}.json").exists():
+            if not file.exists():
                 file.with_suffix(".part").write_text(response.model_dump_json(), encoding="utf-8")
                 file.with_suffix(".part").replace(file)
         return SavedResponse.model_validate_json(file.read_bytes())
@@ -76,27 +77,38 @@ class ReplayingModel:
         self._store = store
         self._identity = (name, seed, model.thinking, model.max_tokens)
         self._model: ProviderModel | None = None
-        self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
+        self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
         self.outage: LlmUnavailable | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the response, or raise `LlmError` if it was unusable or cannot be obtained."""
-        request = [self._identity, [each.model_dump() for each in messages], schema and get_json_schema(schema)]
+        request = [self._identity, [message.model_dump() for message in messages], schema and get_json_schema(schema)]
         key = sha256(json.dumps(request).encode()).hexdigest()
         async with self._locks[key]:
-            saved = await self._store.get(key) or await self._store.setdefault(key, await self._send(messages, schema))
+            saved = await self._store.get(key)
+            if saved is None:
+                response = await self._send(messages, schema)
+                saved = await self._store.setdefault(key, response)
+
         report_cost(saved.cost)
         if saved.error:
             raise (LlmTooLarge if saved.truncated else LlmError)(saved.error)
         return saved.text
 
     async def _send(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> SavedResponse:
+        """Ask the real LLM, and return its response or error with the cost.
+
+        Raises:
+            LlmUnavailable: It is unavailable, or was so earlier. An outage must not be saved as a response.
+        """
         if not self._settings.has_model:
             self.outage = LlmUnavailable(NO_LLM)
         if self.outage:
             raise self.outage
+
         self._model = self._model or ProviderModel.from_settings(self._settings)
-        with collect_costs(costs := list[Cost]()):
+        costs: list[Cost] = []
+        with collect_costs(costs):
             try:
                 text = await self._model.complete(messages, schema=schema)
             except LlmUnavailable as error:

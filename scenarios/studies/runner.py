@@ -45,17 +45,18 @@ def run_study(
     """
     folder = Path(out)
     conditions = [(arm, condition) for arm in study.list_arms() for condition in arm.conditions]
-    if (ray_address or workers != 1) and any(_uses_main_module(each) for _, each in conditions):
+    if (ray_address or workers != 1) and any(_uses_main_module(condition) for _, condition in conditions):
         raise ValueError("Other processes cannot import plugins from a script or notebook. Move them to a module.")
-    settings = _load_llm_settings() if any(each.llm for _, each in conditions) else None
+    settings = _load_llm_settings() if any(condition.llm for _, condition in conditions) else None
 
-    saved = list[SavedBatch]()
-    pending = dict[Path, StudyBatch]()
+    saved: list[SavedBatch] = []
+    pending: dict[Path, StudyBatch] = {}
     for arm, condition in conditions:
         for path, rooms in _split_rooms(condition, range(study.rooms), folder / "batches").items():
             saved.append(SavedBatch(arm, condition.seed, path))
             if not path.exists() or _uses_main_module(condition):
                 pending[path] = StudyBatch(arm.label, condition, rooms, settings)
+
     responses = ResponseFolder(Path(cache or folder / "responses").resolve())
     try:
         _save_batches(pending, _run_batches(pending, responses, workers, ray_address))
@@ -65,12 +66,15 @@ def run_study(
 
 
 def _uses_main_module(condition: StudyCondition) -> bool:
-    """Code in a script or notebook can be neither fingerprinted nor imported elsewhere."""
+    """Return whether a plugin is defined in the running script or notebook.
+
+    Such code can be neither fingerprinted nor imported elsewhere.
+    """
     return any(path.startswith("__main__:") for path in condition.import_paths)
 
 
 def _load_llm_settings() -> Settings:
-    """Leave out the other secrets, because these settings are sent to the workers."""
+    """Load only the LLM's settings. They are sent to the workers, so all other secrets are left out."""
     own = load_settings()
     return Settings.model_construct(
         model=own.model, gemini=own.gemini, **{name: getattr(own, name) for name in PROVIDER_FIELDS}
@@ -78,6 +82,7 @@ def _load_llm_settings() -> Settings:
 
 
 def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[Path, range]:
+    """Split room numbers into batches, keyed by the file in `folder` that each is saved to."""
     size = LLM_ROOMS_PER_BATCH if condition.llm else ROOMS_PER_BATCH
     fingerprint = condition.compute_fingerprint()
     parts = (rooms[start : start + size] for start in rooms[::size])
@@ -85,6 +90,7 @@ def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[
 
 
 def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches) -> None:
+    """Save each batch as it finishes, and print the progress and the final speed."""
     started = time.monotonic()
     cpu_s = 0.0
     with Progress(sys.stderr) as progress, closing(finished):
@@ -93,6 +99,7 @@ def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches
             save_batch(path, batch.tables)
             cpu_s += batch.cpu_s
             progress.step(pending[path].label)
+
     rooms = sum(len(batch.rooms) for batch in pending.values())
     seconds = time.monotonic() - started
     rates = f": {rooms / seconds:.1f} a second, {rooms / cpu_s:.1f} per CPU second of a started worker" if cpu_s else ""
@@ -102,6 +109,7 @@ def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches
 def _run_batches(
     batches: Mapping[Path, StudyBatch], responses: ResponseFolder, workers: int | None, ray_address: str | None
 ) -> _FinishedBatches:
+    """Run batches on Ray, in this process or in a process pool, and yield each with its path as it finishes."""
     if ray_address and batches:
         from scenarios.studies.on_ray import run_batches_on_ray  # Ray takes a second to import
 
@@ -118,7 +126,7 @@ def _run_batches(
 
 
 def _run_here(batch: StudyBatch, responses: ResponseFolder) -> FinishedBatch:
-    """Use another thread if this one already runs an event loop, as in a notebook."""
+    """Run a batch in this process: in another thread if this one already has an event loop, as in a notebook."""
     if not _has_event_loop():
         return run_batch(batch, responses)
     with ThreadPoolExecutor(1) as thread:

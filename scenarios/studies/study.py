@@ -29,7 +29,7 @@ class StudyArm(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Such as "borda, size=5"."""
+        """The variant and sweep point in words, such as "borda, size=5"."""
         return ", ".join([self.variant, *(f"{name}={value}" for name, value in self.point.items())])
 
 
@@ -89,8 +89,8 @@ class Study(Value):
         return arms
 
     def _build_condition(self, arm: StudyArm, seed: JsonValue) -> StudyCondition:
+        """Build an arm's condition for one seed, check its plugins, and make its population's path absolute."""
         fields = self.variants[arm.variant]
-        folder = self.folder.resolve()
         for name, value in arm.point.items():
             field, _, parameter = name.partition(".")
             if not parameter:
@@ -98,6 +98,8 @@ class Study(Value):
             elif _has_parameter(fields, name):
                 fields[field] = {**fields[field], parameter: value}
         condition = StudyCondition.model_validate(fields | {"seed": seed, "metrics": self.metrics})
+
+        folder = self.folder.resolve()
         make_importable(folder, condition.import_paths)
         condition.check_plugins()
         population = replace(condition.population, path=(folder / condition.population.path).resolve())
@@ -106,25 +108,29 @@ class Study(Value):
     @model_validator(mode="before")
     @classmethod
     def _name_plugins(cls, data: Any) -> Any:
+        """Replace plugins that are given as classes or functions by their import paths."""
         return replace_callables(data)
 
     @model_validator(mode="after")
     def _check_study(self) -> Self:
+        """Reject names that clash, inconsistent sweeps, and any arm that cannot be built."""
         if taken := self.metrics.keys() & (_TAKEN_NAMES | self.sweep.keys()):
             raise ValueError(f"there is already a column called {min(taken)}: rename the metric")
         if BASELINE in self.what_if:
             raise ValueError(f"rename the variant {BASELINE}, or move its settings to the top-level `{BASELINE}`")
         if not all(name.isidentifier() for name in self.metrics):
             raise ValueError("name metrics with letters, digits and underscores")
-        if "metrics" in self.sweep or any(each.keys() & {"seed", "metrics"} for each in self.variants.values()):
+
+        if "metrics" in self.sweep or any(fields.keys() & {"seed", "metrics"} for fields in self.variants.values()):
             raise ValueError("all variants share `seed` and `metrics`: set them at the top level")
         for name, values in self.sweep.items():
-            if any(values.count(each) > 1 for each in values):
+            if any(values.count(value) > 1 for value in values):
                 raise ValueError(f"the sweep repeats a value of {name}")
-            if any(name in each for each in self.what_if.values()):
+            if any(name in fields for fields in self.what_if.values()):
                 raise ValueError(f"{name} is in both `sweep` and `what_if`: remove one")
-            if "." in name and not any(_has_parameter(each, name) for each in self.variants.values()):
+            if "." in name and not any(_has_parameter(fields, name) for fields in self.variants.values()):
                 raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
+
         self.list_arms()
         return self
 
@@ -147,12 +153,19 @@ def read_study(file: Path | str) -> Study:
 
 
 def _has_parameter(fields: Mapping[str, Any], name: str) -> bool:
+    """Return whether a variant's fields set a nested parameter, named like `policy.strength`."""
     field, _, parameter = name.partition(".")
     return isinstance(fields.get(field), Mapping) and parameter in fields[field]
 
 
 def _describe_error(error: ValueError) -> str:
+    """Describe an error in one line, naming each invalid field if it is a validation error."""
     if not isinstance(error, ValidationError):
         return str(error)
-    problems = ((".".join(map(str, x["loc"])), x["msg"].removeprefix("Value error, ")) for x in error.errors())
-    return "; ".join(" ".join(each).strip() for each in problems)
+
+    problems = []
+    for problem in error.errors():
+        field = ".".join(map(str, problem["loc"]))
+        message = problem["msg"].removeprefix("Value error, ")
+        problems.append(f"{field} {message}".strip())
+    return "; ".join(problems)

@@ -62,7 +62,7 @@ class Trial:
 
     @classmethod
     def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
-        """Read a room's journal."""
+        """Build the trial of a finished room, given what its winner is worth to each participant."""
         return cls(
             outcome=run.result.outcome,
             winner=run.result.winner.label if run.result.winner else "",
@@ -81,7 +81,9 @@ class TableBuilder:
     def __init__(self, metrics: Mapping[str, Plugin]) -> None:
         self._metrics = metrics
         self._types = COLUMNS | {"rooms": COLUMNS["rooms"] | dict.fromkeys(metrics, _NUMBER)}
-        self._values = {table: {name: list[object]() for name in types} for table, types in self._types.items()}
+        self._values: dict[str, dict[str, list[object]]] = {}
+        for table, columns in self._types.items():
+            self._values[table] = {name: [] for name in columns}
 
     def add(self, room: int, members: Sequence[object], trial: Trial) -> None:
         """Add a room with its ballots and words. Raise `PluginError` if a metric fails."""
@@ -99,7 +101,8 @@ class TableBuilder:
             **{name: _measure(metric, trial) for name, metric in self._metrics.items()},
         )
         self._add_ballots(room, trial)
-        said: list[tuple[str, str, str]] = [(each.person, each.kind, each.text) for each in trial.messages]
+
+        said: list[tuple[str, str, str]] = [(message.person, message.kind, message.text) for message in trial.messages]
         if trial.text:
             said += [("@mediator", line.section, line.text) for line in trial.text.lines]
         for number, (speaker, kind, text) in enumerate(said, start=1):
@@ -110,18 +113,21 @@ class TableBuilder:
         return {table: pa.table(self._values[table], pa.schema(types)) for table, types in self._types.items()}
 
     def _add_ballots(self, room: int, trial: Trial) -> None:
-        options = {each.id: {"option": each.label, "mediated": bool(each.wording)} for each in trial.options}
+        """Add a row to `ballots` for each person's rating of each option."""
+        options = {option.id: {"option": option.label, "mediated": bool(option.wording)} for option in trial.options}
         for person, ballot in sorted(trial.ballots.items()):
             for rating in ballot.ratings:
                 option = options[rating.option]
                 self._append("ballots", room=room, person=person, score=rating.score, veto=bool(rating.veto), **option)
 
     def _append(self, table: str, /, **row: object) -> None:
+        """Add one row to the table of this name."""
         for name, value in row.items():
             self._values[table][name].append(value)
 
 
 def _measure(metric: Plugin, trial: Trial) -> float | None:
+    """Apply a metric to a trial. Return None unless the value is finite; raise `PluginError` if it is no number."""
     value = metric.call(trial)
     if value is not None and not isinstance(value, Real | np.bool_):
         raise PluginError(f"{metric.use} must return a number or None, not {type(value).__name__}.")

@@ -21,7 +21,7 @@ from parley.client.calls import ServerEvent
 from parley.profile.values import ProfileValue
 from parley.settings import REPOSITORY
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
-from scenarios.demo.runner import opt_in
+from scenarios.demo.consent import opt_in
 from tests.sse import parse_events
 
 JUNE = "2026-06-01T09:00:00+01:00"

@@ -9,7 +9,8 @@ from rich.console import Console
 from evals.temporary_server import temporary_server
 from parley.client import Client
 from parley.client.models import RoomState
-from scenarios.demo.runner import check_answer, check_room, check_vote, run_story
+from scenarios.demo.checks import check_answer, check_room, check_vote
+from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
 from tests.e2e.server import RunningServer
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint

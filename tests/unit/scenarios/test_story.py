@@ -19,7 +19,8 @@ from parley.client.calls import ServerEvent
 from parley.records import Value
 from parley.settings import REPOSITORY
 from scenarios.demo import command, runner
-from scenarios.demo.runner import run_story, strip_control_characters
+from scenarios.demo.narrator import strip_control_characters
+from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, RoomPlan, Story, StoryPerson, StoryProject, list_stories, load_story
 from tests.cli import run_cli
 from tests.sse import parse_events

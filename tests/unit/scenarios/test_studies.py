@@ -11,7 +11,7 @@ import pyarrow.compute as pc
 import pytest
 
 from scenarios.studies import Study, plugins, read_study, results, run_study
-from scenarios.studies.results import compare_pairs
+from scenarios.studies.differences import compare_pairs
 
 EXAMPLES = Path(__file__).parents[3] / "examples" / "studies"
 LAB = """

@@ -1,0 +1,59 @@
+"""Terminal output of a demo run. User content is printed as plain text, never as markup or control codes."""
+
+import re
+from itertools import cycle
+
+from rich.console import Console
+from rich.table import Column, Table
+from rich.text import Text
+
+from parley.client.models import DecisionRecord
+from scenarios.demo.story import Story
+
+_SPEAKER_WIDTH = 14
+_COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red")
+
+
+def strip_control_characters(text: str) -> str:
+    """Remove control characters except tab and newline, so that user content cannot move the cursor."""
+    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
+
+
+class Narrator:
+    """Prints the steps of a demo run, with one colour per person."""
+
+    def __init__(self, story: Story, console: Console) -> None:
+        self._console = console
+        self._colours = dict(zip(story.members, cycle(_COLOURS)))
+
+    def print_heading(self, title: str) -> None:
+        """Print a section heading."""
+        self._console.print()
+        self._console.rule(_make_plain_text(title, "bold"), align="left", style="dim")
+
+    def print_line(self, text: str, style: str = "") -> None:
+        """Print plain text in a Rich style."""
+        self._console.print(_make_plain_text(text, style))
+
+    def print_row(self, label: str, text: str, person: str = "", width: int = _SPEAKER_WIDTH) -> None:
+        """Print text beside a label, which gets the colour of the person with this ID."""
+        row = Table.grid(Column(width=width), Column(), padding=(0, 1))
+        row.add_row(_make_plain_text(label, f"bold {self._colours.get(person, '')}"), _make_plain_text(text))
+        self._console.print(row)
+
+    def print_record(self, record: DecisionRecord) -> None:
+        """Print a decision record, without the section that repeats the debate."""
+        self.print_heading("The record")
+        self.print_line(record.headline, "bold")
+        self.print_line(record.count)
+        for section in record.sections:
+            if section.name == "positions":
+                continue
+            self.print_line(section.title, "bold green")
+            for line in section.lines:
+                self.print_row("-", line, width=1)
+
+
+def _make_plain_text(text: str, style: str = "") -> Text:
+    """Return styled text that contains neither markup nor control characters."""
+    return Text(strip_control_characters(text), style=style)

@@ -1,0 +1,66 @@
+"""Check what policies and mediators return. A room survives their failures, but a study must not hide them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from types import UnionType
+from typing import Any, override
+
+from negotiation.mediator import Briefing
+from parley.errors import VoteError
+from parley.options import Candidate
+from parley.records import Value
+from parley.rooms.ballots import Ballot
+from parley.rooms.debate import DraftRecord, Message, Opening
+from parley.rooms.question import RoomQuestion
+from scenarios.simulation.policy import TwinPolicy
+from scenarios.studies.plugins import Plugin, PluginError
+
+
+async def call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> DraftRecord:
+    """Return the validated text of a mediator plugin, or raise `PluginError`. See `Plugin.call` for `offered`."""
+    with plugin.explain_errors():
+        return _validate(await plugin.call(briefing, **offered), DraftRecord)
+
+
+@dataclass
+class GuardedPolicy(TwinPolicy):
+    """Calls the `policy` that a plugin built, and keeps its `failures`. The audit still reads the honest twin."""
+
+    plugin: Plugin
+    policy: object
+    failures: list[PluginError]
+
+    @override
+    async def write_position(self, proposal: RoomQuestion) -> Opening:
+        return await self._call("write_position", Opening, proposal)
+
+    @override
+    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+        return await self._call("write_reply", Message | None, proposal)
+
+    @override
+    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+        return await self._call("propose_days", dict, proposal)
+
+    @override
+    async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        return await self._call("cast_ballot", Ballot, proposal, lines)
+
+    async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
+        """Call a method of the policy and validate its answer. Record a failure, and raise it as `VoteError`."""
+        try:
+            with self.plugin.explain_errors(f"failed in {method}()."):
+                return _validate(await getattr(self.policy, method)(*arguments), expected)
+        except PluginError as error:
+            self.failures.append(error)
+            raise VoteError(str(error)) from error
+
+
+def _validate(answer: object, expected: type | UnionType) -> Any:
+    """Return a plugin's answer, having checked its type and validated its fields again.
+
+    A plugin may have used `model_copy`, which does not validate.
+    """
+    if not isinstance(answer, expected):
+        raise TypeError(f"it must return a {getattr(expected, '__name__', expected)}, not {type(answer).__name__}")
+    return answer.model_validate(answer.model_dump(warnings=False)) if isinstance(answer, Value) else answer
