@@ -1,9 +1,10 @@
-"""The FastAPI application factory."""
+"""Assembles the FastAPI application: its middleware, its routes, and the `Services` with which they work."""
 
 import asyncio
 import tempfile
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
+from functools import partial
 
 from fastapi import FastAPI
 from starlette.middleware import Middleware
@@ -27,36 +28,52 @@ PROTOCOL_ROUTERS = (oauth.router, page.router, websocket.router, endpoints.route
 def create_app(settings: Settings) -> FastAPI:
     """Create the API application. On start-up it connects to the stores and starts the actor hosts."""
     requests = RequestCounter()
-
-    @asynccontextmanager
-    async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
-        services = app.state.services = Services(await open_adapters(settings))
-        (settings.folder / UPLOAD_BUFFER_DIR).mkdir(exist_ok=True)
-        tempfile.tempdir = str(settings.folder / UPLOAD_BUFFER_DIR)  # For form files: /tmp is often in memory.
-        services.hosts.start()
-        flush_task = asyncio.create_task(requests.flush_periodically(MetricsStore(services.adapters.postgres)))
-        yield
-        flush_task.cancel()
-        await services.close()
-
+    middleware = [  # outermost first
+        Middleware(MetricsMiddleware, requests),
+        *build_middleware(settings),
+        Middleware(DiskBodyMiddleware),
+    ]
     app = problems.ParleyApp(
         title="Parley",
         version="0.3.0",
         description="Digital twins that negotiate for the people they represent.",
         openapi_tags=[{"name": "core", "description": "Start here: enough for a complete front end."}],
-        lifespan=lifespan,
-        middleware=[
-            Middleware(MetricsMiddleware, requests),
-            *build_middleware(settings),
-            Middleware(DiskBodyMiddleware),
-        ],
+        lifespan=partial(_run_services, settings, requests),
+        middleware=middleware,
         docs_url=None,  # `http.page` serves /docs under a content security policy.
         redoc_url=None,
     )
     app.state.requests = requests
+
     for route, operation in list_routes():
         add_route(app.router, route, operation)
     for router in PROTOCOL_ROUTERS:
         app.include_router(router)
+
     problems.install_handlers(app)
     return app
+
+
+@asynccontextmanager
+async def _run_services(settings: Settings, requests: RequestCounter, app: FastAPI) -> AsyncGenerator[None]:
+    """Provide `app.state.services`, and keep saving the request counts, for as long as the application runs."""
+    adapters = await open_adapters(settings)
+    services = Services(adapters)
+    app.state.services = services
+
+    _buffer_uploads_on_disk(settings)
+    services.hosts.start()
+    metrics = MetricsStore(adapters.postgres)
+    flush_task = asyncio.create_task(requests.flush_periodically(metrics))
+
+    yield
+
+    flush_task.cancel()
+    await services.close()
+
+
+def _buffer_uploads_on_disk(settings: Settings) -> None:
+    """Put this process's temporary files, such as uploads, in the state folder, because /tmp is often in memory."""
+    folder = settings.folder / UPLOAD_BUFFER_DIR
+    folder.mkdir(exist_ok=True)
+    tempfile.tempdir = str(folder)

@@ -1,6 +1,10 @@
 """The composition root: builds the adapters that the server's processes use.
 
-Ingestion is wired in `ingestion_composition`, so that twin and room hosts start without importing the file parsers.
+Start at `open_adapters`, which connects a process to Postgres, Redis and the file store. Only twin hosts also call
+`build_stores`, for Mem0, the graph and the embedder. Other processes reach those through `Adapters.stores`.
+
+Three modules build on this one: `services` for the API, `twin_host` for twins, and `ingestion_composition` for imports.
+They are separate so that a process imports only what it runs.
 """
 
 import asyncio
@@ -47,7 +51,20 @@ if TYPE_CHECKING:  # These imports take about 5 s, and only twin hosts need them
 
 @dataclass(frozen=True)
 class Adapters:
-    """One process's connections to Postgres, Redis and the file store, and the repositories on them."""
+    """One process's connections to Postgres, Redis and the file store, and the repositories on them.
+
+    Attributes:
+        leases: Which process owns each twin and room.
+        registry: People and projects.
+        originals: The bytes of uploaded files.
+        documents: Uploads, and the state of their files.
+        connections: The live sources that people have connected, such as calendars.
+        names: How far entity extraction has come for each person.
+        outbox: The events that have yet to be projected into Mem0 and the graph.
+        streams: Redis, for notifications, streamed answers and shared limits.
+        ledger: The LLM's usage, budgets and cached responses.
+        local_stores: This process's own clients for Mem0, the graph and the embedder. Only a twin host has them.
+    """
 
     settings: Settings
     clock: Clock
@@ -62,7 +79,7 @@ class Adapters:
     outbox: Outbox
     streams: RedisStreams
     ledger: ModelLedger
-    local_stores: LocalStores | None = None  # only in a twin host
+    local_stores: LocalStores | None = None
 
     @cached_property
     def llm(self) -> ActiveLlm:
@@ -82,7 +99,8 @@ class Adapters:
     @cached_property
     def decisions(self) -> DecisionLog:
         """The decision log, which is listed from Postgres and searched in the graph."""
-        return DecisionLog(DecisionStore(self.postgres, derive_entries), self.stores.graph, self.stores.embedder)
+        store = DecisionStore(self.postgres, derive_entries)
+        return DecisionLog(store, self.stores.graph, self.stores.embedder)
 
     @property
     def model(self) -> ChatModel | None:
@@ -94,37 +112,6 @@ class Adapters:
         await self.llm.close()
         await self.streams.close()
         await self.postgres.close()
-
-
-async def resolve_conninfo(settings: Settings) -> str:
-    """Return the Postgres connection string, starting the embedded server if it is needed.
-
-    Raises:
-        ServerFailed: The embedded server did not start.
-    """
-    source = postgres_source(settings)
-    return source if isinstance(source, str) else await asyncio.to_thread(source)
-
-
-def build_object_store(settings: Settings) -> ObjectStore:
-    """Return the store for uploaded files: the configured S3 bucket, or else a local folder."""
-    return S3Store(settings.s3) if settings.s3.bucket else FolderStore(settings.folder / "originals")
-
-
-def move_originals(settings: Settings) -> None:
-    """Move locally stored uploads into the S3 bucket, if one is configured. Safe to repeat.
-
-    Erasure looks only in the configured store, so no file may stay behind.
-
-    Raises:
-        SyncError: The bucket is unavailable.
-    """
-    if settings.s3.bucket:
-        folder = FolderStore(settings.folder / "originals")
-        bucket = S3Store(settings.s3)
-        for key, data in iter_originals(folder):
-            bucket.put(key, data)
-            folder.delete(key)
 
 
 async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Adapters:
@@ -141,8 +128,11 @@ async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Ada
     start_tracing(settings)
     start_cache_sweeper()
     load_server_rules(settings.room.voting_rules)
+
     clock = settings.clock
     postgres = await Postgres(postgres_source(settings), connections=connections).open()
+    originals = OriginalStore(build_object_store(settings))
+
     return Adapters(
         settings=settings,
         clock=clock,
@@ -150,7 +140,7 @@ async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Ada
         journal=PostgresJournal(postgres, clock),
         leases=PostgresLeases(postgres),
         registry=Registry(postgres),
-        originals=(originals := OriginalStore(build_object_store(settings))),
+        originals=originals,
         documents=DocumentStore(postgres, originals, clock),
         connections=ConnectionStore(postgres, clock),
         names=EntityProgress(postgres),
@@ -160,37 +150,87 @@ async def open_adapters(settings: Settings, connections: int = POOL_SIZE) -> Ada
     )
 
 
-def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | Mem0Cloud":
-    from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
-    from memory.retrieval.mem0_store import Mem0Store
-
-    set_mem0_folder(settings)
-    if settings.mem0_api_key is not None:
-        return Mem0Cloud(
-            settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock, COOLDOWN_S * settings.pause_scale
-        )
-    return Mem0Store(postgres_source(settings), embedder, settings.clock)
+def build_directory(adapters: Adapters) -> Directory:
+    """Build the directory that routes calls to each person's twin."""
+    return Directory(adapters.twin_hosts.list_current, adapters.leases.assign_host)
 
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, GraphitiGraph, Embedder]":
     """Build the memory store, the graph and the embedder. Of a server's processes, only twin hosts call this."""
-    await asyncio.to_thread(import_module, "graph.graphiti_graph")  # so that the twins keep answering
-    from graph.graphiti_graph import open_graph
+    # Graphiti takes seconds to import. In a thread, that lets the twins keep answering.
+    await asyncio.to_thread(import_module, "graph.graphiti_graph")
     from memory.encoders.embedding import make_embedder
 
     configure(settings)
-    traffic = RedisTrafficStore(RedisStreams(redis_source(settings)))  # It connects only if it is used.
-    embedder = CachingEmbedder(make_embedder(settings, traffic, threads=settings.ray.cpus))
-    stores = settings.stores
+    redis = RedisStreams(redis_source(settings))  # It connects only if it is used.
+    encoder = make_embedder(settings, RedisTrafficStore(redis), threads=settings.ray.cpus)
+
+    embedder = CachingEmbedder(encoder)
     memory_store = _build_memory_store(settings, embedder)
-    login = (stores.graph_user, stores.graph_password.get_secret_value())
-    start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
-    place = stores.graph_url or await asyncio.to_thread(start_graph)
-    revive = None if stores.graph_url else start_graph
-    graph = open_graph(place, embedder, settings.clock, login=login, restart=revive)
+    graph = await _connect_graph(settings, embedder)
     return memory_store, graph, embedder
 
 
-def build_directory(adapters: Adapters) -> Directory:
-    """Build the directory that routes calls to each person's twin."""
-    return Directory(adapters.twin_hosts.list_current, adapters.leases.assign_host)
+def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Store | Mem0Cloud":
+    """Build the client for Mem0 Cloud if it has an API key, or else Mem0 on our own Postgres."""
+    from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
+    from memory.retrieval.mem0_store import Mem0Store
+
+    set_mem0_folder(settings)
+    if settings.mem0_api_key is None:
+        return Mem0Store(postgres_source(settings), embedder, settings.clock)
+
+    api_key = settings.mem0_api_key.get_secret_value()
+    cooldown_s = COOLDOWN_S * settings.pause_scale
+    return Mem0Cloud(api_key, settings.mem0, settings.clock, cooldown_s)
+
+
+async def _connect_graph(settings: Settings, embedder: Embedder) -> "GraphitiGraph":
+    """Open the configured graph database, or else start the embedded FalkorDB, which is restarted if it dies."""
+    from graph.graphiti_graph import open_graph
+
+    stores = settings.stores
+    login = (stores.graph_user, stores.graph_password.get_secret_value())
+    if stores.graph_url:
+        return open_graph(stores.graph_url, embedder, settings.clock, login=login, restart=None)
+
+    start_embedded = partial(embedded_falkordb.start_or_join, graph_folder(settings))
+    address = await asyncio.to_thread(start_embedded)
+    return open_graph(address, embedder, settings.clock, login=login, restart=start_embedded)
+
+
+def build_object_store(settings: Settings) -> ObjectStore:
+    """Return the store for uploaded files: the configured S3 bucket, or else a local folder."""
+    if settings.s3.bucket:
+        return S3Store(settings.s3)
+    return FolderStore(settings.folder / "originals")
+
+
+def move_originals(settings: Settings) -> None:
+    """Move locally stored uploads into the S3 bucket, if one is configured. Safe to repeat.
+
+    Erasure looks only in the configured store, so no file may stay behind.
+
+    Raises:
+        SyncError: The bucket is unavailable.
+    """
+    if not settings.s3.bucket:
+        return
+
+    folder = FolderStore(settings.folder / "originals")
+    bucket = S3Store(settings.s3)
+    for key, data in iter_originals(folder):
+        bucket.put(key, data)
+        folder.delete(key)
+
+
+async def resolve_conninfo(settings: Settings) -> str:
+    """Return the Postgres connection string, starting the embedded server if it is needed.
+
+    Raises:
+        ServerFailed: The embedded server did not start.
+    """
+    source = postgres_source(settings)
+    if isinstance(source, str):
+        return source
+    return await asyncio.to_thread(source)

@@ -1,6 +1,6 @@
 """Builds the dependencies of file parsers and connectors, in the processes that run them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
@@ -15,12 +15,16 @@ from parley.profile.extraction import Author
 from parley.settings import Settings
 from serving.composition import Adapters
 
-_wordpieces = cache(WordPieceTokenizer)
+_load_tokenizer = cache(WordPieceTokenizer)
 
 
 def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> IngestionStores:
-    """Build the ingestion pipeline's dependencies. If the server `has_llm`, it extracts nothing."""
-    limit = adapters.settings.serve.max_upload_mb * 1024 * 1024
+    """Build the import pipeline's dependencies.
+
+    Args:
+        has_llm: Whether the server has an LLM. The pipeline then extracts no entries, and queues the texts for it.
+    """
+    settings = adapters.settings
     return IngestionStores(
         documents=adapters.documents,
         originals=adapters.originals,
@@ -28,19 +32,22 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         journal=adapters.journal,
         open_queue=partial(TextQueue, adapters.postgres),
         clock=adapters.clock,
-        wordpieces=_wordpieces().offsets,
-        limit_bytes=limit,
+        wordpieces=_load_tokenizer().offsets,
+        limit_bytes=settings.serve.max_upload_mb * 1024 * 1024,
         has_llm=has_llm,
         fold_entries=_fold_entries,
-        tries=adapters.settings.ingestion.tries,
-        retry_s=adapters.settings.ingestion.retry_s,
-        ocr_languages=adapters.settings.ingestion.ocr_languages,
-        speech_model=adapters.settings.ingestion.speech_model,
+        tries=settings.ingestion.tries,
+        retry_s=settings.ingestion.retry_s,
+        ocr_languages=settings.ingestion.ocr_languages,
+        speech_model=settings.ingestion.speech_model,
     )
 
 
 def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
-    """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
+    """Return the current entries that a person's events give.
+
+    The twin is not asked, because its profile may lag behind a file that was just imported.
+    """
     fold = ProfileFold(author.uid, author.name, author.timezone)
     fold.read(events)
     return fold.profile.current
@@ -48,33 +55,51 @@ def _fold_entries(author: Author, events: Sequence[StoredEvent]) -> Sequence[Pro
 
 @lru_cache(maxsize=1)
 def load_connectors(settings: Settings) -> Mapping[str, Connector]:
-    """Return the connectors by source kind. Their SDKs are imported on the first call."""
+    """Return a connector for every kind of source.
+
+    A kind that the operator has yet to set up gets a `MissingConnector`, which says what is left to do.
+    """
+    setup_steps = {kind: list_setup_steps(kind, settings) for kind in CONNECTOR_KINDS}
+    ready_kinds = [kind for kind, steps in setup_steps.items() if not steps]
+
+    connectors = [*_build_standard_connectors(settings), *_build_optional_connectors(settings, ready_kinds)]
+    by_kind = {connector.kind: connector for connector in connectors}
+    return {kind: by_kind.get(kind) or MissingConnector(kind, steps) for kind, steps in setup_steps.items()}
+
+
+def _build_standard_connectors(settings: Settings) -> list[Connector]:
+    """Import and build the connectors that need no setup."""
     from ingestion.connectors.calendars import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
     from ingestion.connectors.web.crawl import CrawlLimits
     from ingestion.connectors.website import WebsiteConnector
 
-    steps = {kind: list_setup_steps(kind, settings) for kind in CONNECTOR_KINDS}
-    connectors: list[Connector] = [
+    crawl_limits = CrawlLimits(delay_s=CrawlLimits.delay_s * settings.pause_scale)
+    return [
         IcalConnector(settings.calendars, settings.clock),
-        WebsiteConnector(settings.website, CrawlLimits(delay_s=CrawlLimits.delay_s * settings.pause_scale)),
+        WebsiteConnector(settings.website, crawl_limits),
         LinkedInConnector(settings.website),
     ]
-    if not steps["caldav"]:
+
+
+def _build_optional_connectors(settings: Settings, ready_kinds: Collection[str]) -> Iterator[Connector]:
+    """Import and build the optional connectors that are set up. The others' SDKs may not be installed."""
+    if "caldav" in ready_kinds:
         from ingestion.connectors.caldav import CalDavConnector
 
-        connectors.append(CalDavConnector(settings.calendars, settings.clock))
-    if not steps["twitter"]:
+        yield CalDavConnector(settings.calendars, settings.clock)
+
+    if "twitter" in ready_kinds:
         from ingestion.connectors.twitter import TwitterConnector
 
-        connectors.append(TwitterConnector(settings.twitter, settings.clock))
-    if not steps["telegram"]:
+        yield TwitterConnector(settings.twitter, settings.clock)
+
+    if "telegram" in ready_kinds:
         from ingestion.connectors.telegram import TelegramConnector
 
-        connectors.append(TelegramConnector(settings.telegram, settings.clock))
-    if not steps["google_calendar"]:
+        yield TelegramConnector(settings.telegram, settings.clock)
+
+    if "google_calendar" in ready_kinds:
         from ingestion.connectors.google_calendar import GoogleCalendarConnector
 
-        connectors.append(GoogleCalendarConnector(settings.google, settings.clock))
-    ready = {each.kind: each for each in connectors}
-    return {kind: ready.get(kind) or MissingConnector(kind, steps[kind]) for kind in CONNECTOR_KINDS}
+        yield GoogleCalendarConnector(settings.google, settings.clock)

@@ -1,7 +1,7 @@
 """The stores, actors and limits with which one process serves operations."""
 
 import asyncio
-from collections.abc import AsyncGenerator, AsyncIterable
+from collections.abc import AsyncGenerator, AsyncIterable, Awaitable, Callable
 from contextlib import suppress
 from functools import partial
 from weakref import WeakValueDictionary
@@ -25,40 +25,51 @@ from serving.composition import Adapters, build_directory
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import Hosts
 
-_CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud, which use its quota
+_CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
 class Services:
-    """The state of one API process: its adapters, twin directory, rate limiter and notifier.
+    """Everything that an operation works with. Each operation gets its process's instance as its first argument.
 
-    The notifier takes a Postgres connection, unless `listens` is false.
+    Args:
+        listens: Whether `notifier` hears of changes to the journal, which takes a Postgres connection.
+
+    Attributes:
+        hosts: The actors that run rooms and background work.
+        directory: Routes calls to each person's twin.
+        stores: Mem0, the graph and the embedder.
+        probe_memories: A health check, which raises if Mem0 does not answer.
+        stream_slots: Limits how many streamed responses are open at once.
+        notifier: Wakes the requests that wait for a stream of the journal to change.
     """
 
     def __init__(self, adapters: Adapters, *, listens: bool = True) -> None:
-        settings = adapters.settings
-        self.settings = settings
+        self.settings = adapters.settings
         self.adapters = adapters
-        self.hosts = Hosts(settings)
+
+        self.hosts = Hosts(self.settings)
         self.directory = build_directory(adapters)
-        self.feedback = FeedbackStore(adapters.postgres)
-        self.receipts = ReceiptStore(adapters.postgres)
-        self.sessions = SessionStore(adapters.postgres)
-        self.links = LinkStore(adapters.postgres, adapters.clock)
-        self.accounts = AccountStore(adapters.postgres)
-        self.memberships = MembershipStore(adapters.postgres)
-        self.seats = SeatStore(adapters.postgres)
         self.stores = adapters.stores
-        probe = partial(self.stores.memory_store.list_memories, _PROBE_UID)
-        self.probe_memories = (
-            probe if settings.mem0_api_key is None else CachedCall(probe, _CLOUD_PROBE_S * settings.pause_scale)
-        )
-        self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # Half is reserved for requests.
-        self.limiter = RateLimiter(settings.serve.rate_limit_scale, Quotas(adapters.streams))
+        self.probe_memories = _build_memory_probe(adapters)
+
+        postgres = adapters.postgres
+        self.accounts = AccountStore(postgres)
+        self.sessions = SessionStore(postgres)
+        self.memberships = MembershipStore(postgres)
+        self.links = LinkStore(postgres, adapters.clock)
+        self.seats = SeatStore(postgres)
+        self.feedback = FeedbackStore(postgres)
+        self.receipts = ReceiptStore(postgres)
+
+        self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # The other half is for ordinary requests.
+        self.limiter = RateLimiter(self.settings.serve.rate_limit_scale, Quotas(adapters.streams))
+
         self.notifier = JournalNotifier()
-        self._notifier_task = (
-            asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
-        )
+        self._notifier_task: asyncio.Task[None] | None = None
+        if listens:
+            changed_addresses = adapters.journal.listen()
+            self._notifier_task = asyncio.create_task(self.notifier.dispatch(changed_addresses))
 
     @property
     def parser(self) -> QuestionParser:
@@ -86,6 +97,15 @@ class Services:
         await self.adapters.close()
 
 
+def _build_memory_probe(adapters: Adapters) -> Callable[[], Awaitable[object]]:
+    """Build a call that raises if Mem0 does not answer. For Mem0 Cloud, its result is cached to spare the quota."""
+    settings = adapters.settings
+    probe = partial(adapters.stores.memory_store.list_memories, _PROBE_UID)
+    if settings.mem0_api_key is None:
+        return probe
+    return CachedCall(probe, _CLOUD_PROBE_S * settings.pause_scale)
+
+
 class JournalNotifier:
     """Signals that a stream has changed. Listeners reread the journal, so a lost signal only delays."""
 
@@ -95,13 +115,15 @@ class JournalNotifier:
     async def dispatch(self, addresses: AsyncIterable[str]) -> None:
         """Wake the listeners of each stream address as it arrives. An empty address wakes all."""
         async for address in addresses:
-            for each in [address] if address else list(self._next):
-                if changed := self._next.pop(each, None):
+            streams = [address] if address else list(self._next)
+            for stream in streams:
+                if changed := self._next.pop(stream, None):
                     changed.set()
 
     async def watch(self, address: str, max_interval_s: float = 10.0) -> AsyncGenerator[None]:
         """Yield at once, then after each change to the stream, and at least every `max_interval_s`."""
         while True:
+            # Subscribe before yielding, so that no change is missed while the listener reads.
             changed = self._next.setdefault(address, asyncio.Event())
             yield
             with suppress(TimeoutError):

@@ -29,23 +29,27 @@ from serving.twin_actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values
 
 
-@dataclass(frozen=True)
-class _TwinInHost:
-    """A `HostedTwin` in its host's process."""
+async def open_twin_factory(settings: Settings, stores: LocalStores) -> "HostedTwinFactory":
+    """Connect to Postgres and Redis and build the twin factory, inside the host actor that owns `stores`.
 
-    twin: Twin
-    leases: Leases
-
-    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
-        with end_llm_time_on(caller_left):
-            return await invocation.run(self.twin)
-
-    async def release(self) -> None:
-        await self.leases.release(self.twin.memory.fence)
+    Raises:
+        SyncError: Postgres is unavailable.
+        ServerFailed: An embedded server did not start.
+    """
+    adapters = await open_adapters(settings)
+    return HostedTwinFactory(stores.host, replace(adapters, local_stores=stores))
 
 
 class HostedTwinFactory:
-    """Loads the twins of the host actor named `host`. Implements `TwinFactory`."""
+    """Loads the twins of one host actor. Implements `TwinFactory`.
+
+    A twin that is its own actor reaches the attributes by their names: see `twin_actor`.
+
+    Attributes:
+        host: The host actor's name.
+        workspace: What the chat tools work on, once `open_workspace` has been called.
+        shared: The dependencies that all of the host's twins share.
+    """
 
     def __init__(self, host: str, adapters: Adapters) -> None:
         self.host = host
@@ -55,11 +59,12 @@ class HostedTwinFactory:
         self._llm_settings = adapters.llm.settings
 
     async def refresh(self) -> bool:
-        """Follow a change of the LLM, and return whether there was one."""
+        """Rebuild the shared dependencies if the server's LLM has changed, and return whether it has."""
         llm = self.adapters.llm
         await llm.refresh()
         if llm.settings is self._llm_settings:
             return False
+
         self.shared = _build_twin_dependencies(self.adapters)
         self._llm_settings = llm.settings
         return True
@@ -71,33 +76,46 @@ class HostedTwinFactory:
             RequestError: The person does not exist (404).
             Fenced: The twin is assigned to another host.
         """
-        known = await self.adapters.registry.get_person(person)
+        details = await self.adapters.registry.get_person(person)
+        principal = Principal(details.uid, details.name, details.aliases, details.timezone)
+
+        leases = self.adapters.leases
         hosts = await self.adapters.twin_hosts.list_current()
-        if await self.adapters.leases.assign_host(person, list(hosts)) != self.host:
+        assigned_host = await leases.assign_host(person, list(hosts))
+        if assigned_host != self.host:
             raise Fenced(f"{person}'s twin lives in another host")
-        principal = Principal(known.uid, known.name, known.aliases, known.timezone)
+
         if self.adapters.settings.has_twin_actors:
             connect = partial(connect_to_host, self._llm_settings, self.host)
-            return await TwinInActor.start(principal, self.host, connect, self.adapters.leases)
-        return _TwinInHost(await Twin(principal, self.shared).activate(self.host), self.adapters.leases)
+            return await TwinInActor.start(principal, self.host, connect, leases)
+
+        twin = await Twin(principal, self.shared).activate(self.host)
+        return _TwinInHost(twin, leases)
 
     async def open_workspace(self) -> None:
-        """Set `workspace`, for a twin's actor to call."""
+        """Open the chat tools' workspace and keep it in `workspace`, where a twin's own actor can call it."""
         self.workspace = await self.shared.open_workspace()
 
 
-async def open_twin_factory(settings: Settings, stores: LocalStores) -> HostedTwinFactory:
-    """Connect to Postgres and Redis and build the twin factory, inside the host actor that owns `stores`.
+@dataclass(frozen=True)
+class _TwinInHost:
+    """A twin that runs in its host's process. Implements `HostedTwin`."""
 
-    Raises:
-        SyncError: Postgres is unavailable.
-        ServerFailed: An embedded server did not start.
-    """
-    adapters = replace(await open_adapters(settings), local_stores=stores)
-    return HostedTwinFactory(stores.host, adapters)
+    twin: Twin
+    leases: Leases
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        """Call a method of the twin. Its time for LLM requests ends once `caller_left` is set."""
+        with end_llm_time_on(caller_left):
+            return await invocation.run(self.twin)
+
+    async def release(self) -> None:
+        """Give up the twin's lease."""
+        await self.leases.release(self.twin.memory.fence)
 
 
 def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
+    """Connect a twin's ports to this process's adapters, and its language jobs to the current LLM."""
     stores = adapters.stores
     return TwinDependencies(
         journal=adapters.journal,
@@ -118,7 +136,10 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
 
 
 async def _open_workspace(adapters: Adapters) -> Workspace:
-    """Import the services on first use and in a thread, so that a twin host starts fast and keeps answering."""
+    """Build the workspace through which a twin's chat tools call operations.
+
+    The operations are imported only now, and in a thread, so that a twin host starts fast and keeps answering.
+    """
     await asyncio.to_thread(import_module, "serving.chat_workspace")
     from serving.chat_workspace import ChatWorkspace
 
