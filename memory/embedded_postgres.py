@@ -84,10 +84,15 @@ def run_client(folder: Path, program: str, *arguments: str) -> None:
 
 def runs_as_other_user(folder: Path) -> bool:
     """Return whether the server runs under the dedicated uid, which must traverse the parent folders."""
-    return os.geteuid() == 0 and not (_get_owner(folder / "data") in (None, 0) and _build_namespace_prefix())
+    if os.geteuid() != 0:
+        return False
+
+    can_use_namespace = _get_owner(folder / "data") in (None, 0) and _build_namespace_prefix()
+    return not can_use_namespace
 
 
 def _describe_server(folder: Path) -> SharedServer:
+    """Return the description by which processes share the Postgres server of this folder."""
     return SharedServer("postgres", folder, _is_ready)
 
 
@@ -96,6 +101,7 @@ def _build_conninfo(sockets: Path) -> str:
 
 
 def _is_ready(sockets: Path) -> bool:
+    """Return whether the server with this socket folder accepts a connection. Raises TimeoutError if it hangs."""
     try:
         psycopg.connect(_build_conninfo(sockets), connect_timeout=5).close()
     except psycopg.errors.ConnectionTimeout as cause:
@@ -126,10 +132,12 @@ def _prepare_launch(server: SharedServer, binaries: Path) -> LaunchSpec:
     if not data.exists():
         mark_format(server.folder)
         _create_cluster(server, binaries, account)
+
     _remove_stale_pid_file(data)
     sockets = create_socket_folder(server, account.uid)
     for stale in sockets.glob(".s.PGSQL.*"):  # their lock names a pid that may be another process by now
         stale.unlink()
+
     settings = [argument for name, value in _SETTINGS.items() for argument in ("-c", f"{name}={value}")]
     command = (str(binaries / "postgres"), "-D", str(data), "-k", str(sockets), *settings)
     return LaunchSpec((*account.command, *command), account.uid)
@@ -139,12 +147,14 @@ def _create_cluster(server: SharedServer, binaries: Path, account: LaunchSpec) -
     """Run initdb in a staging folder, so that an interruption leaves no partial cluster."""
     staging = server.folder / "data.new"
     shutil.rmtree(staging, ignore_errors=True)
+
     command = [str(binaries / "initdb"), "-D", str(staging), "-U", USER, "--auth=trust", "--encoding=UTF8"]
     # The locale is Postgres' own, so every machine sorts alike and none has to have it installed.
     command += ["--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8"]
     result = _run([*account.command, *command], account.uid)
     if result.returncode:
         raise ServerFailed(f"initdb failed in {server.folder}:\n{result.stdout.decode(errors='replace').strip()}")
+
     staging.rename(server.folder / "data")
 
 
@@ -153,11 +163,13 @@ def _remove_stale_pid_file(data: Path) -> None:
     pid_file = data / "postmaster.pid"
     if not pid_file.exists():
         return
+
     pid = pid_file.read_text().split("\n", 1)[0]
     try:
         is_running = Path(psutil.Process(int(pid)).cwd()) == data
     except (psutil.Error, ValueError):
         is_running = False
+
     if is_running:
         raise ServerFailed(f"A Postgres that Parley did not start (pid {pid}) runs on {data}. Stop it and start again.")
     pid_file.unlink()
@@ -183,6 +195,7 @@ def _build_namespace_prefix() -> tuple[str, ...]:
     ordinary = [entry for entry in pwd.getpwall() if entry.pw_uid != 0]
     if not ordinary or shutil.which("unshare") is None:
         return ()
+
     # initdb looks the uid up by name, so it must be one that exists; which one does not matter outside.
     chosen = max(ordinary, key=lambda entry: entry.pw_uid == DEDICATED_UID)
     prefix = ("unshare", "--user", f"--map-user={chosen.pw_uid}", f"--map-group={chosen.pw_gid}")
@@ -190,15 +203,18 @@ def _build_namespace_prefix() -> tuple[str, ...]:
 
 
 def _is_accessible(folder: Path, binaries: Path) -> bool:
+    """Return whether the dedicated uid can reach the data folder and run the Postgres programs."""
     probe = f'test -x "{folder.parent}" && "{binaries / "initdb"}" --version'
     return _run(["/bin/sh", "-c", probe], DEDICATED_UID).returncode == 0
 
 
 def _get_owner(path: Path) -> int | None:
+    """Return the uid that owns a path, or None if it does not exist."""
     return path.stat().st_uid if path.exists() else None
 
 
 def _run(command: list[str], uid: int | None = None) -> subprocess.CompletedProcess[bytes]:
+    """Run a command, as the user `uid` if given, and capture all its output. A failure is not raised."""
     return subprocess.run(
         command,
         stdin=subprocess.DEVNULL,

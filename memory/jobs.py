@@ -91,6 +91,7 @@ async def enqueue(connection: AsyncConnection[Any], jobs: Sequence[NewJob]) -> N
     ]
     if not rows:
         return
+
     try:
         await JobManager(PsycopgConnector()).batch_defer_jobs_async(jobs=rows, connection=connection)
     except ProcrastinateException as error:  # callers handle psycopg's errors, not procrastinate's
@@ -101,6 +102,7 @@ async def _lock_waiting_keys(connection: AsyncConnection[Any], keys: list[str]) 
     """Lock deduplication keys until the transaction ends, and return those that have a waiting job."""
     if not keys:
         return set()
+
     await connection.execute(
         "SELECT pg_advisory_xact_lock(hashtextextended(name, 0)) FROM unnest(%s::text[]) AS name", [keys]
     )
@@ -137,7 +139,8 @@ FROM procrastinate_jobs
 
 async def count_jobs(connection: AsyncConnection[Any]) -> JobCounts:
     """Count unfinished jobs by state."""
-    [(waiting, later, running)] = await (await connection.execute(COUNT_JOBS)).fetchall()
+    cursor = await connection.execute(COUNT_JOBS)
+    [(waiting, later, running)] = await cursor.fetchall()
     return JobCounts(waiting=waiting, later=later, running=running)
 
 
@@ -172,11 +175,15 @@ class JobRunner:
         self._concurrency = concurrency
         self._worker: Any = None
         self._stopped = False
+
         for name, handler in handlers.items():
             self._register(name, handler, (periodic or {}).get(name))
 
     def _register(self, name: str, handler: JobHandler, cron: str | None) -> None:
+        """Register a handler as a task of procrastinate, and schedule it if it has a `cron` expression."""
+
         async def run(context: Any, **args: Any) -> None:
+            """Free the job's deduplication key, and pass the job to its handler."""
             job = context.job
             if job.queueing_lock is not None:
                 await self._connector.execute_query_async(_CLEAR_DEDUPE_KEYS + " AND id = %(id)s", id=job.id)
@@ -196,6 +203,7 @@ class JobRunner:
             await self._recover_jobs()
             if self._stopped:
                 return
+
             self._worker = Worker(
                 self._app,
                 queues=[QUEUE],
@@ -226,6 +234,7 @@ class JobRunner:
 
 
 def _create_retry_strategy() -> Any:
+    """Create the strategy that retries only cancelled jobs, and those whose handler raised `RetryJob`."""
     from procrastinate import BaseRetryStrategy, RetryDecision
 
     class RetryOnRequest(BaseRetryStrategy):
@@ -245,8 +254,10 @@ async def migrate_queue(connection: AsyncConnection[Any]) -> None:
     """Apply procrastinate's own migrations in the caller's transaction."""
     sql_folder = Path(str(distribution("procrastinate").locate_file("procrastinate/sql")))  # without importing it
     await connection.execute("CREATE TABLE IF NOT EXISTS queue_migration (name text PRIMARY KEY)")
-    rows = await (await connection.execute("SELECT name FROM queue_migration")).fetchall()
+    cursor = await connection.execute("SELECT name FROM queue_migration")
+    rows = await cursor.fetchall()
     applied = {name for (name,) in rows}
+
     if not applied:
         await connection.execute((sql_folder / "schema.sql").read_bytes())
     for file in sorted((sql_folder / "migrations").glob("*.sql")):

@@ -71,7 +71,7 @@ class ModelLedger:
         rows = await self._postgres.fetch_all(
             "usage_by_day", person=person, day=self._get_today(), span=timedelta(days=days)
         )
-        costs = dict[date, Cost]()
+        costs: dict[date, Cost] = {}
         for day, is_about_others, *counts in rows:
             cost = _parse_cost(counts)
             costs[day] = costs.get(day, Cost()) + (cost.round_up() if is_about_others else cost)
@@ -90,7 +90,7 @@ class ModelLedger:
         return await self._postgres.fetch_value("model_answer", person=person, request=request)
 
     async def expect_response(self, person: str, request: str) -> None:
-        """Make room for `save_response`, if the person exists."""
+        """Put an empty placeholder in a person's cache, for `save_response` to fill, if the person exists."""
         transaction = current_scope().transaction or new_transaction()
         await self._postgres.execute("expect_model_answer", person=person, request=request, transaction_id=transaction)
 
@@ -99,6 +99,7 @@ class ModelLedger:
         await self._postgres.execute("keep_model_answer", person=person, request=request, answer=answer)
 
     async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
+        """Reserve tokens for a call. Return None on success, or else the budget that is spent."""
         share = min(BUDGET_SHARES[cause.priority], cause.max_share)
         [(budget,)] = await self._postgres.fetch_all(
             "reserve_tokens",
@@ -111,6 +112,7 @@ class ModelLedger:
         return budget
 
     def _attribute(self, cause: Cause, call: UUID) -> dict[str, object]:
+        """Return the SQL parameters that charge a call to its payer, room, day and transaction."""
         scope = current_scope()
         return {
             "id": call,
@@ -127,15 +129,18 @@ class ModelLedger:
 
 
 def _parse_cost(sums: Sequence[int | None]) -> Cost:
+    """Build a `Cost` from sums in the order of its fields. NULL counts as 0."""
     return Cost(**{name: count or 0 for name, count in zip(Cost.model_fields, sums, strict=True)})
 
 
 def _parse_priced(row: Sequence[Any]) -> PricedCost:
+    """Build a `PricedCost` from a row of dollars followed by the sums of a `Cost`."""
     dollars, *sums = row
     return PricedCost(**_parse_cost(sums).model_dump(), dollars=dollars)
 
 
 def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
+    """Tell the user whose daily budget is spent, and how it can be raised."""
     whose = {"server": "The server's", "room": "This room's", "payer": "The organiser's" if cause.room else "Your"}
     setting = "SERVER_TOKENS_PER_DAY" if budget == "server" else "TOKENS_PER_DAY"
     return (
@@ -158,7 +163,10 @@ async def save_connection(postgres: Postgres, encrypted: str | None) -> None:
 
 
 class RedisTrafficStore:
-    """A `TrafficStore`. A text that has not changed for an hour is forgotten."""
+    """Shares the state of LLM queues between processes, as named texts in Redis. Implements `TrafficStore`.
+
+    A text that has not changed for an hour is forgotten.
+    """
 
     def __init__(self, redis: RedisStreams) -> None:
         self._redis = redis

@@ -95,7 +95,8 @@ class MetricsStore(PostgresStore):
 
     async def get_usage(self, now: datetime) -> ServerUsage:
         """Return the server-wide totals at `now`."""
-        return ServerUsage(*(await self._postgres.fetch_all("server_usage", now=now))[0])
+        rows = await self._postgres.fetch_all("server_usage", now=now)
+        return ServerUsage(*rows[0])
 
     async def record_success(self, task: str) -> None:
         """Record that a periodic task has just succeeded."""
@@ -103,11 +104,11 @@ class MetricsStore(PostgresStore):
 
     async def get_last_successes(self) -> dict[str, datetime]:
         """Return when each periodic task last succeeded, by the database's clock."""
-        return {row[0]: row[1] for row in await self._postgres.fetch_all("routines")}
+        return dict(await self._postgres.fetch_all("routines"))
 
     async def count_dead_letters(self) -> dict[str, int]:
         """Count dead letters by task."""
-        return {row[0]: row[1] for row in await self._postgres.fetch_all("dead_letters_by_task")}
+        return dict(await self._postgres.fetch_all("dead_letters_by_task"))
 
     async def record_evaluation(self, measure: str, subject: str, value: float | None) -> None:
         """Replace a metric's value for a person or, with `entity_f1`, an entity type. None means unmeasured.

@@ -54,8 +54,12 @@ def parse_statements(text: str) -> dict[str, bytes]:
     bodies = parts[1::2]
     if len(names) != len(set(names)):
         raise ValueError(f"Duplicate SQL statement name among: {sorted(names)}")
-    lines = ("\n".join(line for line in body.splitlines() if not line.startswith("--")) for body in bodies)
-    return {name: body.strip().rstrip(";").encode() for name, body in zip(names, lines, strict=True)}
+
+    statements: dict[str, bytes] = {}
+    for name, body in zip(names, bodies, strict=True):
+        code = "\n".join(line for line in body.splitlines() if not line.startswith("--"))
+        statements[name] = code.strip().rstrip(";").encode()
+    return statements
 
 
 SQL = parse_statements("\n".join(file.read_text() for file in sorted(_PACKAGE.rglob("queries.sql"))))
@@ -75,7 +79,8 @@ def add_keepalives(conninfo: str) -> str:
 async def ping(conninfo: str | None) -> None:
     """Check the server on a new connection, since the pool may be busy. Do nothing for None."""
     if conninfo is not None:
-        await (await psycopg.AsyncConnection.connect(conninfo)).close()
+        connection = await psycopg.AsyncConnection.connect(conninfo)
+        await connection.close()
 
 
 class AdvisoryLock:
@@ -156,6 +161,7 @@ class Postgres:
         return await self._run_monitored(self._run_with_retries(work))
 
     async def _run_monitored[T](self, work: Coroutine[Any, Any, T]) -> T:
+        """Await `work` for as long as Postgres responds. Otherwise drop the pool, and raise a retryable SyncError."""
         pool = self._pool
         try:
             return await self._monitor.run(work)
@@ -165,6 +171,7 @@ class Postgres:
             raise SyncError(f"Postgres is unresponsive: {cause}", retryable=True) from cause
 
     async def _run_with_retries[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
+        """Run `work` on a pooled connection, repeating it after a disconnect or a deadlock until the deadline."""
         deadline = time.monotonic() + self._deadline_s
         while True:
             pool = await self._ensure_pool(deadline)
@@ -195,7 +202,8 @@ class Postgres:
         """Run the statement called `name` in a `queries.sql` and return its rows."""
 
         async def work(connection: Connection) -> list[tuple[Any, ...]]:
-            return await (await connection.execute(SQL[name], parameters)).fetchall()
+            cursor = await connection.execute(SQL[name], parameters)
+            return await cursor.fetchall()
 
         return await self.run_autocommit(work)
 
@@ -236,13 +244,18 @@ class Postgres:
     async def _fetch_batch(
         self, name: str, calls: Sequence[dict[str, object]]
     ) -> Sequence[list[tuple[Any, ...]] | BaseException]:
-        """If Postgres rejects the batch, each call is repeated alone, so that only the one at fault fails."""
+        """Run a batched statement once for several calls, and return the rows or the error of each.
+
+        If Postgres rejects the batch, each call is repeated alone, so that only the one at fault fails.
+        """
+        arrays = {key: [call[key] for call in calls] for key in calls[0]}
         try:
-            rows = await self.fetch_all(name, **{key: [call[key] for call in calls] for key in calls[0]})
+            rows = await self.fetch_all(name, **arrays)
         except (RequestError, SyncError) as error:
             if len(calls) == 1 or (isinstance(error, SyncError) and error.retryable):
                 return [error] * len(calls)
             return [(await self._fetch_batch(name, [call]))[0] for call in calls]
+
         results: list[list[tuple[Any, ...]]] = [[] for _ in calls]
         for row in rows:
             results[row[0] - 1].append(row[1:])
@@ -262,6 +275,7 @@ class Postgres:
             connection = await self._run_monitored(acquisition)
         except (psycopg.Error, ServerFailed) as cause:
             raise SyncError(f"Cannot acquire the lock {name!r}: {cause}", retryable=True) from cause
+
         try:
             yield AdvisoryLock(connection, self._monitor)
         finally:
@@ -316,12 +330,16 @@ class Postgres:
             return self._pool
 
     async def _find_server(self) -> str:
+        """Return and remember the server's conninfo, starting the embedded server if necessary."""
         self._conninfo = self._source if isinstance(self._source, str) else await self._source()
         return self._conninfo
 
     async def _open_pool(self, conninfo: str) -> "AsyncConnectionPool[Connection]":
+        """Open a connection pool, and wait for its first connection."""
         # A plain connection fails at once and with a reason, where a pool would only time out.
-        await (await psycopg.AsyncConnection.connect(conninfo, connect_timeout=5)).close()
+        probe = await psycopg.AsyncConnection.connect(conninfo, connect_timeout=5)
+        await probe.close()
+
         pool: AsyncConnectionPool[Connection] = AsyncConnectionPool(
             conninfo,
             min_size=1,
@@ -338,6 +356,7 @@ class Postgres:
         return pool
 
     async def _discard_pool(self, pool: "AsyncConnectionPool[Connection]") -> None:
+        """Close a broken pool at once, so that the next operation opens a new one."""
         if self._pool is pool:
             self._pool = None
         await pool.close(timeout=0)
@@ -351,6 +370,7 @@ class PostgresStore:
 
 
 async def _configure_connection(connection: Connection) -> None:
+    """Set a new connection to autocommit, fast JSON parsing and UTC."""
     await connection.set_autocommit(True)
     set_json_loads(from_json, connection)
     await connection.execute("SET TIME ZONE 'UTC'")
@@ -366,7 +386,9 @@ async def migrate(connection: Connection) -> None:
     await connection.execute(
         "CREATE TABLE IF NOT EXISTS migration (name text PRIMARY KEY, transaction_id text NOT NULL)"
     )
-    applied = {name for (name,) in await (await connection.execute("SELECT name FROM migration")).fetchall()}
+    cursor = await connection.execute("SELECT name FROM migration")
+    applied = {name for (name,) in await cursor.fetchall()}
+
     files = sorted(MIGRATIONS.glob("[0-9]*.sql"))
     require_database_format(applied)
     if newer := sorted(applied - {file.name for file in files}):
@@ -374,6 +396,7 @@ async def migrate(connection: Connection) -> None:
             f"A newer Parley made these tables (this one does not know {', '.join(newer)}). "
             "Start that version or a later one, or restore a backup that was made with this one."
         )
+
     for file in files:
         if file.name not in applied:
             await _apply_migration(connection, file)
@@ -381,6 +404,7 @@ async def migrate(connection: Connection) -> None:
 
 
 async def _apply_migration(connection: Connection, file: Path) -> None:
+    """Run a migration file and record it. Raises ServerFailed unless its failure is transient."""
     try:
         await connection.execute(file.read_bytes())
     except psycopg.Error as cause:
@@ -400,6 +424,7 @@ def _format_without_values(cause: psycopg.Error) -> str:
 
 
 def _format_error(cause: psycopg.Error) -> str:
+    """Return an error's message on one line, or its type if it has none."""
     return " ".join(str(cause).split()) or type(cause).__name__
 
 
@@ -411,20 +436,24 @@ def _is_disconnect(cause: psycopg.Error) -> bool:
 
 
 def _is_transient(cause: psycopg.Error) -> bool:
+    """Return whether a retry may succeed: the connection was lost, or another transaction won."""
     return _is_disconnect(cause) or cause.sqlstate in _CONFLICT_STATES
 
 
 def _translate_error(cause: psycopg.Error) -> SyncError | RequestError:
+    """Turn a database error into ours: bad text, a trigger's refusal, a missing row, or else a `SyncError`."""
     if isinstance(cause, psycopg.DataError):
         return RequestError(
             f"This text cannot be stored: {_format_error(cause)}",
             422,
             "Remove NUL characters and broken Unicode from it and send it again.",
         )
+
     if cause.diag.constraint_name == "refuse_stale_booking":
         return BookingConflict("The time was booked in the meantime.")
     if cause.diag.constraint_name == "refuse_crossed_closing":
         return ClosingConflict("The room has changed in the meantime.")
+
     if isinstance(cause, psycopg.errors.ForeignKeyViolation):
         return RequestError(
             f"Unknown: {cause.diag.message_detail}", 404, "Create it first: PUT /people/{uid} or PUT /projects/{id}."

@@ -131,6 +131,7 @@ class RedisStreams:
         if time.monotonic() < self._retry_at:
             work.close()
             return None
+
         try:
             return await self._monitor.run(work)
         except PeerUnresponsive as cause:
@@ -139,10 +140,12 @@ class RedisStreams:
             return None
 
     async def _execute_with_retry(self, *command: Any) -> Any | None:
+        """Send a command, reconnecting once if that fails. Return its reply, or None without Redis."""
         for _ in range(2):
             client = await self._ensure_client()
             if client is None:
                 return None
+
             try:
                 async with asyncio.timeout(_COMMAND_TIMEOUT_S):
                     return await client.execute_command(*command)
@@ -157,6 +160,7 @@ class RedisStreams:
             client = await self._ensure_client()
             if client is None:
                 return None
+
             pubsub = client.pubsub()
             try:
                 await pubsub.subscribe(channel)
@@ -168,11 +172,13 @@ class RedisStreams:
             except asyncio.CancelledError:
                 await pubsub.aclose()
                 raise
+
             await pubsub.aclose()
             await self._discard_client(client)
         return None
 
     async def _ensure_client(self) -> Redis | None:
+        """Return the client, connecting if necessary. None if that fails, and during the cooldown that follows."""
         async with self._connect_lock:
             if self._client is None and time.monotonic() >= self._retry_at:
                 started = time.monotonic()
@@ -188,10 +194,12 @@ class RedisStreams:
             return self._client
 
     async def _find_server(self) -> str:
+        """Return and remember the server's address, starting the embedded server if necessary."""
         self._address = self._source if isinstance(self._source, str) else await self._source()
         return self._address
 
     async def _discard_client(self, client: Redis) -> None:
+        """Close a broken client, so that the next command connects again."""
         async with self._connect_lock:
             if self._client is client:
                 self._client = None
@@ -206,6 +214,7 @@ async def _ping(address: str | None) -> None:
 
 
 def _create_client(address: str) -> Redis:
+    """Create a client for a URL or the path of a Unix socket."""
     # redis-py would retry a refused connection for seconds; fail at once instead.
     options: dict[str, Any] = {
         "retry": Retry(NoBackoff(), 0),
@@ -217,6 +226,7 @@ def _create_client(address: str) -> Redis:
 
 
 async def _read_messages(pubsub: PubSub | None) -> AsyncGenerator[str]:
+    """Yield a subscription's messages until its connection is lost. Yield nothing for None."""
     if pubsub is None:
         return
     try:
@@ -262,4 +272,5 @@ class Quotas:
         await self._run_script(_RELEASE_SLOT, name, holder)
 
     async def _run_script(self, script: str, name: str, *arguments: str | float) -> int | None:
+        """Run a Lua script on the key of the quota `name`. Return its result, or None without Redis."""
         return await self._redis.evaluate(_PRELUDE + script, f"quota:{derive_id('quota', name).hex}", *arguments)

@@ -11,6 +11,8 @@ FORMAT = "9"
 
 
 class _OldFormat(NamedTuple):
+    """An earlier format: the last commit that reads it, the migration that identifies it, and advice for its users."""
+
     last_commit: str
     first_migration: str
     next_step: str
@@ -41,6 +43,7 @@ def require_format(folder: Path) -> None:
     """Raise `ServerFailed` if the embedded Postgres's folder holds data of another format. It is only read."""
     if not (folder / "data").exists():
         return
+
     marker = folder / _MARKER
     found = marker.read_text().strip() if marker.exists() else _UNMARKED_FORMAT
     if found != FORMAT:
@@ -59,6 +62,7 @@ def _describe_refusal(what: str, found: str) -> str:
     """Say that `what`, such as "The database", has the format `found`, and how to get its data out."""
     if found not in _OLD_FORMATS:
         return f"{what} was written by a newer Parley, and has not been changed. Open it with that version."
+
     commit = _OLD_FORMATS[found].last_commit
     next_step = _OLD_FORMATS[found].next_step
     return (

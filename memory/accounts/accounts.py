@@ -62,7 +62,7 @@ class AccountRights(Value):
 
 
 class AccountStore(PostgresStore):
-    """All methods raise `SyncError` if Postgres fails."""
+    """Stores the account policy and each account's exceptions. All methods raise `SyncError` if Postgres fails."""
 
     async def load_policy(self) -> AccountPolicy:
         """Return the server's policy."""

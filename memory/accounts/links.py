@@ -37,7 +37,7 @@ class LinkTarget(Value):
 
 
 class LinkStore:
-    """All methods raise `SyncError` if Postgres fails."""
+    """Stores invitation links. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, clock: Clock) -> None:
         self._postgres = postgres
@@ -119,7 +119,10 @@ class SeatRequest(Value):
 
 
 class SeatStore(PostgresStore):
-    """Rooms and projects are given by ID. All methods raise `SyncError` if Postgres fails."""
+    """Lists who may read a room, and stores requests for seats.
+
+    Rooms and projects are given by ID. All methods raise `SyncError` if Postgres fails.
+    """
 
     async def list_readers(self, project: str, room: str) -> set[str]:
         """Return the UIDs of a project's members and of the guests of one of its rooms."""

@@ -50,7 +50,7 @@ async def revoke_credentials(connection: Connection, person: str, kept_session: 
 
 
 class SessionStore(PostgresStore):
-    """All methods raise `SyncError` if Postgres fails."""
+    """Stores browser sessions, revocations and operators. All methods raise `SyncError` if Postgres fails."""
 
     async def check_token(self, token: SignInToken) -> None:
         """Raise RequestError if its person is suspended (401), or it was revoked (404) or has been used (409)."""
@@ -64,9 +64,11 @@ class SessionStore(PostgresStore):
         async def work(connection: Connection) -> None:
             if is_new and not (await connection.execute(SQL["add_person"], values)).rowcount:
                 raise RequestError("The account could not be created.", 409, "Try again.")
+
             await connection.execute(SQL["lock_account"], values)  # or a concurrent revocation would miss the session
             await connection.execute(SQL["use_session_id"], values)
             await _check_token(connection, token, person.uid, transaction)
+
             await connection.execute(SQL["start_browser_session"], values)
             if token.person is None:
                 await connection.execute(SQL["add_operator"], values)
@@ -103,7 +105,8 @@ class SessionStore(PostgresStore):
         values = {"project": project, "link": link, "inviter": inviter}
 
         async def work(connection: Connection) -> None:
-            for (person,) in await (await connection.execute(SQL["accounts_without_place"], values)).fetchall():
+            cursor = await connection.execute(SQL["accounts_without_place"], values)
+            for (person,) in await cursor.fetchall():
                 await revoke_credentials(connection, person)
 
         await self._postgres.run(work)
@@ -123,8 +126,10 @@ class SessionStore(PostgresStore):
 
 
 async def _check_token(connection: Connection, token: SignInToken, uid: str | None, transaction: str) -> None:
+    """Raise RequestError if a sign-in link is used (409) or revoked (404), or the person `uid` is suspended (401)."""
     values = token.model_dump() | {"uid": uid, "transaction_id": transaction}
-    [(is_used, is_revoked, is_suspended)] = await (await connection.execute(SQL["sign_in_status"], values)).fetchall()
+    cursor = await connection.execute(SQL["sign_in_status"], values)
+    [(is_used, is_revoked, is_suspended)] = await cursor.fetchall()
     if is_used:
         raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
     if is_revoked:

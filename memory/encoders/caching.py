@@ -42,16 +42,19 @@ class CachingEmbedder:
         """Return one unit vector per text, in order, computing only those that are not cached."""
         if sum(map(len, texts)) > MAX_CACHED_BATCH_CHARS:
             return await self._embedder.embed(texts)
+
         keys = [hashlib.sha256(text.encode(errors="replace")).digest() for text in texts]
         if new := {key: text for key, text in zip(keys, texts, strict=True) if key not in self._recent}:
             batch = asyncio.create_task(self._compute(new))
             self._recent.update({key: (batch, index) for index, key in enumerate(new)})
+
         entries = [self._recent[key] for key in keys]
         while len(self._recent) > self._capacity:
             self._recent.popitem(last=False)
         return [(await asyncio.shield(batch))[index].tolist() for batch, index in entries]
 
     async def _compute(self, texts: dict[bytes, str]) -> list[array[float]]:
+        """Embed texts, given by their cache keys. On failure, drop those keys so that the error is not cached."""
         first, *others = texts.values()
         try:
             if not others and len(first) <= _MAX_QUESTION_CHARS:

@@ -55,15 +55,17 @@ class LocalEmbedder:
     def embed_sync(self, texts: Sequence[str]) -> FloatArray:
         """Return the unit vectors of one or more texts, shape (texts, dimension)."""
         encodings = self._tokenizer.encode_batch([replace_surrogates(text) for text in texts])
-        return _encode_and_pool([each.ids for each in encodings], self._forward, self._threads)
+        return _encode_and_pool([encoding.ids for encoding in encodings], self._forward, self._threads)
 
     def _forward(self, rows: list[list[int]]) -> FloatArray:
+        """Run the encoder on rows of token IDs. Return the hidden states, shape (rows, longest row, dimension)."""
         token_ids, mask, segments = np.zeros((3, len(rows), max(map(len, rows))), dtype=np.int64)
         for index, row in enumerate(rows):
             token_ids[index, : len(row)] = row
             mask[index, : len(row)] = 1
+
         arrays = {"input_ids": token_ids, "attention_mask": mask, "token_type_ids": segments}
-        inputs = {each.name: arrays[each.name] for each in self._session.get_inputs()}  # not all take segments
+        inputs = {node.name: arrays[node.name] for node in self._session.get_inputs()}  # not all take segments
         return np.asarray(self._session.run(None, inputs)[0], dtype=np.float32)
 
 
@@ -107,6 +109,7 @@ def _encode_and_pool(
     vectors: dict[int, FloatArray] = {}
 
     def encode(batch: list[int]) -> None:
+        """Encode the rows at these indices, and store the mean vector of each."""
         for index, states in zip(batch, forward([rows[index] for index in batch]), strict=True):
             vectors[index] = states[: len(rows[index])].mean(axis=0)
 
@@ -118,11 +121,13 @@ def _encode_and_pool(
             list(pool.map(encode, batches))
     if sum(map(len, rows)) > _MAX_BATCH_TOKENS:
         release_freed_memory()
+
     matrix = np.stack([vectors[index] for index in range(len(rows))])
     return matrix / np.linalg.norm(matrix, axis=1, keepdims=True)
 
 
 def _batch_by_length(lengths: Sequence[int]) -> Iterator[list[int]]:
+    """Yield the indices of texts in batches of similar length, within the limits on tokens and padding."""
     batch: list[int] = []
     for index in sorted(range(len(lengths)), key=lambda index: lengths[index]):
         padding = sum(lengths[index] - lengths[other] for other in batch)

@@ -35,6 +35,7 @@ class OpenAIEmbedder:
         self.dimension = dimension
         self._batch_size = BATCH_SIZE
         self._encoding: Literal["float"] | openai.Omit = "float"
+
         # The client requires a key even if the endpoint does not.
         self._client = openai.AsyncOpenAI(base_url=base_url, api_key=api_key or "none", timeout=None, max_retries=0)
         limits = ModelSettings.model_validate({"retries": RETRIES})  # The configured ones are the chat model's.
@@ -52,6 +53,7 @@ class OpenAIEmbedder:
             return []
         if not self._breaker.allow_request():
             raise RetrievalError(f"The embeddings endpoint for {self.model} is paused after a failure", retryable=True)
+
         timeout_s = BASE_TIMEOUT_S + TIMEOUT_PER_TEXT_S * len(texts)  # for a request's turn, and again for its answer
         batches = batched(texts, self._batch_size)
         try:
@@ -62,6 +64,7 @@ class OpenAIEmbedder:
             else:
                 self._breaker.record_success()
             raise RetrievalError(f"The embeddings endpoint failed: {cause}", retryable=cause.retryable) from cause
+
         self._breaker.record_success()
         return [vector for response in responses for vector in response]
 
@@ -71,6 +74,7 @@ class OpenAIEmbedder:
         await self._client.close()
 
     async def _request(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:
+        """Embed one batch through the queue. If it is refused, try another encoding or smaller parts."""
         encoding = self._encoding
         try:
             rows = await self._queue.call(partial(self._send, texts, timeout_s), estimate_tokens(texts), timeout_s)
@@ -86,6 +90,7 @@ class OpenAIEmbedder:
         return self._normalise(rows, len(texts))
 
     async def _send(self, texts: Sequence[str], timeout_s: float, permit: Permit) -> list[list[float]]:
+        """Make one HTTP request, and return its raw vectors in order. The permit gets the reported rate limits."""
         try:
             async with asyncio.timeout(timeout_s):
                 response = await self._client.embeddings.with_raw_response.create(
@@ -117,12 +122,14 @@ class OpenAIEmbedder:
         return self._normalise([np.mean(halves, axis=0).tolist()], 1)
 
     def _normalise(self, rows: list[list[float]], expected: int) -> list[list[float]]:
+        """Scale vectors to length 1. Raises RetrievalError if their number or dimension is not as expected."""
         lengths = {len(row) for row in rows}
         if len(rows) != expected or lengths != {self.dimension}:
             raise RetrievalError(
                 f"{self.model} gave {len(rows)} vectors of {sorted(lengths)} numbers for {expected} texts; "
                 f"set PARLEY_EMBEDDING__DIMENSION (now {self.dimension}) to what the model gives"
             )
+
         vectors = np.array(rows, dtype=np.float64)
         norms = np.linalg.norm(vectors, axis=1, keepdims=True)
         unit: list[list[float]] = (vectors / np.where(norms > 0, norms, 1.0)).tolist()

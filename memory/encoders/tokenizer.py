@@ -43,6 +43,7 @@ def load_tokenizer(model: HubModel) -> Tokenizer:
     problem = f"The tokenizer {path.resolve()} cannot be loaded; restore it, or delete it if it was downloaded"
     with translate_errors(RetrievalError, problem, Exception):  # tokenizers raises plain Exception
         tokenizer = Tokenizer.from_file(str(path))
+
     tokenizer.no_padding()
     tokenizer.no_truncation()
     tokenizer.encode_special_tokens = True  # "[SEP]" in a text is ordinary text
@@ -61,6 +62,8 @@ def count_tokens(text: str) -> int:
 
 @cache
 def _load_encoding() -> Encoding:
-    merges, vocabulary = (str(GPT2_VOCABULARY.fetch(file)) for file in ("merges.txt", "vocab.json"))
+    """Build GPT-2's encoding from its downloaded vocabulary."""
+    merges = str(GPT2_VOCABULARY.fetch("merges.txt"))
+    vocabulary = str(GPT2_VOCABULARY.fetch("vocab.json"))
     ranks = data_gym_to_mergeable_bpe_ranks(merges, vocabulary, _GPT2_MERGES_SHA256, _GPT2_VOCABULARY_SHA256)
     return Encoding("r50k_base", pat_str=r50k_pat_str, mergeable_ranks=ranks, special_tokens={})

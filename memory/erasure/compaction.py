@@ -39,28 +39,35 @@ async def compact(conninfo: str) -> list[str]:
             await connection.execute("SELECT set_config('lock_timeout', %s, false)", [f"{_TIMEOUT_S}s"])
             existing = "SELECT name FROM unnest(%s::text[]) AS name WHERE to_regclass(name) IS NOT NULL"
             tables = await _fetch_column(connection, existing, [*PERSONAL_TABLES, *INDIRECTLY_ERASED_TABLES])
+
             is_superuser = connection.info.parameter_status("is_superuser") == "on"
             if is_superuser:
                 await connection.execute(_DELETE_SAMPLES, {"tables": tables})
             await _vacuum_tables(connection, tables)
             if not is_superuser:
                 return ["Postgres' write-ahead log and statistics, until they are overwritten: this needs a superuser."]
+
             await _vacuum_tables(connection, ["pg_statistic"])
             return await _purge_wal(connection)
 
 
 async def _vacuum_tables(connection: Connection, tables: list[str]) -> None:
-    """Wait for older transactions first: VACUUM FULL copies deleted rows that they can still see."""
+    """Rewrite these tables with VACUUM FULL, once all older transactions have ended.
+
+    It would copy the deleted rows that they can still see.
+    """
     [mark] = await _fetch_column(connection, "SELECT pg_current_xact_id()::xid::text")
     async with asyncio.timeout(_TIMEOUT_S):
         while (await connection.execute(_OLDER_TRANSACTIONS, {"mark": mark})).rowcount:
             await asyncio.sleep(0.05)
+
     for table in tables:
         while not await _try_vacuum(connection, table):
             await asyncio.sleep(0.05)
 
 
 async def _try_vacuum(connection: Connection, table: str) -> bool:
+    """Rewrite a table with VACUUM FULL. Return False after a deadlock."""
     try:
         await connection.execute(sql.SQL("VACUUM (FULL, ANALYZE) {}").format(sql.Identifier(table)))
     except psycopg.errors.DeadlockDetected:
@@ -69,9 +76,13 @@ async def _try_vacuum(connection: Connection, table: str) -> bool:
 
 
 async def _purge_wal(connection: Connection) -> list[str]:
-    """Switch past all existing WAL segments, including spare ones, so that a checkpoint removes them."""
+    """Remove all existing segments of the write-ahead log. Return a note for the receipt if some remain.
+
+    It switches past them, including spare ones, so that a checkpoint deletes them.
+    """
     if await _fetch_column(connection, "SHOW wal_recycle") == ["on"]:
         return ["Postgres' write-ahead log, until it is overwritten: wal_recycle is on."]
+
     old = set(await _fetch_column(connection, _SEGMENTS))
     for _ in range(len(old) + 1):
         await connection.execute("SELECT pg_switch_wal()")
@@ -82,4 +93,6 @@ async def _purge_wal(connection: Connection) -> list[str]:
 
 
 async def _fetch_column(connection: Connection, query: str, *parameters: object) -> list[str]:
-    return [value for (value,) in await (await connection.execute(query.encode(), parameters)).fetchall()]
+    """Run a query that selects one column, and return its values."""
+    cursor = await connection.execute(query.encode(), parameters)
+    return [value for (value,) in await cursor.fetchall()]

@@ -45,13 +45,13 @@ class JournalRewrite:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
         self.transaction_id = new_transaction()
-        self.touched = defaultdict[str, dict[str, str]](dict)
-        self.restored = defaultdict[str, set[str]](set)
+        self.touched: defaultdict[str, dict[str, str]] = defaultdict(dict)
+        self.restored: defaultdict[str, set[str]] = defaultdict(set)
         self.blanked: set[str] = set()
         self.blanked_keys: set[str] = set()
         self.since = sys.maxsize
         self.replaced: dict[str, StoredEvent] = {}
-        self.removed = Counter[str]()
+        self.removed: Counter[str] = Counter()
         self.fenced: set[str] = set()
 
     async def run(self, name: str, /, **parameters: object) -> int:
@@ -60,10 +60,11 @@ class JournalRewrite:
 
     async def fetch_all(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
         """Run a named statement and return its rows."""
-        return await (await self._execute(name, parameters)).fetchall()
+        cursor = await self._execute(name, parameters)
+        return await cursor.fetchall()
 
     async def _execute(self, name: str, parameters: dict[str, object]) -> AsyncCursor[tuple[Any, ...]]:
-        """Execute without preparing, since a plan for ten IDs does not suit 100,000."""
+        """Execute a named statement without preparing it, since a plan for ten IDs does not suit 100,000."""
         values = {"transaction_id": self.transaction_id, **parameters}
         return await self._connection.execute(STATEMENTS[name], values, prepare=False)
 
@@ -85,7 +86,7 @@ class JournalRewrite:
         self, person: str, files: Iterable[str], kind: str | None = None, transactions: Iterable[str] = ()
     ) -> list[str]:
         """Return the IDs of a person's events from these files or importing transactions, with projects' copies."""
-        refs = [f"file/{each}" for each in files] + [f"import/{each}" for each in transactions]
+        refs = [f"file/{sha256}" for sha256 in files] + [f"import/{id}" for id in transactions]
         return await self.fetch_ids("file_events", person=person, refs=refs, kind=kind)
 
     async def lock(self, addresses: Iterable[str]) -> None:
@@ -107,12 +108,15 @@ class JournalRewrite:
         """Replace events, and the answers to chat messages among them, with empty placeholders."""
         if not ids:
             return
+
         erased = list({*ids, *await self.fetch_ids("answers_to", ids=list(ids))})
         await self.run("drop_messages", ids=erased)
         statements = parse_valid_events(await self.fetch_all("statements_among", ids=erased))
-        self.blanked_keys.update(each.statement.key for each in select_events(statements, PreferenceStated))
+        self.blanked_keys.update(event.statement.key for event in select_events(statements, PreferenceStated))
+
         for stream, ordinal, id, kind in await self.fetch_all("blank", ids=erased):
-            self.touched[stream][id], self.since = kind, min(self.since, ordinal)
+            self.touched[stream][id] = kind
+            self.since = min(self.since, ordinal)
             self.blanked.add(id)
             self.removed["journal"] += 1
 
@@ -120,10 +124,12 @@ class JournalRewrite:
         """Overwrite an event's payload, unless nothing changes. Raises ValidationError if it could not be read back."""
         if event == original.event:
             return
+
         updated = original.replace(event=normalise_event(event))
         rows = await self.fetch_all("replace", id=original.id, payload=encode_payload(event))
         for stream, ordinal, id, kind in rows:
-            self.touched[stream][id], self.since = kind, min(self.since, ordinal)
+            self.touched[stream][id] = kind
+            self.since = min(self.since, ordinal)
             self.replaced[id] = updated
             self.removed["journal_redacted"] += 1
 

@@ -79,10 +79,12 @@ class S3Store:
             return False
 
     def _paginate(self, operation: str, start: str) -> Any:
+        """Return the pages of a listing operation over our keys that begin with `start`."""
         prefix = self._settings.prefix + start
         return self._client.get_paginator(operation).paginate(Bucket=self._settings.bucket, Prefix=prefix)
 
     def _locate(self, key: str) -> dict[str, Any]:
+        """Return the arguments by which boto3 addresses the object with this key."""
         return {"Bucket": self._settings.bucket, "Key": self._settings.prefix + key}
 
     @cached_property
@@ -104,10 +106,12 @@ class S3Store:
 
     @contextmanager
     def _guard_request(self) -> Generator[None]:
+        """Run the block's requests behind the circuit breaker, and raise their errors as `SyncError` or `_NotFound`."""
         from botocore.exceptions import BotoCoreError, ClientError
 
         if not self._breaker.allow_request():
             raise self._build_error("paused after repeated failures")
+
         try:
             yield
         except (BotoCoreError, ClientError) as cause:
@@ -120,4 +124,5 @@ class S3Store:
         self._breaker.record_success()
 
     def _build_error(self, reason: str, kind: type[SyncError] = SyncError) -> SyncError:
+        """Build the retryable error that says that the bucket is unavailable."""
         return kind(f"The S3 bucket is unavailable ({reason}). Check it, and PARLEY_S3__*.", retryable=True)

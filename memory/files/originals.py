@@ -80,7 +80,8 @@ class OriginalStore:
 
     async def read_variants(self, sha256: str) -> dict[str, bytes]:
         """Return what is stored of a document by suffix: the original (""), then its text (".txt")."""
-        return {suffix: data for suffix in ("", _TEXT_SUFFIX) if (data := await self._get(sha256, suffix)) is not None}
+        variants = {suffix: await self._get(sha256, suffix) for suffix in ("", _TEXT_SUFFIX)}
+        return {suffix: data for suffix, data in variants.items() if data is not None}
 
     async def remove(self, sha256: str) -> None:
         """Delete a file and its extracted text."""
@@ -93,12 +94,14 @@ class OriginalStore:
             text = bytearray(await self.read_text(sha256))
         except RequestError:  # already deleted
             return
+
         for start, end in ranges:
             text[start:end] = b" " * (end - start)
         await asyncio.to_thread(self._store.put, _build_key(sha256) + _TEXT_SUFFIX, bytes(text))
         await asyncio.to_thread(self._store.delete, _build_key(sha256))
 
     async def _get(self, sha256: str, suffix: str = "") -> bytes | None:
+        """Return a file's bytes, or those of its variant with this suffix. None if they are not stored."""
         return await asyncio.to_thread(self._store.get, _build_key(sha256) + suffix)
 
 
@@ -110,6 +113,7 @@ def iter_originals(store: ObjectStore) -> Iterator[tuple[str, bytes]]:
 
 
 def _build_key(sha256: str) -> str:
+    """Return the object key for a file's hash. Raises RequestError (404) if the hash is malformed."""
     if not re.fullmatch(r"[0-9a-f]{64}", sha256):
         raise RequestError("There is no such document.", 404, "Name it by its sha256, 64 hex digits.")
     return f"{sha256[:2]}/{sha256}"
@@ -150,6 +154,7 @@ class FolderStore:
         """Write a file atomically and flush it to disk."""
         path = self._root / key
         path.parent.mkdir(parents=True, exist_ok=True)
+
         descriptor, name = tempfile.mkstemp(dir=path.parent)
         try:
             with os.fdopen(descriptor, "wb") as file:
@@ -160,13 +165,15 @@ class FolderStore:
         except BaseException:
             Path(name).unlink(missing_ok=True)
             raise
+
         for folder in (path.parent, self._root):
             _fsync_folder(folder)
 
     @_translate_os_errors()
     def delete(self, key: str) -> None:
         """Delete a file, if it exists, and flush its folder to disk."""
-        if (path := self._root / key).exists():
+        path = self._root / key
+        if path.exists():
             path.unlink(missing_ok=True)
             _fsync_folder(path.parent)
 

@@ -60,6 +60,7 @@ async def check_storage(connection: Connection, person: str, upload: str) -> Non
     [(adds_files, own_bytes, own_mb, all_bytes, all_mb)] = await cursor.fetchall()
     if not adds_files:
         return
+
     if own_bytes > own_mb * _MB:
         advice = "Erase uploads that you no longer need, or ask the operator for more space."
         raise StorageFull(f"These files do not fit into your {own_mb:,} MB of storage.", 413, advice)

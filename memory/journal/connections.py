@@ -107,7 +107,7 @@ class ConnectionStore:
         return await self._update_and_expedite("poll_now", name, _build_key(name))
 
     async def _update_and_expedite(self, query: str, name: ConnectionKey, values: Mapping[str, Any]) -> bool:
-        """Run a statement, and make the connection's scheduled job, if any, due now."""
+        """Run a statement, and make the connection's scheduled job due now. Return whether a row changed."""
 
         async def work(connection: Connection) -> bool:
             await expedite_job(connection, name.job.dedupe_key or "")
@@ -119,9 +119,10 @@ class ConnectionStore:
         """Enqueue a poll of each due source and schedule its next one, atomically. Return their number."""
 
         async def work(connection: Connection) -> int:
-            rows = await (await connection.execute(SQL["take_due_connections"])).fetchall()
+            cursor = await connection.execute(SQL["take_due_connections"])
+            rows = await cursor.fetchall()
             due = [ConnectionKey(person=person, kind=kind, name=name) for person, kind, name in rows]
-            await enqueue(connection, [each.job for each in due])
+            await enqueue(connection, [source.job for source in due])
             return len(due)
 
         return await self._postgres.run(work)
@@ -159,4 +160,5 @@ class ConnectionStore:
 
 
 def _build_key(name: ConnectionKey) -> dict[str, str]:
+    """Return the SQL parameters that identify a connection."""
     return {"person": name.person, "kind": name.kind, "name": name.name}

@@ -31,11 +31,15 @@ class DecisionStore:
     derive: Callable[[Sequence[StoredEvent]], list[LogEntry]]
 
     async def catch_up(self, project: str) -> tuple[int, dict[int, LinkedDecision]]:
-        """Work off a project's backlog. Return its latest revision, and the unprojected decisions by theirs."""
+        """Derive the decisions in a project's backlog.
+
+        Returns:
+            The log's latest revision, and the decisions that the graph lacks, by their revision.
+        """
         while True:
             [(has_backlog, latest, unprojected)] = await self.postgres.fetch_all("decision_status", project=project)
             if not has_backlog:
-                return latest, {int(key): LinkedDecision.model_validate_json(each) for key, each in unprojected.items()}
+                return latest, {int(key): LinkedDecision.model_validate_json(text) for key, text in unprojected.items()}
             await self.postgres.run(partial(self._index_next, project))
 
     async def mark_projected(self, project: str, revisions: list[int]) -> None:
@@ -49,7 +53,10 @@ class DecisionStore:
         await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids, but=list(but))
 
     async def _index_next(self, project: str, connection: Connection) -> None:
-        """The journal is read under the project's lock, so older words never overwrite newer or erased ones."""
+        """Take the next room or context entry off a project's backlog, and derive its decisions again.
+
+        The journal is read under the project's lock, so older words never overwrite newer or erased ones.
+        """
         await _run(connection, "lock_decisions", project=project)
         for (source,) in await _run(connection, "take_decision_source", project=project):
             rows = await _run(connection, "events_of_decision_source", source=source)
@@ -77,7 +84,7 @@ class DecisionRows:
     async def find_related(self, ids: list[str]) -> dict[str, list[LogEntry]]:
         """Return by ID the latest three decisions that may contradict one of these while both stand, oldest first."""
         rows = await self.postgres.fetch_all("related_decisions", ids=ids)
-        return {id: [LogEntry.model_validate_json(each) for each in reversed(entries)] for id, entries in rows}
+        return {id: [LogEntry.model_validate_json(entry) for entry in reversed(entries)] for id, entries in rows}
 
     async def list_made(self, at: datetime, limit: int, offset: int) -> list[LinkedDecision]:
         """List a page of all decisions that had been made by a time, newest first."""
@@ -98,22 +105,32 @@ class DecisionRows:
     async def follow_matches(
         self, ids: list[str], holds: list[bool], at: datetime | None, limit: int
     ) -> dict[LinkedDecision, list[int]]:
-        """Return what ranked facts lead to, with their positions, given their decisions and whether they hold `at`."""
+        """Return the decisions that a search's facts lead to, best first, each with the positions of those facts.
+
+        Args:
+            ids: The ID of each fact's decision, best match first.
+            holds: Whether each fact held `at` that time. One that did not leads to the decision in its place.
+        """
         rows = await self.postgres.fetch_all("decisions_matched", ids=ids, holds=holds, at=at, limit=limit)
         return {LinkedDecision.model_validate_json(linked): places for linked, places in rows}
 
     async def _read(self, name: str, **parameters: object) -> list[LinkedDecision]:
+        """Run a named statement that selects decisions of this project."""
         return _parse(await self.postgres.fetch_all(name, project=self.project, **parameters))
 
 
 async def _replace_entries(connection: Connection, project: str, source: str, entries: Sequence[LogEntry]) -> None:
-    """Successors are linked again, since they also replace any version of their plan that this change revives."""
+    """Replace the decisions of one room or context entry, and update their links and periods.
+
+    Successors are linked again, since they also replace any version of their plan that this change revives.
+    """
     old = _parse(await _run(connection, "decisions_of_source", source=source))
-    stored = [each.model_dump_json() for each in entries]
+    stored = [entry.model_dump_json() for entry in entries]
     await _run(connection, "replace_decisions", project=project, source=source, entries=stored)
-    await _update_periods(connection, [link.entry.decision.id for each in old for link in each.earlier])
-    successors = [link.entry for each in old for link in each.later]
-    for id in dict.fromkeys(each.decision.id for each in (*entries, *successors)):
+    await _update_periods(connection, [link.entry.decision.id for linked in old for link in linked.earlier])
+
+    successors = [link.entry for linked in old for link in linked.later]
+    for id in dict.fromkeys(entry.decision.id for entry in (*entries, *successors)):
         replaced = [earlier for (earlier,) in await _run(connection, "link_decision", id=id)]
         await _update_periods(connection, [id, *replaced])
         if replaced or successors:
@@ -121,16 +138,22 @@ async def _replace_entries(connection: Connection, project: str, source: str, en
 
 
 async def _update_periods(connection: Connection, ids: list[str]) -> None:
-    for decision in _parse(await _run(connection, "decisions_by_id", ids=ids)) if ids else ():
+    """Store anew the periods in which the decisions with these IDs held."""
+    if not ids:
+        return
+
+    for decision in _parse(await _run(connection, "decisions_by_id", ids=ids)):
         periods = decision.list_periods()
         held = TimestamptzMultirange(Range(start, end) for start, end in periods)
         await _run(connection, "set_decision_periods", id=decision.id, held=held, ends_at=periods[-1][1])
 
 
 async def _run(connection: Connection, name: str, **parameters: object) -> list[tuple[Any, ...]]:
+    """Run a named statement in the caller's transaction, and return its rows, if it has any."""
     cursor = await connection.execute(SQL[name], parameters | {"transaction_id": new_transaction()})
     return await cursor.fetchall() if cursor.description else []
 
 
 def _parse(rows: Sequence[tuple[Any, ...]]) -> list[LinkedDecision]:
+    """Parse rows whose only column is a `LinkedDecision` as JSON."""
     return [LinkedDecision.model_validate_json(linked) for (linked,) in rows]

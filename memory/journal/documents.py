@@ -49,7 +49,8 @@ class DocumentStore:
 
     async def store_file(self, file: NewFile) -> NewFile:
         """Store a file's bytes and return it without them, so that a large upload is never all in memory."""
-        return replace(file, data=b"", stored=file.stored or (await self._originals.put(file.data), len(file.data)))
+        stored = file.stored or (await self._originals.put(file.data), len(file.data))
+        return replace(file, data=b"", stored=stored)
 
     async def create_upload(self, upload: NewUpload, extra_write: ExtraWrite | None = None) -> str:
         """Store the files, then commit their rows and jobs. Idempotent by transaction ID.
@@ -74,24 +75,18 @@ class DocumentStore:
             "at": await self.next_timestamp(upload.person, self._clock.now()),
             "transaction_id": upload.transaction_id,
             "connection": upload.connection,
-            "left_out": [_sanitise_reason(each) for each in upload.left_out],
+            "left_out": [_sanitise_reason(reason) for reason in upload.left_out],
         }
-        rows: list[dict[str, Any]] = [
-            shared
-            | {"place": place, "name": file.name, "sha256": sha256, "media_type": file.media_type}
-            | {"size": size, "state": "failed" if file.code else "queued"}
-            | {"code": file.code, "reason": file.reason, "own": file.own, "text_size": file.text_size}
-            for place, (file, (sha256, size)) in enumerate((file, file.stored) for file in files if file.stored)
-        ]
+        rows = [shared | _build_file_row(file, place) for place, file in enumerate(files)]
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["put_upload"], shared)
             cursor = connection.cursor()
             await cursor.executemany(SQL["put_document"], [row for row in rows if not row["code"]])
             inserted = [row for row in rows if await _insert_file(connection, row)]
-            await enqueue(
-                connection, [FileKey(upload=id, place=row["place"]).job for row in inserted if not row["code"]]
-            )
+            readable = [FileKey(upload=id, place=row["place"]) for row in inserted if not row["code"]]
+            await enqueue(connection, [file.job for file in readable])
+
             if extra_write is not None:
                 await extra_write(connection)
             await check_storage(connection, upload.person, id)
@@ -119,7 +114,7 @@ class DocumentStore:
 
     async def report_contents(self, file: FileKey, contents: FileContents) -> None:
         """Record what the parser found in a file."""
-        left_out = [_sanitise_reason(each) for each in contents.left_out]
+        left_out = [_sanitise_reason(reason) for reason in contents.left_out]
         values = contents.model_dump(include={"found", "owned", "since", "until"})
         await self._update_file("file_contents", file, left_out=left_out, **values)
 
@@ -168,7 +163,7 @@ class DocumentStore:
 
         async def work(connection: Connection) -> bool:
             updated = await connection.execute(SQL["file_read"], dict(file) | {"version": version})
-            await _read_waiting_text(connection, file)
+            await _schedule_waiting_text(connection, file)
             return bool(updated.rowcount)
 
         return await self._postgres.run(work)
@@ -190,7 +185,8 @@ class DocumentStore:
 
         async def work(connection: Connection) -> bool:
             where = {"upload": file.upload, "place": file.place}
-            row = await (await connection.execute(SQL["file_ingested"], where)).fetchone()
+            cursor = await connection.execute(SQL["file_ingested"], where)
+            row = await cursor.fetchone()
             if row is None:
                 return False
             await enqueue_entity_job_if_idle(connection, row[0])
@@ -209,18 +205,28 @@ class DocumentStore:
 
         async def work(connection: Connection) -> bool:
             values = {**where, "code": code, "reason": _sanitise_reason(reason)}
-            row = await (await connection.execute(SQL["fail_file"], values)).fetchone()
+            cursor = await connection.execute(SQL["fail_file"], values)
+            row = await cursor.fetchone()
             if row is None:
                 return False
+
             name, source, attempts = row
             letter = {
                 "id": derive_id("dead-letter", READ_FILE_TASK, file.upload, file.place).hex,
                 "task": READ_FILE_TASK,
+                "person": file.person,
+                "name": name,
+                "source": source,
+                "args": to_json(where).decode(),
+                "code": code,
+                "reason": _sanitise_reason(reason),
+                "attempts": attempts,
+                "at": self._clock.now(),
+                "transaction_id": file.transaction_id,
             }
-            letter |= {"person": file.person, "name": name, "source": source, "args": to_json(where).decode()}
-            letter |= {"code": code, "reason": _sanitise_reason(reason), "attempts": attempts, "at": self._clock.now()}
-            await connection.execute(SQL["put_dead_letter"], letter | {"transaction_id": file.transaction_id})
-            await _read_waiting_text(connection, file)
+            await connection.execute(SQL["put_dead_letter"], letter)
+
+            await _schedule_waiting_text(connection, file)
             await enqueue_entity_job_if_idle(connection, file.person)
             return True
 
@@ -277,10 +283,10 @@ class DocumentStore:
         row = await self._postgres.fetch_one("upload", id=upload)
         if row is None:
             raise RequestError(f"There is no upload {upload!r}.", 404, "Upload files first: POST /upload.")
+
         id, person, project, uploaded_at, left_out = row
-        files = tuple(
-            parse_row(FileRecord, values) for _, *values in await self._postgres.fetch_all("upload_files", id=upload)
-        )
+        file_rows = await self._postgres.fetch_all("upload_files", id=upload)
+        files = tuple(parse_row(FileRecord, values) for _, *values in file_rows)
         return StoredUpload(
             id=id, person=person, project=project, uploaded_at=uploaded_at, left_out=left_out, files=files
         )
@@ -317,9 +323,11 @@ class DocumentStore:
         """Delete a dead letter and enqueue its job again, atomically. Return False for an unknown ID."""
 
         async def work(connection: Connection) -> bool:
-            row = await (await connection.execute(SQL["take_dead_letter"], {"id": id})).fetchone()
+            cursor = await connection.execute(SQL["take_dead_letter"], {"id": id})
+            row = await cursor.fetchone()
             if row is None:
                 return False
+
             task, args, _ = row
             if task == READ_FILE_TASK:
                 place = FileKey.model_validate(args)
@@ -335,15 +343,19 @@ class DocumentStore:
         return await self._postgres.run(work)
 
     async def _update_file(self, statement: str, file: FileKey, **parameters: object) -> bool:
+        """Run a named statement on one file's row, and return whether it changed."""
         return bool(await self._postgres.execute(statement, upload=file.upload, place=file.place, **parameters))
 
 
-async def _read_waiting_text(connection: Connection, file: FileKey) -> None:
-    if owner := await (await connection.execute(SQL["owner_with_waiting_text"], dict(file))).fetchone():
+async def _schedule_waiting_text(connection: Connection, file: FileKey) -> None:
+    """Queue the job that reads the text of a file's owner, if any is waiting."""
+    cursor = await connection.execute(SQL["owner_with_waiting_text"], dict(file))
+    if owner := await cursor.fetchone():
         await schedule_reading(connection, owner[0])
 
 
 def _derive_letter_id(task: str, args: Mapping[str, Any]) -> str:
+    """Derive a dead letter's ID from its job, so that repeated failures share one."""
     return derive_id("dead-letter", task, to_json(args).decode()).hex
 
 
@@ -356,9 +368,30 @@ def _rebuild_job(task: str, args: dict[str, Any]) -> NewJob:
     return NewJob(task=task, args=args, dedupe_key=task)
 
 
+def _build_file_row(file: NewFile, place: int) -> dict[str, Any]:
+    """Return the columns of a stored file that has this place in its upload."""
+    assert file.stored is not None
+    sha256, size = file.stored
+    return {
+        "place": place,
+        "name": file.name,
+        "sha256": sha256,
+        "media_type": file.media_type,
+        "size": size,
+        "state": "failed" if file.code else "queued",
+        "code": file.code,
+        "reason": file.reason,
+        "own": file.own,
+        "text_size": file.text_size,
+    }
+
+
 async def _insert_file(connection: Connection, row: Mapping[str, Any]) -> bool:
-    return await (await connection.execute(SQL["put_upload_file"], row)).fetchone() is not None
+    """Insert the row of an uploaded file. Return False if it already exists."""
+    cursor = await connection.execute(SQL["put_upload_file"], row)
+    return await cursor.fetchone() is not None
 
 
 def _sanitise_reason(reason: str) -> str:
+    """Make a message fit for Postgres: without NUL characters, and at most 2,000 long."""
     return reason.replace("\x00", "")[:2000]

@@ -39,7 +39,8 @@ class EntityProgress(PostgresStore):
 
         async def work(connection: Connection) -> bool:
             values = {"person": person, "before": before, "after": after, "transaction_id": str(new_transaction())}
-            moved = await (await connection.execute(SQL["advance_names"], values)).fetchone()
+            cursor = await connection.execute(SQL["advance_names"], values)
+            moved = await cursor.fetchone()
             if moved is not None:
                 await enqueue(connection, [build_entity_job(person)])
             return moved is not None

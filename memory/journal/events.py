@@ -38,7 +38,7 @@ _UNPROJECTED = (
 )
 _ProjectedRoomEvent = RoomOpened | BallotCounted | ResultReached | SupersessionConfirmed | Submitted
 PROJECTED_KINDS: frozenset[str] = frozenset(
-    each.get_kind() for each in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if each not in _UNPROJECTED
+    kind.get_kind() for kind in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if kind not in _UNPROJECTED
 )
 """The event kinds that get an outbox row."""
 
@@ -90,11 +90,14 @@ class PostgresJournal:
             BookingConflict: A booking overlaps one that its twin did not know.
             RequestError: An event holds text that cannot be stored.
         """
-        return await self._append(events, transaction_id, [fence] if fence else []) if events else []
+        if not events:
+            return []
+        return await self._append(events, transaction_id, [fence] if fence else [])
 
     async def _append(
         self, events: Sequence[NewEvent], transaction_id: str, fences: Sequence[Fence]
     ) -> list[StoredEvent]:
+        """Append events in one round trip if possible, or else in a transaction that checks fences and keys."""
         writer = _EventWriter(transaction_id, self._clock.now())
         batch = _EventBatch.from_events(events)
         if written := await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, fences)):
@@ -111,10 +114,12 @@ class PostgresJournal:
         await self._appends((new, fence))
 
     async def _append_batch(self, calls: Sequence[tuple[NewEvent, Fence]]) -> Sequence[object]:
+        """Append several callers' events together, or one by one if any is refused. Return each result or error."""
         if len(calls) > 1:
             with suppress(Fenced, RequestError):  # only the caller at fault may fail
                 events, fences = zip(*calls, strict=True)
                 return await self._append(events, new_transaction(), fences)
+
         alone = (self.append([new], new_transaction(), fence=fence) for new, fence in calls)
         return await asyncio.gather(*alone, return_exceptions=True)
 
@@ -168,7 +173,10 @@ class PostgresJournal:
         transaction_id: str,
         after: AfterAppend | None = None,
     ) -> list[StoredEvent]:
-        """Like `reconcile`, but `decide` runs its own queries while the stream is locked."""
+        """Lock a stream, and append the events that `decide` returns after running its own queries.
+
+        The other arguments and the result are those of `reconcile`.
+        """
         writer = _EventWriter(transaction_id, self._clock.now())
 
         async def work(connection: Connection) -> list[StoredEvent]:
@@ -250,7 +258,8 @@ class PostgresJournal:
 
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
-        rows = await self._postgres.fetch_all("search_texts", **query._replace(ids=list(query.ids))._asdict())
+        parameters = query._asdict() | {"ids": list(query.ids)}
+        rows = await self._postgres.fetch_all("search_texts", **parameters)
         return [
             FoundText(cast("StoredEvent[ProjectText]", parse_stored_event(row)), score, is_common, set(withheld))
             for *row, score, is_common, withheld in rows
@@ -334,6 +343,7 @@ class _EventBatch:
 
     @classmethod
     def from_events(cls, events: Sequence[NewEvent]) -> "_EventBatch":
+        """Build a batch, validating the first event of each stream and key."""
         first: dict[_EventKey, NewEvent] = {}
         for new in events:
             if (new.stream, new.key) not in first:
@@ -341,6 +351,7 @@ class _EventBatch:
         return cls(events, first)
 
     def order_like_events(self, stored: Mapping[_EventKey, StoredEvent]) -> list[StoredEvent]:
+        """Return the stored event for each of the batch's events, in their order."""
         return [stored[new.stream, new.key] for new in self.events]
 
 
@@ -372,15 +383,21 @@ class _EventWriter:
     async def _write(
         self, connection: Connection, new_events: Sequence[NewEvent], fences: Sequence[Fence]
     ) -> dict[_EventKey, StoredEvent]:
+        """Insert events with one statement, and return them by key. Empty if a key exists or a fence is stale."""
         counters = {new.stream: count(1) for new in new_events}
         numbered = [(new, next(counters[new.stream])) for new in new_events]
         parameters = {
-            "events": Jsonb([_build_row(*each) for each in numbered]),
+            "events": Jsonb([_build_row(new, offset) for new, offset in numbered]),
             "at": self.at,
             "transaction_id": self.transaction_id,
-            "fences": Jsonb([dict(each) for each in fences]),
+            "fences": Jsonb([dict(fence) for fence in fences]),
         }
-        heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
+
+        cursor = await connection.execute(SQL["write_events"], parameters)
+        heads: dict[str, int] = dict(await cursor.fetchall())
+        if not heads:
+            return {}
+
         return {
             (new.stream, new.key): new.to_stored(
                 version=heads[new.stream] + offset,
@@ -388,11 +405,11 @@ class _EventWriter:
                 transaction_id=self.transaction_id,
             )
             for new, offset in numbered
-            if heads
         }
 
 
 def _build_row(new: NewEvent, offset: int) -> dict[str, object]:
+    """Return an event as input for the statement `write_events`. `offset` counts from 1 after its stream's head."""
     return {
         "stream": new.stream,
         "place": offset,
@@ -406,10 +423,12 @@ def _build_row(new: NewEvent, offset: int) -> dict[str, object]:
 
 
 async def _check_fences(connection: Connection, fences: Sequence[Fence]) -> None:
+    """Hold these leases until the transaction ends. Raises Fenced if one has another epoch by now."""
     rows = await connection.execute(SQL["hold_leases"], {"addresses": [fence.address for fence in fences]})
     epochs: dict[str, int] = dict(await rows.fetchall())
     for fence in fences:
-        if (epoch := epochs.get(fence.address)) != fence.epoch:
+        epoch = epochs.get(fence.address)
+        if epoch != fence.epoch:
             raise Fenced(f"{fence.address} is owned by epoch {epoch}, this one was {fence.epoch}")
 
 
@@ -419,12 +438,13 @@ async def _lock_streams(connection: Connection, addresses: list[str], transactio
 
 
 async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, StoredEvent]:
+    """Return the events that exist under these pairs of stream and key."""
     parameters = {"streams": [stream for stream, _ in names], "keys": [key for _, key in names]}
-    return {
-        (events.stream, events.key): events for events in await _fetch_events(connection, "events_by_key", parameters)
-    }
+    events = await _fetch_events(connection, "events_by_key", parameters)
+    return {(stored.stream, stored.key): stored for stored in events}
 
 
 async def _fetch_events(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[StoredEvent]:
+    """Run a named statement that selects events, in the caller's transaction."""
     cursor = await connection.execute(SQL[name], parameters)
     return [parse_stored_event(row) for row in await cursor.fetchall()]

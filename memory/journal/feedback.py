@@ -8,7 +8,8 @@ from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select
 
-_MAX_ROOMS = _MAX_FEEDBACK = 200
+_MAX_ROOMS = 200
+_MAX_FEEDBACK = 200
 
 
 class FeedbackStore(PostgresStore):
@@ -37,7 +38,8 @@ class FeedbackStore(PostgresStore):
 
     async def find_recommendation(self, id: str) -> StoredEvent[Recommended] | None:
         """Return the event that recorded a recommendation, or None if the ID is unknown."""
-        return next(iter(await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")), None)
+        found = await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")
+        return found[0] if found else None
 
     async def list_twin_scores(self, person: str) -> list[dict[str, dict[str, float]]]:
         """Return the twins' first scores, by person and option, for each of a person's latest rooms."""
@@ -47,4 +49,5 @@ class FeedbackStore(PostgresStore):
         return list(rooms.values())
 
     async def _fetch[E: TwinEvent](self, kind: type[E], query: str, /, **parameters: object) -> list[StoredEvent[E]]:
+        """Run a named statement that selects events, and return the valid ones of this kind."""
         return select(parse_valid_events(await self._postgres.fetch_all(query, **parameters)), kind)

@@ -45,9 +45,9 @@ class FileQueries:
         return await self._query(
             "claims",
             stream=self._stream,
-            topics=list({each.value.key for each in found}),
-            all_topics=any(each.private and each.valid_until for each in found),
-            sentences=list(fingerprint_texts(each.own_text for each in texts)),
+            topics=list({statement.value.key for statement in found}),
+            all_topics=any(statement.private and statement.valid_until for statement in found),
+            sentences=list(fingerprint_texts(text.own_text for text in texts)),
             files=list(files),
             keys=list(keys),
         )
@@ -55,7 +55,7 @@ class FileQueries:
     async def read_keys(self, keys: Collection[str]) -> list[StoredEvent]:
         """Return the events with these keys, oldest first."""
         found = await self._query("events_by_key", streams=[self._stream] * len(keys), keys=list(keys))
-        return sorted(found, key=lambda each: each.version)
+        return sorted(found, key=lambda stored: stored.version)
 
     async def read_links(self, files: Collection[str]) -> list[StoredEvent]:
         """Return the links of these files, those that the person has answered, and these files' edits of items."""
@@ -63,10 +63,10 @@ class FileQueries:
 
     async def read_rulings(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
         """Return what retracts, restores, forgets or corrects these events."""
-        return await self._query("rulings_on_events", ids=[str(each.id) for each in events])
+        return await self._query("rulings_on_events", ids=[str(stored.id) for stored in events])
 
     async def read_files(self, files: Collection[str]) -> list[StoredEvent]:
-        """Return the events of calendars and notes."""
+        """Return the events of these calendars and notes, including those that another file brought first."""
         return await self._query("events_of_files", stream=self._stream, files=list(files))
 
     async def read_items(self, items: Collection[str]) -> list[StoredEvent]:
@@ -86,8 +86,9 @@ class FileQueries:
         return await self._find_files("files_with_items", items=list(items), limit=limit)
 
     async def _find_files(self, statement: str, **parameters: object) -> set[str]:
+        """Run a named statement that selects imported documents, and return their hashes."""
         found = await self._query(statement, stream=self._stream, **parameters)
-        return {each.sha256 for each in select_events(found, DocumentImported)}
+        return {document.sha256 for document in select_events(found, DocumentImported)}
 
     async def find_shared_copies(self, keys: Collection[str]) -> list[StoredEvent]:
         """Return the passages of the texts that were shared under these keys, in any project."""

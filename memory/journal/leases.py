@@ -42,18 +42,21 @@ class PostgresLeases:
 
         An unknown person gets the first host, which then reports the error.
         """
-        if (key := tuple(hosts)) not in self._placers:
+        key = tuple(hosts)
+        if key not in self._placers:
             self._placers[key] = Batcher(partial(self._assign_hosts, list(hosts)))
         return await self._placers[key](twin_address(person))
 
     async def _assign_hosts(self, hosts: list[str], addresses: Sequence[str]) -> list[str]:
+        """Return the host of each twin's address, in order, placing those that have none among `hosts`."""
         places: dict[str, str] = dict(await self._postgres.fetch_all("hosted_by", addresses=[*addresses], hosts=hosts))
         unplaced = list(set(addresses) - places.keys())
 
         async def assign(connection: Connection) -> dict[str, str]:
             await connection.execute(SQL["lock_placement"])
             values = {"addresses": unplaced, "hosts": hosts, "transaction_id": str(new_transaction())}
-            return dict(await (await connection.execute(SQL["place_twins"], values)).fetchall())
+            cursor = await connection.execute(SQL["place_twins"], values)
+            return dict(await cursor.fetchall())
 
         if unplaced:
             places |= await self._postgres.run(assign)
@@ -104,6 +107,7 @@ class PostgresLeases:
 
     @staticmethod
     def _require_current(changed: int, fence: Fence, alternative: str = "") -> None:
+        """Raise Fenced if a fenced write `changed` no row. `alternative` names another possible cause."""
         if not changed:
             raise Fenced(f"epoch {fence.epoch} of {fence.address} has been superseded {alternative}".rstrip())
 
@@ -114,9 +118,8 @@ class PostgresSnapshots(PostgresStore):
     async def load(self, address: str, schema: str) -> tuple[str, list[StoredEvent]] | None:
         """Return the state of a stream such as "twin/ana" as JSON, and its events, or None if none has `schema`."""
         for (state,) in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
-            return state, list(
-                map(parse_stored_event, await self._postgres.fetch_all("snapshot_events", address=address))
-            )
+            rows = await self._postgres.fetch_all("snapshot_events", address=address)
+            return state, [parse_stored_event(row) for row in rows]
         return None
 
     async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:

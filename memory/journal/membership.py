@@ -97,12 +97,14 @@ class MembershipStore(PostgresStore):
 
         async def work(connection: Connection) -> list[str]:
             await connection.execute(SQL["lock_project"], values)
-            result = await (await connection.execute(SQL["project"], {"id": project.id})).fetchone()
+            cursor = await connection.execute(SQL["project"], {"id": project.id})
+            result = await cursor.fetchone()
             members: list[str] = result[2] if result else [by]
             if by not in members:
                 raise RequestError("This project ID is taken.", 403, "Choose another, or ask its owner to invite you.")
             if by != members[0]:
                 raise RequestError("Only the project's owner may change it.", 403, f"Ask {members[0]}.")
+
             people = {"members": members, "invited": sorted(set(project.members) - set(members))}
             for statement in ("put_project", "put_members", "clear_invitations", "put_invitations"):
                 await connection.execute(SQL[statement], values | people)
@@ -140,7 +142,8 @@ class MembershipStore(PostgresStore):
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["lock_project"], {"id": project})
-            rows = await (await connection.execute(SQL["guests"], {"id": project})).fetchall()
+            cursor = await connection.execute(SQL["guests"], {"id": project})
+            rows = await cursor.fetchall()
             guests = [person for (person,) in rows if person in people]
             await _add_members(connection, project, guests, None)
             for person in guests:
@@ -177,11 +180,17 @@ class MembershipStore(PostgresStore):
 
 
 async def _add_members(connection: Connection, project: str, people: Sequence[str], link: str | None) -> None:
-    """The caller holds the project's lock."""
+    """Add people to a project and delete their invitations. The caller holds the project's lock.
+
+    Raises:
+        RequestError: The project would have too many members (409).
+    """
     values = {"id": project, "link": link, "transaction_id": new_transaction()}
     for person in people:
         for statement in ("drop_invitation", "join_project"):
             await connection.execute(SQL[statement], values | {"person": person})
-    row = await (await connection.execute(SQL["project"], values)).fetchone()
+
+    cursor = await connection.execute(SQL["project"], values)
+    row = await cursor.fetchone()
     if row and len(row[2]) > MAX_MEMBERS:
         raise RequestError(f"This project is full: it takes {MAX_MEMBERS} people.", 409, "Its owner can make room.")

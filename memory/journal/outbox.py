@@ -89,6 +89,7 @@ class Outbox:
                 log.warning("%s; its stream stays in the outbox", error)
                 held_back.add(stream)
                 await self.record_failure(id, f"{error.code}: {error}")
+
         rows.sort(key=lambda row: (row.stored.stream, row.stored.version))
         batches = [
             OutboxBatch(stream=stream, rows=tuple(group))
@@ -101,6 +102,7 @@ class Outbox:
         await self._acknowledge(ids)
 
     async def _delete(self, calls: Sequence[Sequence[int]]) -> list[None]:
+        """Delete the rows that several callers have acknowledged, in one statement."""
         await self._postgres.execute("outbox_done", ids=[id for ids in calls for id in ids])
         return [None] * len(calls)
 

@@ -46,7 +46,8 @@ class PlannerStore(PostgresStore):
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["lock_project"], values)
-            admitted = await (await connection.execute(SQL["planners"], values)).fetchall()
+            cursor = await connection.execute(SQL["planners"], values)
+            admitted = await cursor.fetchall()
             if sum(id != planner for id, _ in admitted) >= MAX_PLANNERS:
                 raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
             if not (await connection.execute(SQL["admit_planner"], values)).rowcount:

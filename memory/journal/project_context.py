@@ -37,14 +37,15 @@ async def has_other_author(query: EventQuery, stream: str, ids: list[str], autho
 
 
 class ContextStore(PostgresStore):
-    """All methods raise `SyncError` if Postgres fails."""
+    """Reads the context entries of projects. All methods raise `SyncError` if Postgres fails."""
 
     async def list_entries(
         self, project: str, limit: int | None = None, offset: int = 0, *, superseded: bool = False
     ) -> list[ProjectNote]:
         """List the current entries, and optionally the superseded ones, oldest first. Pages start at the newest."""
         page = {"stream": project_address(project), "limit": limit, "offset": offset, "superseded": superseded}
-        return (await self._postgres.fetch_records(ProjectNote, "list_notes", **page))[::-1]
+        newest_first = await self._postgres.fetch_records(ProjectNote, "list_notes", **page)
+        return newest_first[::-1]
 
     async def list_descriptions(self, project: str) -> list[StoredEvent[NoteAdded]]:
         """List the current entry that describes the project, if there is one."""
@@ -53,7 +54,8 @@ class ContextStore(PostgresStore):
 
     async def get_description(self, project: str) -> str:
         """Return what the project is about, or "" if nobody has said."""
-        return next((each.event.text for each in reversed(await self.list_descriptions(project))), "")
+        descriptions = await self.list_descriptions(project)
+        return descriptions[-1].event.text if descriptions else ""
 
 
 class MessageStore:
@@ -65,9 +67,8 @@ class MessageStore:
 
     async def list_latest(self, limit: int, before: int | None = None, offset: int = 0) -> list[StoredMessage]:
         """Return the last messages, or those `before` a stream version, oldest first, less the newest `offset`."""
-        return select(
-            reversed(await self._read("latest_messages", limit=limit, before=before, offset=offset)), MessagePosted
-        )
+        newest_first = await self._read("latest_messages", limit=limit, before=before, offset=offset)
+        return select(reversed(newest_first), MessagePosted)
 
     async def find(self, id: str) -> StoredMessage | None:
         """Return the message with this journal ID. None if the project has none, or if `id` is no UUID."""
@@ -80,7 +81,8 @@ class MessageStore:
 
     async def list_updates(self, messages: Sequence[StoredMessage]) -> list[StoredEvent]:
         """Return the withdrawals of these messages and the questions raised from them, oldest first."""
-        return await self._read("message_updates", ids=[str(each.id) for each in messages])
+        return await self._read("message_updates", ids=[str(message.id) for message in messages])
 
     async def _read(self, query: str, **parameters: object) -> list[StoredEvent]:
+        """Run a named statement that selects events, with this project's stream as a parameter."""
         return list(map(parse_stored_event, await self._postgres.fetch_all(query, stream=self._stream, **parameters)))

@@ -41,7 +41,8 @@ class Registry(PostgresStore):
         values = {"id": project.id, "title": project.title, "transaction_id": transaction_id}
 
         async def work(connection: Connection) -> list[str]:
-            rows = await (await connection.execute(SQL["people"], {"uids": members})).fetchall()
+            cursor = await connection.execute(SQL["people"], {"uids": members})
+            rows = await cursor.fetchall()
             unknown = sorted(set(members) - {uid for uid, *_ in rows})
             if unknown:
                 raise RequestError(
@@ -49,8 +50,10 @@ class Registry(PostgresStore):
                     422,
                     "Create them first: PUT /people/{uid}.",
                 )
+
             await connection.execute(SQL["put_project"], values)
-            [(_, _, earlier)] = await (await connection.execute(SQL["project"], values)).fetchall()
+            cursor = await connection.execute(SQL["project"], values)
+            [(_, _, earlier)] = await cursor.fetchall()
             everybody = list(dict.fromkeys([*members, *earlier]))
             await connection.execute(SQL["put_members"], values | {"members": everybody})
             return everybody

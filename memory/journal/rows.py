@@ -34,6 +34,7 @@ def parse_stored_event(row: Sequence[Any]) -> StoredEvent:
     except ValidationError as error:
         message = f"Event {version} of {stream} is not a valid {kind!r} event ({_describe_problems(error)})"
         raise InvalidEventError(message) from None  # The cause quotes the payload, which must not be logged.
+
     return StoredEvent(
         stream=stream,
         version=version,
@@ -68,8 +69,9 @@ def normalise_event(event: Event) -> Event:
 
 
 def _describe_problems(error: ValidationError) -> str:
+    """Name each invalid field and its type of error, without quoting any value."""
     problems: list[str] = []
-    for each in error.errors():
-        field = ".".join(map(str, each["loc"][1:_MAX_REPORTED_DEPTH]))  # The first part is the kind.
-        problems.append(f"{field}: {each['type']}" if field else each["type"])
+    for problem in error.errors():
+        field = ".".join(map(str, problem["loc"][1:_MAX_REPORTED_DEPTH]))  # The first part is the kind.
+        problems.append(f"{field}: {problem['type']}" if field else problem["type"])
     return "; ".join(dict.fromkeys(problems))

@@ -90,15 +90,15 @@ class TextQueue:
         await self._postgres.run(work)
 
     async def schedule(self) -> None:
-        """Have the queue read."""
+        """Queue the job that reads this person's texts, to run now."""
         await self._postgres.run(lambda connection: schedule_reading(connection, self._person))
 
     async def mark(self, ids: Collection[str], state: TextState | None) -> None:
-        """Run `mark_texts` in its own transaction."""
+        """Give the texts with these journal IDs another state. None takes them off the queue."""
         await self._postgres.run(lambda connection: mark_texts(connection, ids, state))
 
     async def move(self, old: TextState, state: TextState) -> None:
-        """Run `move_texts` in its own transaction."""
+        """Move all texts in the state `old` to `state`, and have those read that are due."""
         await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state))
 
     async def list_messages(self) -> list[QueuedText]:
@@ -154,7 +154,7 @@ class TextQueue:
 
     async def select_unread(self, events: Sequence[StoredEvent]) -> set[str]:
         """Return the IDs of those events that have not been read for privacy."""
-        return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[each.id for each in events])}
+        return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[stored.id for stored in events])}
 
     async def share_later(self, file: FileKey, ids: Collection[str]) -> None:
         """Have `requeue_files_to_share` import a file once more, if any of these texts waits."""

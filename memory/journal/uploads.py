@@ -186,8 +186,8 @@ class FileRecord(FileContents):
 
     @override
     def list_warnings(self) -> list[str]:
-        """Add what went wrong during extraction."""
-        warnings = super().list_warnings() + [_CAUTIONS[each] for each in self.cautions]
+        """Return the parser's warnings, followed by what went wrong during extraction."""
+        warnings = super().list_warnings() + [_CAUTIONS[caution] for caution in self.cautions]
         if self.unread:
             warnings.append(f"Passages that the LLM could not read: {self.unread:,}. Check them in your profile.")
         return warnings

@@ -28,7 +28,7 @@ class ConflictStore:
 
     async def list_notified(self, stream: str) -> dict[str, list[str]]:
         """Return the causes that each person has been notified of, in the room at this address."""
-        return {row[0]: row[1] for row in await self._postgres.fetch_all("people_with_conflict", stream=stream)}
+        return dict(await self._postgres.fetch_all("people_with_conflict", stream=stream))
 
     async def remove(self, person: str, stream: str) -> None:
         """Remove the notification of a conflict that has ended."""

@@ -71,7 +71,10 @@ class FormerAddress(Value):
 
 
 class NotificationOutbox:
-    """Claimed work is due again after `lease_s` seconds. All methods raise `SyncError` if Postgres fails."""
+    """Hands out the rooms and e-mails that are due, and records what became of them.
+
+    Claimed work is due again after `lease_s` seconds. All methods raise `SyncError` if Postgres fails.
+    """
 
     def __init__(self, postgres: Postgres, lease_s: float = 120.0) -> None:
         self._postgres = postgres
@@ -85,9 +88,9 @@ class NotificationOutbox:
         """Store a room's notifications, hide its other ones, and queue the new ones for e-mail in `delay_s`."""
         values = room.model_dump() | {
             "project": current.project,
-            "people": [each.person for each in current.notifications],
-            "kinds": [each.kind for each in current.notifications],
-            "versions": [each.version for each in current.notifications],
+            "people": [notification.person for notification in current.notifications],
+            "kinds": [notification.kind for notification in current.notifications],
+            "versions": [notification.version for notification in current.notifications],
             "again_s": current.remind_in_s,
             "closing": current.closing,
             "delay_s": delay_s,
@@ -116,7 +119,7 @@ class NotificationOutbox:
     async def list_mailed_events(self, notification: Notification) -> dict[str, int | None]:
         """Return the last delivered sequence number of each calendar event of this person and room, by UID."""
         rows = await self._postgres.fetch_all("mailed_events", person=notification.person, stream=notification.stream)
-        return {row[0]: row[1] for row in rows}
+        return dict(rows)
 
     async def record_mailed_event(
         self, notification: Notification, uid: str, sequence: int | None, cancellation: EventCancellation | None
@@ -151,5 +154,5 @@ class NotificationOutbox:
         return await self._postgres.fetch_record(FormerAddress, "claim_former_address", lease_s=self._lease_s)
 
     async def settle_former_address(self, former: FormerAddress) -> None:
-        """Forget the address."""
+        """Delete a former address, so that no further warning is sent to it."""
         await self._postgres.execute("drop_former_address", id=former.id)

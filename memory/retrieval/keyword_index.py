@@ -10,8 +10,9 @@ from functools import lru_cache
 from parley.text import words as language
 from parley.text.words import SEARCH_STOP_WORDS, stem
 
-K1, B = 0.9, 0.3
-"""BM25's term saturation and length normalisation, tuned on short chat messages."""
+# BM25's parameters, tuned on short chat messages.
+K1 = 0.9  # term saturation
+B = 0.3  # length normalisation
 
 _CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 
@@ -28,12 +29,12 @@ def extract_terms(text: str) -> list[str]:
 
 @lru_cache(maxsize=100_000)
 def _make_term(word: str) -> str:
-    """A stop word has no term, nor has a contraction of one: "we'll" has none, but "well" has."""
+    """Return a word's stem, or "" for a stop word or a contraction of one: "we'll" has no term, but "well" has."""
     head, apostrophe, _ = word.partition("'")
-    is_stop_word = word in SEARCH_STOP_WORDS or (
-        apostrophe != "" and (head in SEARCH_STOP_WORDS or word.endswith("n't"))
-    )
-    return "" if is_stop_word else stem(word.replace("'", ""))
+    is_contraction = apostrophe != "" and (head in SEARCH_STOP_WORDS or word.endswith("n't"))
+    if word in SEARCH_STOP_WORDS or is_contraction:
+        return ""
+    return stem(word.replace("'", ""))
 
 
 class KeywordIndex:
@@ -49,7 +50,8 @@ class KeywordIndex:
     def add(self, id: str, text: str) -> None:
         """Index a text; one with the same id is replaced."""
         self.remove(id)
-        terms = self._terms[id] = extract_terms(text)
+        terms = extract_terms(text)
+        self._terms[id] = terms
         self._total_terms += len(terms)
         for term in terms:
             posting = self._postings.setdefault(term, {})
@@ -74,6 +76,7 @@ class KeywordIndex:
         """
         if not self._total_terms:
             return {}
+
         scores: dict[str, float] = {}
         terms = self._terms
         base = self._k1 * (1 - self._b)
@@ -83,6 +86,7 @@ class KeywordIndex:
             weight = query_count * self._idf(posting) * (self._k1 + 1)
             for id, count in posting.items():
                 scores[id] = scores.get(id, 0.0) + weight * count / (count + base + per_term * len(terms[id]))
+
         cutoff = heapq.nlargest(limit, scores.values())[-1] if limit and scores else 0.0
         best = sorted((-score, id) for id, score in scores.items() if score >= cutoff)
         return {id: -score for score, id in best[:limit]}
@@ -101,4 +105,5 @@ class KeywordIndex:
         return [(self._idf(posting) / total, posting) for posting in postings]
 
     def _idf(self, posting: Mapping[str, int]) -> float:
+        """Return the inverse document frequency of the term with this posting list."""
         return math.log(1 + (len(self._terms) - len(posting) + 0.5) / (len(posting) + 0.5))

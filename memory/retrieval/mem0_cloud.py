@@ -68,6 +68,7 @@ class Mem0Cloud:
         ids = [memory.derive_id(person) for memory in memories]
         entries = {id: _build_entry(person, memory) for id, memory in zip(ids, memories, strict=True)}
         add = partial(self._request, "add", app_id=self._settings.app_id, user_id=person, infer=False, immutable=True)
+
         for batch in batched(entries, _MAX_FILTER_VALUES):
             present = {_parse_memory(row).id for row in await self._list_rows(person, {"run_id": {"in": batch}})}
             for missing in batched((id for id in batch if id not in present), _MAX_PARALLEL_WRITES):
@@ -83,8 +84,9 @@ class Mem0Cloud:
         """
         if not query.strip() or limit < 1:
             return []
+
         now = self._clock.now()
-        found = list[Memory]()
+        found: list[Memory] = []
         for top_k in (min(limit, _MAX_RESULTS), _MAX_RESULTS):
             response = await self._request(
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
@@ -93,12 +95,13 @@ class Mem0Cloud:
             found = [memory for memory in found if questions or not memory.metadata["is_question"]]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break
+
         return sorted(found, key=lambda memory: (-memory.score, memory.id))[:limit]
 
     async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
         """Return all of a person's memories or the `newest` so many, newest first. The platform cannot sort them."""
         memories = _parse_memories(await self._list_rows(person))
-        return sorted(memories, key=lambda each: (each.metadata["created_at"], each.id), reverse=True)[:newest]
+        return sorted(memories, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)[:newest]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""
@@ -117,27 +120,32 @@ class Mem0Cloud:
         return await self._delete(await self._list_rows(person))
 
     async def _delete(self, rows: Sequence[Row]) -> int:
+        """Delete these rows from the platform, and return the number of distinct memories among them."""
         for batch in batched(rows, _MAX_DELETIONS):
             await self._request("batch_delete", memories=[{"memory_id": row["id"]} for row in batch])
         return len(_parse_memories(rows))
 
     async def _list_rows(self, person: str, *conditions: Row) -> list[Row]:
+        """List all our rows of a person, or of everybody for "*", that meet the conditions."""
         filters = self._build_filters(person, *conditions)
-        rows = list[Row]()
-        page = 0
+        rows: list[Row] = []
+        page = 1
         while True:
-            response = await self._request("get_all", filters=filters, page=(page := page + 1), page_size=_PAGE_SIZE)
+            response = await self._request("get_all", filters=filters, page=page, page_size=_PAGE_SIZE)
             rows += filter(_is_ours, response["results"])
             if not response["next"]:
                 return rows
+            page += 1
 
     def _build_filters(self, person: str, *conditions: Row) -> Row:
+        """Build the filter for this server's memories of a person that meet the conditions."""
         return {"AND": [{"app_id": self._settings.app_id}, {"user_id": person}, {"run_id": "*"}, *conditions]}
 
     async def _request(self, method: str, **arguments: Any) -> Row:
         """Call the client behind a circuit breaker, so that an outage does not cost every answer a timeout."""
         if not self._breaker.allow_request():
             raise RetrievalError("Mem0 Cloud is paused after repeated failures.", retryable=True)
+
         try:
             response = await asyncio.get_running_loop().run_in_executor(
                 self._threads, self._request_blocking, method, arguments
@@ -149,7 +157,10 @@ class Mem0Cloud:
         return response
 
     def _request_blocking(self, method: str, arguments: Row) -> Row:
-        """Raise failures without the platform's message, which may quote a user."""
+        """Call a method of Mem0's client, connecting on first use.
+
+        Failures are raised without the platform's message, which may quote a user.
+        """
         from mem0 import MemoryClient  # reads MEM0_DIR on import, so that must be set first
         from mem0.exceptions import MemoryError as Mem0Error
 
@@ -164,7 +175,9 @@ class Mem0Cloud:
 
 
 def _translate_error(error: Exception) -> RetrievalError:
-    if not isinstance(cause := error.__context__, httpx.HTTPStatusError):
+    """Turn a client's error into a `RetrievalError`, which is retryable for an outage or a rate limit."""
+    cause = error.__context__
+    if not isinstance(cause, httpx.HTTPStatusError):
         return RetrievalError(f"Mem0 Cloud is unavailable: {type(error).__name__}", retryable=True)
     status = cause.response.status_code
     advice = " Check MEM0_API_KEY." if status in (401, 403) else ""
@@ -181,6 +194,7 @@ def _build_entry(person: str, memory: NewMemory) -> Row:
     if memory.text not in stored:
         stored += f"\n{memory.text}"
     start = stored.index(memory.text)
+
     envelope = {
         "id": memory.derive_id(person),
         "span": [start, start + len(memory.text)],
@@ -191,11 +205,12 @@ def _build_entry(person: str, memory: NewMemory) -> Row:
 
 
 def _is_ours(row: Row) -> bool:
-    """Exclude memories that the platform synthesised, which have no journal event."""
+    """Return whether Parley wrote a row. Those that the platform synthesised have no journal event."""
     return "parley" in (row.get("metadata") or {}) and not row.get("synthesized")
 
 
 def _parse_memory(row: Row) -> Memory:
+    """Restore a memory from a row of the platform, with the row's semantic score."""
     envelope = json.loads(row["metadata"]["parley"])
     score = (row.get("score_breakdown") or {}).get("semantic", row.get("score"))  # keywords are weighed by our ranking
     text = row["memory"][slice(*envelope["span"])]

@@ -81,7 +81,9 @@ class Mem0Store:
         self._collection = VectorCollection(source, embedder.model, embedder.dimension, deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
-        self._write_locks = WeakValueDictionary[str, asyncio.Lock]()  # by person; a window is rewritten in steps
+        self._write_locks: WeakValueDictionary[str, asyncio.Lock] = (
+            WeakValueDictionary()
+        )  # by person; a window is rewritten in steps
         self._client_lock = threading.Lock()  # a second client would close the shared pool when it is collected
 
     async def open(self) -> Self:
@@ -106,19 +108,20 @@ class Mem0Store:
         unique index rejects the duplicates of concurrent or retried writes.
         """
         ids = [memory.derive_id(person) for memory in memories]
-        keys = {memory.journal_id for memory in memories} | {
-            windows.make_window_key(each.extra.get("thread"), each.created_at)
-            for each in filter(windows.is_message, memories)
-        }
+        keys = {memory.journal_id for memory in memories}
+        messages = filter(windows.is_message, memories)
+        keys |= {windows.make_window_key(message.extra.get("thread"), message.created_at) for message in messages}
+
         async with self._write_locks.setdefault(person, asyncio.Lock()):
             rows = await self._list_rows(user_id=person, journal_id={"in": list(keys)})
-            stored = {each.id for each in windows.unpack_rows(map(_parse_memory, rows))}
+            stored = {memory.id for memory in windows.unpack_rows(map(_parse_memory, rows))}
             missing = [memory for id, memory in dict(zip(ids, memories, strict=True)).items() if id not in stored]
             single, packed = await asyncio.to_thread(plan_rows, person, missing)
             await self._add(person, [*single, *packed])
         return ids
 
     async def _add(self, person: str, memories: Sequence[NewMemory]) -> None:
+        """Embed memories in one batch, and add a row for each to Mem0. Duplicates are ignored."""
         if not memories:
             return
         texts = [memory.embedded_text or memory.text for memory in memories]
@@ -144,8 +147,10 @@ class Mem0Store:
         Args:
             questions: If false, those with `is_question` take no place among them.
         """
-        if not (query := query.strip()) or limit < 1:
+        query = query.strip()
+        if not query or limit < 1:
             return []
+
         [vector] = await self._embedder.embed([query])
         now = self._clock.now().timestamp()  # Mem0's own expiry would use the system clock
 
@@ -161,6 +166,7 @@ class Mem0Store:
         rows = await self._run(partial(search, wanted))
         if any((row["metadata"] or {}).get("expires_epoch", now) <= now for row in rows):
             rows = await self._run(partial(search, wanted | {"expires_epoch": {"gt": now}}))
+
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
         return windows.unpack_hits(sorted(found, key=lambda memory: (-memory.score, memory.id)), limit)
 
@@ -171,8 +177,9 @@ class Mem0Store:
             rows.sort(key=lambda row: (row.get("metadata", {}).get("created_epoch", 0), row["id"]), reverse=True)
         else:  # A window has the time of its last message.
             rows = await self._look_up_rows(vector_collection.NEWEST_IDS, person, newest)
+
         memories = await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows))
-        return sorted(memories, key=lambda each: each.metadata.get("created_epoch", 0), reverse=True)[:newest]
+        return sorted(memories, key=lambda memory: memory.metadata.get("created_epoch", 0), reverse=True)[:newest]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number.
@@ -180,16 +187,19 @@ class Mem0Store:
         The other messages of their windows are embedded and stored again first, so that a crash loses none.
         """
         selected = set(journal_ids)
-        outdated = list[_Row]()
-        kept = list[NewMemory]()
-        removed = set[str]()
+        outdated: list[_Row] = []
+        kept: list[NewMemory] = []
+        removed: set[str] = set()
+
         async with self._write_locks.setdefault(person, asyncio.Lock()):
             for row in await self._list_candidate_rows(person, selected):
                 memories = windows.unpack_row(_parse_memory(row))
-                if ids := {each.id for each in memories if (each.metadata.get("journal_id") or NO_EVENT) in selected}:
+                events = {memory.id: memory.metadata.get("journal_id") or NO_EVENT for memory in memories}
+                if ids := {id for id, event in events.items() if event in selected}:
                     outdated.append(row)
-                    kept += windows.pack_messages(each for each in memories if each.id not in ids)
+                    kept += windows.pack_messages(memory for memory in memories if memory.id not in ids)
                     removed |= ids
+
             await self._add(person, kept)
             await self._delete(outdated)
         return len(removed)
@@ -208,7 +218,8 @@ class Mem0Store:
     async def clear(self, person: str) -> int:
         """Delete all of a person's memories and return their number."""
         async with self._write_locks.setdefault(person, asyncio.Lock()):
-            await self._delete(rows := await self._list_rows(user_id=person))
+            rows = await self._list_rows(user_id=person)
+            await self._delete(rows)
         return len(await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows)))
 
     async def drop(self) -> None:
@@ -217,6 +228,7 @@ class Mem0Store:
         await self._run_in_thread(self._collection.drop)
 
     async def _list_rows(self, **filters: object) -> list[_Row]:
+        """List all of Mem0's rows that match the filters, including expired ones."""
         response = await self._run(lambda client: client.get_all(filters=filters, top_k=_NO_LIMIT, show_expired=True))
         return response["results"]
 
@@ -227,6 +239,8 @@ class Mem0Store:
         return [row for row in rows if row is not None]  # It may have been deleted meanwhile.
 
     async def _delete(self, rows: Sequence[_Row]) -> int:
+        """Delete these rows from Mem0, and return their number."""
+
         def delete(client: Any) -> None:
             for row in rows:
                 with suppress(ValueError):  # already deleted, by another writer or before a retry
@@ -236,20 +250,30 @@ class Mem0Store:
         return len(rows)
 
     async def _run[T](self, operation: Callable[[Any], T]) -> T:
-        return await self._run_in_thread(lambda: self._collection.run(lambda pool: operation(self._get_client(pool))))
+        """Call `operation` with Mem0's client in a thread, repeating it if the connection is lost."""
+
+        def call_with_client(pool: ConnectionPool) -> T:
+            return operation(self._get_client(pool))
+
+        return await self._run_in_thread(lambda: self._collection.run(call_with_client))
 
     async def _run_in_thread[T](self, operation: Callable[[], T]) -> T:
-        """If the server hangs, the caller gets an error and the thread is left to finish on its own."""
+        """Run a blocking operation in a thread, for as long as Postgres responds.
+
+        If the server hangs, the caller gets an error and the thread is left to finish on its own.
+        """
         with translate_errors(RetrievalError, "Memory store not responding", PeerUnresponsive, retryable=True):
             return await self._liveness.run(_run_blocking(operation))
 
     def _get_client(self, pool: ConnectionPool) -> Any:
+        """Return Mem0's client for this pool, creating a new one if the pool has changed."""
         with self._client_lock:
             if self._client is None or self._client[0] is not pool:
                 self._client = (pool, _create_client(pool, self._embedder.dimension))
             return self._client[1]
 
     def _disconnect(self) -> None:
+        """Close Mem0's client and the connection pool. Blocks."""
         with self._client_lock:
             connected = self._client
             self._client = None
@@ -259,6 +283,7 @@ class Mem0Store:
 
 
 async def _run_blocking[T](operation: Callable[[], T]) -> T:
+    """Run an operation in one of Mem0's own threads, with a copy of the caller's context variables."""
     return await asyncio.get_running_loop().run_in_executor(_THREADS, copy_context().run, operation)
 
 
@@ -266,11 +291,12 @@ def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemor
     """Return the memories that get a row each, and the windows that hold messages in bulk."""
     if sum(map(windows.is_message, memories)) < windows.MIN_BULK_MESSAGES:
         return list(memories), []
+
     messages = (
-        Memory(id=each.derive_id(person), person=person, text=each.text, metadata=build_metadata(each))
-        for each in filter(windows.is_message, memories)
+        Memory(id=memory.derive_id(person), person=person, text=memory.text, metadata=build_metadata(memory))
+        for memory in filter(windows.is_message, memories)
     )
-    return [each for each in memories if not windows.is_message(each)], windows.pack_messages(messages)
+    return [memory for memory in memories if not windows.is_message(memory)], windows.pack_messages(messages)
 
 
 def build_metadata(memory: NewMemory) -> dict[str, Any]:
@@ -287,13 +313,17 @@ def build_metadata(memory: NewMemory) -> dict[str, Any]:
     }
     if memory.expiration_date is not None:
         metadata["expiration_date"] = memory.expiration_date
+
     if reserved := (metadata.keys() | _MEM0_KEYS | {_ORIGINAL_TEXT}) & memory.extra.keys():
         raise ValueError(f"NewMemory.extra uses reserved keys: {sorted(reserved)}")
     return {**memory.extra, **metadata}
 
 
 def _parse_memory(row: _Row, score: float = 0.0) -> Memory:
-    """A row that Parley did not write may have no metadata, and keeps Mem0's ID."""
+    """Restore a memory from one of Mem0's rows.
+
+    A row that Parley did not write may have no metadata, and keeps Mem0's ID.
+    """
     dates = {key: row[key] for key in ("created_at", "expiration_date") if row.get(key) is not None}
     metadata: _Row = {**(row.get("metadata") or {}), **dates}
     text = metadata.pop(_ORIGINAL_TEXT, row["memory"])
@@ -311,6 +341,7 @@ def _create_client(pool: ConnectionPool, dimension: int) -> Any:
 
     logging.getLogger("mem0").setLevel(logging.CRITICAL)  # its log lines quote memories
     disable_mem0_spacy()
+
     store = {"connection_pool": pool, "collection_name": "memory", "embedding_model_dims": dimension, "hnsw": False}
     client = mem0.Memory.from_config(
         {

@@ -86,16 +86,19 @@ class Namespace:
         self._remove(memory.id)
         self.known[memory.id] = memory
         self._events.setdefault(memory.metadata.get("journal_id", ""), []).append(memory.id)
+
         if memory.metadata.get("is_question"):
             self._questions[memory.id] = memory
             self._question_index.add(memory.id, memory.text)
         else:
             self._index.add(memory.id, memory.text)
+
         if _is_passage(memory):
             insort(self._files.setdefault(memory.metadata["sha256"], []), (memory.metadata["start"], memory.id))
         if (session := find_session(memory)) is not None:
             self._sessions.setdefault(session, {})[memory.id] = memory
-            self._speakers |= {memory.metadata.get("speaker") or ""} - {""}
+            if speaker := memory.metadata.get("speaker"):
+                self._speakers.add(speaker)
 
     def forget(self, journal_ids: Iterable[str]) -> None:
         """Remove the memories of these journal events from the index. The store is not changed."""
@@ -104,8 +107,10 @@ class Namespace:
                 self._remove(id)
 
     def _remove(self, id: str) -> None:
+        """Take a memory out of the indexes. An unknown ID is ignored."""
         if (memory := self.known.pop(id, None)) is None:
             return
+
         index = self._question_index if self._questions.pop(id, None) else self._index
         index.remove(id)
         if _is_passage(memory):
@@ -125,10 +130,13 @@ class Namespace:
         session = find_session(reply)
         if session is None or reply.metadata.get("sender") != self._person:
             return None
+
         thread, day = session
-        days = (self._sessions.get((thread, each), {}) for each in (day - timedelta(days=1), day))
+        day_before = self._sessions.get((thread, day - timedelta(days=1)), {})
+        same_day = self._sessions.get(session, {})
+
         previous = None
-        for message in sort_messages(message for messages in days for message in messages.values()):
+        for message in sort_messages([*day_before.values(), *same_day.values()]):
             if message.id == reply.id:
                 return previous if previous is not None and allowed(previous) else None
             if message.metadata.get("sender") != self._person:
@@ -158,9 +166,10 @@ class Namespace:
             if id not in seen:
                 seen.add(id)
                 yield self.known[id]
+
         if len(self.known) <= _MAX_SMALL_NAMESPACE:
-            rest = [each for each in self.known.values() if _is_passage(each) and each.id not in seen]
-            yield from sorted(rest, key=lambda each: (each.metadata["created_at"], each.id), reverse=True)
+            rest = [memory for memory in self.known.values() if _is_passage(memory) and memory.id not in seen]
+            yield from sorted(rest, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)
 
     def _walk_file(self, hit: Memory, step: int, weight: int) -> Iterator[tuple[int, str]]:
         """Yield the weighted distance and ID of each passage after a hit, or with a `step` of -1, before it."""
@@ -183,37 +192,47 @@ class Namespace:
         question = to_first_person(search.text, search.names)
         nearest = await self._memory_store.search(self._person, question, limit=_MAX_CANDIDATES, questions=False)
         ranked = self._rank_memories(search, nearest)
+
         messages = iter(self._rank_messages(search, nearest) if self._sessions else ())
-        return deduplicate(
-            next(messages, each).with_score(each.score) if find_session(each) else each for each in ranked
-        )
+        for place, memory in enumerate(ranked):
+            if find_session(memory):
+                ranked[place] = next(messages, memory).with_score(memory.score)
+        return deduplicate(ranked)
 
     def search_messages(self, words: str) -> list[Memory]:
         """Return the 60 imported messages that best match the words, or all if there are no more."""
-        messages = (each for session in self._sessions.values() for each in session.values())
-        if len(few := list(islice(messages, _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
-            return few
-        return list(islice(filter(find_session, (self.known[id] for id in self._index.search(words))), _MAX_CANDIDATES))
+        messages = (message for session in self._sessions.values() for message in session.values())
+        first = list(islice(messages, _MAX_CANDIDATES + 1))
+        if len(first) <= _MAX_CANDIDATES:
+            return first
+
+        matches = (self.known[id] for id in self._index.search(words))
+        return list(islice(filter(find_session, matches), _MAX_CANDIDATES))
 
     def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
-        """Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code."""
+        """Rank the admitted candidates by cosine, coverage of the question's words, and named entities.
+
+        Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code.
+        """
         words = strip_names(search.text, search.names)
         cosines = _read_cosines(nearest)
         terms = self._index.weigh_terms(words)
         entities = self._score_entities(search)
+
         candidates = {id: self.known[id] for id in (*self._index.search(words, limit=_MAX_CANDIDATES), *entities)}
-        candidates |= {each.id: each for each in nearest}
+        candidates |= {memory.id: memory for memory in nearest}
         scored = []
         for id, memory in candidates.items():
             if search.admits(memory):
                 score = cosines[id] + _WORDS_WEIGHT * measure_coverage(terms, [id]) ** 2 + entities.get(id, 0.0)
                 scored.append(memory.with_score(score))
-        return sorted(scored, key=lambda each: (-each.score, each.id))
+        return sorted(scored, key=lambda memory: (-memory.score, memory.id))
 
     def _rank_messages(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
         """Rank the messages of the best sessions. A speaker's name says who wrote the answer, not what is in it."""
         speakers = find_names(search.text, self._speakers)
         words = strip_names(search.text, [*search.names, *speakers])
+
         matches = _read_cosines(nearest)
         terms = self._index.weigh_terms(words)
         entities = self._score_entities(search)
@@ -221,19 +240,22 @@ class Namespace:
         best_bm25 = max(bm25.values(), default=1.0)
         for id, score in bm25.items():
             matches[id] += _BM25_WEIGHT * score / best_bm25
+
         dated = select_by_date(search.text, self._sessions, search.at.date())
         subjects = find_subjects(search.text, search.names, speakers)
         hits = {id: matches[id] + entities.get(id, 0.0) for id in (*matches, *entities)}
+
         scores: dict[str, float] = {}
         for session in self._select_sessions(search, hits, dated):
             messages = sort_messages(filter(search.admits, self._sessions[session].values()))
-            in_context = score_in_context(messages, [matches[each.id] for each in messages], terms, search.text)
+            in_context = score_in_context(messages, [matches[message.id] for message in messages], terms, search.text)
             for message, score in zip(messages, in_context, strict=True):
                 scores[message.id] = score + entities.get(message.id, 0.0) + _DATE_WEIGHT * (session in dated)
                 data = message.metadata
                 writers = search.names if data.get("sender") == self._person else [data.get("speaker")]
                 if subjects.intersection(writers):
                     scores[message.id] += _SPEAKER_WEIGHT
+
         return [self.known[id] for id in sorted(scores, key=lambda id: (-scores[id], id))]
 
     def _select_sessions(self, search: MemoryQuery, hits: Mapping[str, float], dated: set[Session]) -> list[Session]:
@@ -243,7 +265,9 @@ class Namespace:
             memory = self.known.get(id)
             if memory and (session := find_session(memory)) and search.admits(memory):
                 best[session] = max(best.get(session, 0.0), score)
-        return heapq.nlargest(_MAX_SESSIONS, best, key=lambda each: (best[each] + _DATE_WEIGHT * (each in dated), each))
+
+        scores = {session: score + _DATE_WEIGHT * (session in dated) for session, score in best.items()}
+        return heapq.nlargest(_MAX_SESSIONS, scores, key=lambda session: (scores[session], session))
 
     def _score_entities(self, search: MemoryQuery) -> dict[str, float]:
         """Return a bonus by memory ID for naming one of `search.entities`. It is smaller for a frequent name.
@@ -252,19 +276,24 @@ class Namespace:
         """
         scores: dict[str, float] = {}
         for name in search.entities:
-            if len(ids := list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
+            ids = list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))
+            if len(ids) <= _MAX_CANDIDATES:
                 scores |= {id: max(scores.get(id, 0.0), _ENTITY_WEIGHT / len(ids) ** 0.5) for id in ids}
         return scores
 
 
 def _is_passage(memory: Memory) -> bool:
+    """Return whether a memory is a piece of a file's text, rather than an entry extracted from it or a chat turn."""
     return "sha256" in memory.metadata and memory.metadata["source"] != "preference"
 
 
 def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:
-    """A memory that the store did not return counts as much as the last one that it did."""
-    lowest = min((each.score for each in nearest), default=0.0)
-    return defaultdict(lambda: lowest, {each.id: each.score for each in nearest})
+    """Return the cosines of a vector search by memory ID.
+
+    A memory that the store did not return counts as much as the last one that it did.
+    """
+    lowest = min((memory.score for memory in nearest), default=0.0)
+    return defaultdict(lambda: lowest, {memory.id: memory.score for memory in nearest})
 
 
 def is_expired(memory: Memory, at: datetime) -> bool:
@@ -278,19 +307,21 @@ def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
 
     A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day.
     """
-    copies = defaultdict[tuple[object, ...], list[Memory]](list)
+    copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
     for memory in ranked:
         words, names_time = _read_wording(memory.text)
         data = memory.metadata
         day = read_day(memory) if names_time else None
         copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
-    return [max(each, key=_recency_key).with_score(each[0].score) for each in copies.values()]
+    return [max(group, key=_recency_key).with_score(group[0].score) for group in copies.values()]
 
 
 @lru_cache(maxsize=20_000)
 def _read_wording(text: str) -> tuple[str, bool]:
+    """Return a text's normalised words, and whether it names a time, such as "today"."""
     return " ".join(tokenize(text)), TIME_WORD.search(text) is not None
 
 
 def _recency_key(memory: Memory) -> tuple[str, bool]:
+    """Return a sort key that puts later memories last and, within one second, a message after its entry."""
     return memory.metadata["created_at"][:19], memory.metadata.get("source") != "preference"

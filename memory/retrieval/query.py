@@ -44,7 +44,7 @@ _AMBIGUOUS_NAMES = frozenset({"may", "mark"})
 def find_names(text: str, names: Iterable[str]) -> list[str]:
     """Return the names that a text mentions, whole or in part, in order of their first mention."""
     lowered = text.lower()
-    offsets = dict[str, int]()
+    offsets: dict[str, int] = {}
     for name in names:
         may_occur = any(part in lowered for part in name.lower().split())  # cheaper than a pattern for each speaker
         if may_occur and (pattern := _compile_names((name,), _is_lower_case(text))):
@@ -76,9 +76,11 @@ def to_first_person(text: str, owner_names: Sequence[str]) -> str:
         replaced = pattern.sub(lambda match: _choose_pronoun(match, changed), changed)
         about_person = about_person or replaced != changed
         changed = replaced
+
     changed = _replace_words(changed, _SECOND_PERSON | (_THIRD_PERSON if about_person else {}))
     if changed == text:
         return text
+
     changed = _FINAL_I.sub("me", _replace_words(changed.replace("\u2019", "'"), _AGREEMENT))
     return changed[:1].upper() + changed[1:] if text[0].isupper() else changed
 
@@ -101,6 +103,7 @@ def _strip_addressees(text: str, pattern: re.Pattern[str]) -> str:
 
 
 def _choose_pronoun(match: re.Match[str], text: str) -> str:
+    """Return "my" or "I" for a matched name, or the match itself if it is an ordinary word."""
     if _is_ordinary_word(match, text):
         return match[0]
     return "my" if match["possessive"] else "I"
@@ -113,6 +116,7 @@ def _is_ordinary_word(match: re.Match[str], text: str) -> bool:
 
 
 def _replace_words(text: str, replacements: dict[str, str]) -> str:
+    """Replace whole words and phrases, ignoring case, the longest first."""
     pattern = rf"\b({'|'.join(sorted(replacements, key=len, reverse=True))})\b"
     return re.sub(pattern, lambda match: replacements.get(match[0].lower(), match[0]), text, flags=re.I)
 
@@ -129,6 +133,7 @@ def _compile_names(names: tuple[str, ...], lower: bool) -> re.Pattern[str] | Non
         variants = {part.lower() for part in variants} - SEARCH_STOP_WORDS
     if not variants:
         return None
+
     choices = "|".join(re.escape(part) for part in sorted(variants, key=lambda part: (-len(part), part)))
     return re.compile(rf"(?<!\w)(?:{choices})(?P<possessive>['\u2019]s|['\u2019](?=\s))?(?!\w)")
 
@@ -136,5 +141,11 @@ def _compile_names(names: tuple[str, ...], lower: bool) -> re.Pattern[str] | Non
 def _list_variants(name: str) -> Iterable[str]:
     """Yield the full name and its parts without particles (Ana de Souza: Ana, Souza)."""
     whole = name.strip()
-    yield from (whole, whole.title()) if whole == whole.lower() else (whole,)
-    yield from (part for part in whole.split() if len(part) > 1 and (part != part.lower() or part == part.upper()))
+    yield whole
+    if whole == whole.lower():
+        yield whole.title()
+
+    for part in whole.split():
+        is_particle = part == part.lower() and part != part.upper()
+        if len(part) > 1 and not is_particle:
+            yield part

@@ -69,6 +69,8 @@ class PgVector(list[float]):
 
 
 class _VectorDumper(Dumper):
+    """Writes a `PgVector` as a JSON array, which is also pgvector's text format."""
+
     @override
     def dump(self, obj: PgVector) -> bytes:
         return to_json(obj)
@@ -139,9 +141,11 @@ class VectorCollection:
             connection.execute("DROP TABLE IF EXISTS memory, embedding_model")
 
     def _open_pool(self) -> ConnectionPool:
+        """Return the pool. If there is none, create any missing tables and open one."""
         with self._pool_lock:
             if self._pool is None:
-                conninfo = self.conninfo = _resolve_conninfo(self._source)
+                conninfo = _resolve_conninfo(self._source)
+                self.conninfo = conninfo
                 with psycopg.connect(conninfo, connect_timeout=5) as connection:
                     self._create_schema(connection)
                 self._pool = ConnectionPool(
@@ -155,17 +159,22 @@ class VectorCollection:
             return self._pool
 
     def _discard_pool(self, pool: ConnectionPool) -> None:
+        """Close a broken pool at once, so that the next operation opens a new one."""
         with self._pool_lock:
             if self._pool is pool:
                 self._pool = None
         pool.close(timeout=0)
 
     def _create_schema(self, connection: psycopg.Connection) -> None:
-        """Create what is missing under an advisory lock, because concurrent IF NOT EXISTS statements can fail."""
+        """Create the missing tables and indexes. Raises RetrievalError if they hold another model's vectors.
+
+        It takes an advisory lock, because concurrent IF NOT EXISTS statements can fail.
+        """
         connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
         model = self._model
         size = self._dimension
         connection.execute(sql.SQL(_SCHEMA).format(model=model, size=size))
+
         row = connection.execute("SELECT model, dimension FROM embedding_model").fetchone()
         if row != (model, size):
             stored = f"{row[0]} ({row[1]} dimensions)" if row else "nothing"
@@ -176,6 +185,7 @@ class VectorCollection:
 
 
 def _configure_connection(connection: psycopg.Connection) -> None:
+    """Set up a new connection for Mem0: autocommit, index scans, and fast conversion of JSON and vectors."""
     connection.set_autocommit(True)  # every statement can be repeated on its own
     # A filter decompresses each payload, which the planner takes for free. Mem0 sends even its keys as parameters.
     connection.execute("SET enable_seqscan = off; SET plan_cache_mode = force_custom_plan")
@@ -197,4 +207,5 @@ def require_model(source: PostgresSource, model: str) -> None:
 
 
 def _resolve_conninfo(source: PostgresSource) -> str:
+    """Return the connection string, starting the embedded server if `source` is a function."""
     return source if isinstance(source, str) else source()

@@ -30,7 +30,8 @@ _NEIGHBOUR_WEIGHT = 0.25
 _SESSION_WEIGHT = 0.15
 _COVERAGE_WEIGHT = 0.3
 _TIME_WEIGHT = 0.2
-_QUESTION_PENALTY, _OPENING_WEIGHT = 0.05, 0.06  # A question is rarely the answer, and news comes first.
+_QUESTION_PENALTY = 0.05  # A question is rarely the answer.
+_OPENING_WEIGHT = 0.06  # News comes first.
 _MAX_DELAY_DAYS = 4  # between an event and a message about it
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
@@ -58,13 +59,17 @@ def find_session(memory: Memory) -> Session | None:
 
 def sort_messages(messages: Iterable[Memory]) -> list[Memory]:
     """Sort messages by time to the second, then by position in their file."""
-    return sorted(messages, key=lambda each: (each.metadata["created_at"][:19], each.metadata.get("start", 0), each.id))
+
+    def position(message: Memory) -> tuple[str, int, str]:
+        return message.metadata["created_at"][:19], message.metadata.get("start", 0), message.id
+
+    return sorted(messages, key=position)
 
 
 def select_by_date(question: str, sessions: Collection[Session], today: date) -> set[Session]:
     """Return the sessions during, or just after, a period that the question names."""
     periods, _ = take_dates(question.lower(), today, "latest")
-    selected = set[Session]()
+    selected: set[Session] = set()
     for first, last in periods:
         selected |= {(thread, day) for thread, day in sessions if first <= day and (day - last).days <= _MAX_DELAY_DAYS}
     return selected
@@ -86,9 +91,11 @@ def score_in_context(
     for index, message in enumerate(session):
         is_reply = index > 0 and "?" in session[index - 1].text
         own = max(matches[index], matches[index - 1]) if is_reply else matches[index]
+
         near = slice(max(0, index - 2), index + 3)
         score = own + _NEIGHBOUR_WEIGHT * (fmean(matches[near]) - own) + _SESSION_WEIGHT * (best - own)
-        score += _COVERAGE_WEIGHT * measure_coverage(terms, [each.id for each in session[near]])
+        score += _COVERAGE_WEIGHT * measure_coverage(terms, [neighbour.id for neighbour in session[near]])
+
         if asks_when and TIME_WORD.search(message.text):
             score += _TIME_WEIGHT
         if message.text.endswith("?"):
@@ -119,18 +126,18 @@ def pack_messages(messages: Iterable[Memory]) -> list[NewMemory]:
 
     Messages with different audiences never share a vector, which would let a guest probe for hidden words.
     """
-    groups = defaultdict[tuple[object, ...], list[Memory]](list)
+    groups: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
     for message in sort_messages(messages):
         data = message.metadata
         week = datetime.fromisoformat(data["created_at"]).astimezone(UTC).isocalendar()[:2]
         groups[data.get("thread"), week, data.get("project"), data.get("private")].append(message)
-    return [_build_window(*each) for group in groups.values() for each in _split_by_size(group)]
+    return [_build_window(run, words) for group in groups.values() for run, words in _split_by_size(group)]
 
 
 def _split_by_size(messages: Sequence[Memory]) -> Iterator[tuple[list[Memory], list[str]]]:
     """Yield runs of messages, each with its distinct content words."""
-    run = list[Memory]()
-    words = dict[str, None]()
+    run: list[Memory] = []
+    words: dict[str, None] = {}
     for message in messages:
         new = dict.fromkeys(_list_content_words(message.text))
         both = words | new
@@ -149,17 +156,21 @@ def _list_content_words(text: str) -> list[str]:
 
 
 def _build_window(messages: Sequence[Memory], words: Sequence[str]) -> NewMemory:
-    """An encoder's cost grows with its tokens, so joining texts alone saves little. Only `words` are embedded."""
+    """Pack messages into one memory, from which `unpack_row` restores them.
+
+    Only `words` are embedded: an encoder's cost grows with its tokens, so joining texts alone would save little.
+    """
     first = messages[0].metadata
-    common = dict(set(first.items()).intersection(*(each.metadata.items() for each in messages)))
-    members = [
-        (each.id, len(each.text), {key: value for key, value in each.metadata.items() if key not in common})
-        for each in messages
-    ]
-    created_at = max(datetime.fromisoformat(each.metadata["created_at"]) for each in messages)
+    common = dict(set(first.items()).intersection(*(message.metadata.items() for message in messages)))
+    members = []
+    for message in messages:
+        own_metadata = {key: value for key, value in message.metadata.items() if key not in common}
+        members.append((message.id, len(message.text), own_metadata))
+
+    created_at = max(datetime.fromisoformat(message.metadata["created_at"]) for message in messages)
     return NewMemory(
         journal_id=make_window_key(first.get("thread"), created_at),
-        text="\n".join(each.text for each in messages),
+        text="\n".join(message.text for message in messages),
         embedded_text=" ".join(words),
         whose="unknown",
         domain=_WINDOW_DOMAIN,
@@ -168,7 +179,7 @@ def _build_window(messages: Sequence[Memory], words: Sequence[str]) -> NewMemory
         created_at=created_at,
         transaction_id=first["transaction_id"],
         extra={
-            "part": derive_id("window", *(each.id for each in messages)).hex,
+            "part": derive_id("window", *(message.id for message in messages)).hex,
             "members": to_json([dict(sorted(common.items())), members]).decode(),
         },
     )
@@ -178,8 +189,9 @@ def unpack_row(row: Memory) -> list[Memory]:
     """Return the messages of a window, each with the window's score. Any other memory is returned as it is."""
     if not _is_window(row):
         return [row]
+
     common, members = from_json(row.metadata["members"])
-    messages = list[Memory]()
+    messages: list[Memory] = []
     start = 0
     for id, length, metadata in members:
         text = row.text[start : start + length]
@@ -195,13 +207,13 @@ def unpack_rows(rows: Iterable[Memory]) -> list[Memory]:
 
 def unpack_hits(rows: Iterable[Memory], limit: int) -> list[Memory]:
     """Unpack search results, best first. Windows are skipped once they have given twice `limit` messages."""
-    found = dict[str, Memory]()
+    found: dict[str, Memory] = {}
     remaining = 2 * limit
     for row in rows:
         if not _is_window(row):
             found.setdefault(row.id, row)
         elif remaining > 0:
-            messages = {each.id: each for each in unpack_row(row) if each.id not in found}
+            messages = {message.id: message for message in unpack_row(row) if message.id not in found}
             found |= messages
             remaining -= len(messages)
     return list(found.values())
