@@ -23,6 +23,7 @@ def build(settings: Settings) -> "Application":
     from ray import serve  # reads its options from the environment, which the supervisor sets first
 
     def create_replica_app() -> FastAPI:
+        """Create the FastAPI application inside a replica's process."""
         gc.disable()  # imports create no garbage
         from serving.app import create_app  # only replicas need the routes
 

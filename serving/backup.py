@@ -37,10 +37,12 @@ def create_backup(settings: Settings, file: Path) -> None:
     _require_embedded_postgres(settings)
     if not (postgres_folder(settings) / "data").exists():
         raise ServerFailed(f"There is no data in {settings.folder}. Set PARLEY_STATE to the state folder.")
+
     with _translate_file_errors(file), tempfile.TemporaryDirectory(dir=file.parent) as scratch:
         dump = Path(scratch, _DUMP)
         partial = Path(scratch, "backup")
         embedded_postgres.run_client(postgres_folder(settings), "pg_dump", "--format=custom", f"--file={dump}")
+
         partial.touch(mode=0o600)
         with partial.open("wb") as output:
             with tarfile.open(fileobj=output, mode="w:gz", compresslevel=1) as archive:
@@ -50,10 +52,12 @@ def create_backup(settings: Settings, file: Path) -> None:
                 archive.add(dump, _DUMP)
             output.flush()
             os.fsync(output.fileno())
+
         partial.replace(file)
 
 
 def _add_originals(archive: tarfile.TarFile, settings: Settings) -> None:
+    """Add every uploaded file in the object store to the archive, under `originals/`."""
     for key, data in iter_originals(build_object_store(settings)):
         member = tarfile.TarInfo(f"originals/{key}")
         member.size = len(data)
@@ -74,6 +78,7 @@ def restore_backup(settings: Settings, file: Path) -> int:
     folder = settings.folder
     if any(folder.glob("*")):
         raise ServerFailed(f"{folder} is not empty. Set PARLEY_STATE to an empty or new folder.")
+
     from serving.rebuild import fill_projections  # Imports the whole server, which a backup does not need.
 
     try:
@@ -91,13 +96,16 @@ def restore_backup(settings: Settings, file: Path) -> int:
         lifecycle.stop_server(settings)
         shutil.rmtree(folder, ignore_errors=True)
         raise
+
     lifecycle.stop_server(settings)
     return events
 
 
 def _unpack(file: Path, folder: Path) -> None:
+    """Extract a backup's dump, key and uploaded files into `folder`. Raises ServerFailed if it has no dump."""
     with gzip.open(file) as compressed, tarfile.open(fileobj=compressed, mode="r|") as archive:
-        members = (each for each in archive if each.name.partition("/")[0] in (_DUMP, KEY_FILE, "originals"))
+        expected = (_DUMP, KEY_FILE, "originals")
+        members = (member for member in archive if member.name.partition("/")[0] in expected)
         archive.extractall(folder, members, filter="data")
         compressed.read()  # Read to the end to verify the checksum.
     if not (folder / _DUMP).exists():
@@ -111,6 +119,7 @@ def _require_embedded_postgres(settings: Settings) -> None:
 
 @contextmanager
 def _translate_file_errors(file: Path) -> Generator[None]:
+    """Turn the errors of files, archives and the object store into a ServerFailed for the user."""
     try:
         yield
     except SyncError as cause:

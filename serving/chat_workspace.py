@@ -33,7 +33,7 @@ _MAX_NOTIFICATIONS = 50
 
 
 class ChatWorkspace:
-    """Implements `Workspace`."""
+    """Lets a twin's chat tools read its person's rooms and inbox, and ask for advice. Implements `Workspace`."""
 
     def __init__(self, adapters: Adapters) -> None:
         self._postgres = adapters.postgres
@@ -44,8 +44,8 @@ class ChatWorkspace:
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and their latest 20 rooms."""
         projects = [
-            {"project": each.id, "title": each.title, "with": _name_others(person, each)}
-            for each in await list_projects(self._services, self._act_as(person), person)
+            {"project": project.id, "title": project.title, "with": _name_others(person, project)}
+            for project in await list_projects(self._services, self._act_as(person), person)
         ]
         return [*projects, *map(_describe_target, await self._list_recent(person))]
 
@@ -55,18 +55,24 @@ class ChatWorkspace:
         state = view.build_state()
         history = view.history
         listed = await load_listed_room(self._journal, state.room_id)
+
         count = history.published
         outcome = state.record.headline
         if count and count.result:
             outcome = f"{state_result(history, count.result, is_open=state.status == 'open')} {state.record.count}"
-        outcome = " ".join([outcome, *(" ".join(x.lines) for x in state.record.sections if x.name == "notes")])
+        notes = [" ".join(section.lines) for section in state.record.sections if section.name == "notes"]
+        outcome = " ".join([outcome, *notes])
         if state.phase == "recount":
             outcome += " It is being counted again."
+
         ballot = count.counted.get(person) if count else None
         labels = view.label_options()
-        options = {labels[x.option]: x for x in ballot.ratings if x.option in labels} if ballot else {}
+        ratings = ballot.ratings if ballot else ()
+        options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
+
+        warning = await self._warn_if_superseded(listed)
         return ParticipantReport(
-            _cite_room(f"“{state.question}”\n{await self._warn_if_superseded(listed)}{outcome}".strip(), listed),
+            _cite_room(f"“{state.question}”\n{warning}{outcome}".strip(), listed),
             _split_by_issue(options, history, person),
             voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
             words=[_cite_room(text, listed) for text in _list_words(state)],
@@ -77,11 +83,13 @@ class ChatWorkspace:
         questions = await list_questions(self._services, self._act_as(person), person)
         inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         results = await self._cite_questions(questions)
-        seen = {each.room for each in questions}
-        for each in sorted(inbox.notifications, key=_needs_reply, reverse=True):
-            if (each.room_id or each.project) not in seen and (_needs_reply(each) or not each.read):
-                seen.add(each.room_id or each.project)
-                results.append(await self._cite_notification(each))
+
+        seen = {question.room for question in questions}
+        for notification in sorted(inbox.notifications, key=_needs_reply, reverse=True):
+            subject = notification.room_id or notification.project
+            if subject not in seen and (_needs_reply(notification) or not notification.read):
+                seen.add(subject)
+                results.append(await self._cite_notification(notification))
         return results
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
@@ -96,14 +104,16 @@ class ChatWorkspace:
             person=person, project=project, context=tool.question, options=list(tool.options) or None
         )
         ranking = await recommend(self._services, self._act_as(person), body)
+
         # Each line cites the stored recommendation, so that the answer is erased with it.
         event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
-        labels = [each.option for each in ranking.recommendations if each.status != "violated"]
+        labels = [advice.option for advice in ranking.recommendations if advice.status != "violated"]
         lines = tuple(f"{number}. {label}" for number, label in enumerate(labels, 1))
         picks = PickList(action="choose", keys=tuple(f"{ranking.id}:{label}" for label in labels), lines=lines)
+
         results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
-        results += [_describe_advice(each, stored) for each in ranking.recommendations]
+        results += [_describe_advice(advice, stored) for advice in ranking.recommendations]
         if labels:
             results.append(ToolResult("\n".join(["\nWhich do you take?", *lines]), pick_list=picks))
         return results
@@ -119,76 +129,104 @@ class ChatWorkspace:
         return Answer(text=f"You chose “{label}”. I'll remember that for my next advice.", evidence=(cited,))
 
     def _act_as(self, person: str) -> Access:
-        """A twin has its person's rights and no others, also on a server without sign-in."""
+        """Return the access with which a twin calls operations for its person.
+
+        A twin has its person's rights and no others, also on a server without sign-in.
+        """
         return Access(Caller(person, person), self._postgres, self._services.limiter)
 
     async def _find_project(self, person: str, id: str) -> ProjectSummary:
+        """Return one of the person's projects by its ID. Raises RequestError (404) if they are not in it."""
         for project in await list_projects(self._services, self._act_as(person), person):
             if project.id == id:
                 return project
         raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
 
     async def _list_recent(self, person: str) -> list[ListedRoom]:
+        """List the person's latest rooms, newest first."""
         return await query_rooms(self._journal, "rooms_of_person", person=person, limit=_MAX_ROOMS, offset=0)
 
     async def _load_room(self, person: str, room: str | None) -> RoomView:
+        """Load the person's view of a room: by default their newest with a result, or else their newest.
+
+        Raises:
+            RequestError: They take part in no such room (404).
+        """
         if room is None:
             if not (rooms := await self._list_recent(person)):
                 raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
-            room = next((each for each in rooms if each.result_version), rooms[0]).asked.room
+            room = next((listed for listed in rooms if listed.result_version), rooms[0]).asked.room
         try:
             return await view_own_room(self._services, self._act_as(person), room, person)
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
 
     async def _cite_questions(self, questions: Sequence[Question]) -> list[ToolResult]:
-        listed = await load_listed_rooms(self._journal, [*{room_address(x.room) for x in questions if x.room}])
-        rooms = {None: None} | {each.asked.room: each for each in listed}
-        return [_cite_question(each, rooms[each.room]) for each in questions if each.room in rooms]
+        """Describe each question with a link to its room. Those whose room is gone are left out."""
+        addresses = {room_address(question.room) for question in questions if question.room}
+        listed = await load_listed_rooms(self._journal, list(addresses))
+        rooms = {None: None} | {room.asked.room: room for room in listed}
+        return [_cite_question(question, rooms[question.room]) for question in questions if question.room in rooms]
 
     async def _cite_notification(self, notification: NotificationOut) -> ToolResult:
+        """Describe a notification with a link, and cite its room if it has one."""
         text = f"{notification.heading if _needs_reply(notification) else 'Unread'}: “{notification.title}”"
         if notification.room_id is None:
             link = PageLink(label=notification.title, fragment=notification.link)
             return ToolResult(f"{text} {notification.text}", link=link)
+
         room = await load_listed_room(self._journal, notification.room_id)
         if notification.kind != "conflict":  # its words must be erased with their evidence
             text += f" {await self._warn_if_superseded(room)}{notification.text}"
         return _cite_room(text, room)
 
     async def _warn_if_superseded(self, room: ListedRoom) -> str:
-        """Return what to say before a room's result. It names no successor, which a guest may not know."""
+        """Return a warning to put before a room's result if later decisions affect it, or else "".
+
+        It names no successor, which a guest may not know.
+        """
         is_closed = room.summary.status == "closed"
         sequel = await self._decisions.describe_sequel(room.closings[-1].proposal) if is_closed else ""
         return f"{sequel} At the time: " if sequel else ""
 
 
 def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
-    """A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here."""
+    """Describe a question for the person, with a link to its room or to the inbox.
+
+    A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here.
+    """
     if room is None:
         text = "Your twin has a question about one of your files or messages."
         return ToolResult(text, link=PageLink(label="Inbox", fragment="#/inbox"))
+
     asked = "Somebody wants to take part." if question.kind == "seat" else question.text.partition("\n")[0]
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
-        text = question.text + "".join(f" On the room's page, you can {each}." for each in question.answers)
+        text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
     return _cite_room(text, room, *question.evidence)
 
 
 def _list_words(state: RoomState) -> Iterator[str]:
-    """What does not fit into a prompt is cut from the end."""
-    sections = (f"{each.title}: {' '.join(each.lines)}" for each in state.record.sections)
+    """Yield a room's record, the person's unsent position and note, and then its messages, newest first.
+
+    The most important come first, because what does not fit into a prompt is cut from the end.
+    """
+    sections = (f"{section.title}: {' '.join(section.lines)}" for section in state.record.sections)
     yield "\n".join([f"The room's record: {state.record.headline}", *sections])
-    if state.you.debate and state.you.debate.position and not state.you.debate.is_posted:
-        yield f"Your position, which you have not sent: {state.you.debate.position.text}"
-    if state.you.debate and state.you.debate.note:
-        yield f"Your confidential note to the mediator: {state.you.debate.note}"
+
+    if debate := state.you.debate:
+        if debate.position and not debate.is_posted:
+            yield f"Your position, which you have not sent: {debate.position.text}"
+        if debate.note:
+            yield f"Your confidential note to the mediator: {debate.note}"
+
     for number, message in reversed(list(enumerate(state.conversation, 1))):
         if not message.is_withdrawn:
             yield f"Message {number}, a {message.kind} by {message.describe()}"
 
 
 def _name_others(person: str, project: ProjectSummary) -> list[str]:
+    """Return the names of a project's other members, or of the first ones if there are many."""
     listed = sorted(project.members[:_MAX_PARTICIPANTS])
     return [project.names[uid] for uid in listed if uid != person]
 
@@ -201,28 +239,38 @@ def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person:
     """
     if not history.completed_rounds:
         return options
+
     record = history.last_count
     proposal = history.build_proposal(record)
     submissions = history.get_submissions(record)
     ballot = record.ballots.get(person)
-    has_scores = any(each.scores for each in submissions.list_votes(person))
+    has_scores = any(vote.scores for vote in submissions.list_votes(person))
     if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
         return options
+
     ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
-    labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
     ratings = ballot.index_ratings()
     lost = history.find_lost_candidates(record)
-    parts = {label: ratings[key] for key, label in labels.items() if key in ratings and key[1] not in lost}
-    explained = {each.veto.evidence_id for each in parts.values() if each.veto}
-    return parts | {label: x for label, x in options.items() if x.veto and x.veto.evidence_id not in explained}
+    parts: dict[str, Rating] = {}
+    for issue in proposal.issues:
+        for candidate in issue.candidates:
+            key = (issue.name, candidate.id)
+            if key in ratings and candidate.id not in lost:
+                parts[f"{issue.name}: {candidate.label}"] = ratings[key]
+
+    explained = {rating.veto.evidence_id for rating in parts.values() if rating.veto}
+    vetoes = {label: rating.veto for label, rating in options.items() if rating.veto}
+    return parts | {label: options[label] for label, veto in vetoes.items() if veto.evidence_id not in explained}
 
 
 def _needs_reply(notification: NotificationOut) -> bool:
+    """Return whether a notification calls for action: a deadline, a request to reopen, or a project's invitation."""
     is_invitation = notification.kind == "invited" and notification.room_id is None
     return notification.kind in ("deadline", "reopen_request") or is_invitation
 
 
 def _describe_target(room: ListedRoom) -> dict[str, object]:
+    """Summarise a room, so that the chat's LLM can pick it for a tool."""
     return {
         "room": room.asked.room,
         "in project": room.asked.project,
@@ -234,7 +282,10 @@ def _describe_target(room: ListedRoom) -> dict[str, object]:
 
 
 def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
-    """Cite the latest result, or else the opening, so that erasing or redacting the room erases the answer."""
+    """Build a tool's result from a text about a room, with a link and a citation.
+
+    It cites the latest result, or else the opening, so that erasing or redacting the room erases the answer.
+    """
     question = room.asked.question
     evidence = Evidence(
         id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
@@ -244,6 +295,7 @@ def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
 
 
 def _describe_advice(advice: Recommendation, stored: Evidence) -> ToolResult:
+    """Describe one option of a recommendation: its score, its reasons and what is left to check."""
     score = "ruled out" if advice.status == "violated" else f"{advice.score:.2g} of 5"
     parts = [f"\n{advice.option}: {score}.", advice.proposal, advice.explanation, advice.certainty]
     if advice.status == "unknown":

@@ -55,9 +55,11 @@ class DecisionLog:
         log = await self.open(project)
         newest = await log.list_held(at, NEWEST if query.strip() else MAX_DECISIONS, plans=1)
         matches = await log.search(query, at, MAX_DECISIONS) if newest else {}
-        plans = [each for each in newest if each.entry.first_version]
-        ranked = dict.fromkeys([*list(matches)[:BEST], *newest[:NEWEST], *plans, *matches, *newest])
-        return [FoundDecision.build(each, at, matches.get(each, ())) for each in list(ranked)[:MAX_DECISIONS]]
+        plans = [decision for decision in newest if decision.entry.first_version]
+
+        best = list(matches)[:BEST]
+        ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *plans, *matches, *newest]))
+        return [FoundDecision.build(decision, at, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
     async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
         """Say what later decisions have done to a closed room's result. Empty if nothing.
@@ -69,16 +71,19 @@ class DecisionLog:
         made = await log.list_from(room_address(proposal.room))
         if not made:
             return ""
-        related = await log.find_related([made[-1].id]) if with_quotes and made[-1].is_doubted else {}
-        return made[-1].describe_sequel(related.get(made[-1].id, ()), with_quotes=with_quotes)
+
+        latest = made[-1]
+        related = await log.find_related([latest.id]) if with_quotes and latest.is_doubted else {}
+        return latest.describe_sequel(related.get(latest.id, ()), with_quotes=with_quotes)
 
     async def write_facts(self, project: str) -> None:
         """Write the decisions that have changed to the graph. Only one call per project may run at a time."""
         _, unprojected = await self.store.catch_up(project)
         for revisions in batched(unprojected, _BATCH_DECISIONS):
-            decisions = [unprojected[each] for each in revisions]
-            await self.graph.retract(project_group(project), [each.id for each in decisions])
-            await self.graph.put_facts([fact for each in decisions for fact in build_decision_facts(project, each)])
+            decisions = [unprojected[revision] for revision in revisions]
+            await self.graph.retract(project_group(project), [decision.id for decision in decisions])
+            facts = [fact for decision in decisions for fact in build_decision_facts(project, decision)]
+            await self.graph.put_facts(facts)
             await self.store.mark_projected(project, list(revisions))
 
 
@@ -100,27 +105,30 @@ class ProjectLog(DecisionRows):
         """
         if not query.strip():
             return {}
-        facts = list[Fact]()
-        found = dict[LinkedDecision, list[int]]()
+
+        facts: list[Fact] = []
+        found: dict[LinkedDecision, list[int]] = {}
         for held_at, count in ((None, limit), (at, limit), (at, limit * _FACTS_PER_RESULT)):
             more = await self._search_facts(query, held_at, count)
             facts += more
-            ids = [each.evidence_id for each in facts]
-            holds = [_holds_at(each, at) for each in facts]
+            ids = [fact.evidence_id for fact in facts]
+            holds = [_holds_at(fact, at) for fact in facts]
             found = await self.follow_matches(ids, holds, at, limit)
             if len(found) == limit or len(more) < count:
                 break
-        return {decision: [facts[each].text for each in places] for decision, places in found.items()}
+
+        return {decision: [facts[place].text for place in places] for decision, places in found.items()}
 
     async def search_standing(self, query: str, limit: int) -> list[LinkedDecision]:
         """Search the standing decisions. A room asks again with each vote, so the IDs found at a revision are kept."""
         key = derive_id("ranking", self.project, str(self.revision), str(limit), query).hex
         if ids := self._rankings.get(key):
-            return sorted(await self.find(ids), key=lambda each: ids.index(each.id))
+            return sorted(await self.find(ids), key=lambda decision: ids.index(decision.id))
+
         found = list(await self.search(query, END_OF_TIME, limit))
         if len(self._rankings) >= _MAX_RANKINGS:
             self._rankings.clear()
-        self._rankings[key] = [each.id for each in found]
+        self._rankings[key] = [decision.id for decision in found]
         return found
 
     async def _search_facts(self, query: str, at: datetime | None, limit: int) -> list[Fact]:
@@ -132,16 +140,19 @@ class ProjectLog(DecisionRows):
         )
         if not self.unprojected:
             return facts
-        outdated = {each.id for each in self.unprojected}
-        facts = [each for each in facts if each.evidence_id not in outdated]
+
+        outdated = {decision.id for decision in self.unprojected}
+        facts = [fact for fact in facts if fact.evidence_id not in outdated]
         for decision in self.unprojected:
-            facts += [each for each in build_decision_facts(self.project, decision) if each.relation in _SEARCHED]
-        asked, *vectors = await self.embedder.embed([query, *(each.text for each in facts)])
+            facts += [fact for fact in build_decision_facts(self.project, decision) if fact.relation in _SEARCHED]
+
+        asked, *vectors = await self.embedder.embed([query, *(fact.text for fact in facts)])
         similarity = {fact.text: sumprod(asked, vector) for fact, vector in zip(facts, vectors, strict=True)}
-        return sorted(facts, key=lambda each: -similarity[each.text])
+        return sorted(facts, key=lambda fact: -similarity[fact.text])
 
 
 def _holds_at(fact: Fact, at: datetime | None) -> bool:
+    """Return whether a fact was valid at a time. False if no time is given."""
     return at is not None and fact.valid_at <= at and (fact.invalid_at is None or at < fact.invalid_at)
 
 
@@ -153,8 +164,9 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
     """
     if notes := select(events, NoteAdded):
         return _list_context_entries(*notes)
+
     history = RoomHistory(events)
-    entries = list[LogEntry]()
+    entries: list[LogEntry] = []
     for record in history.closings:
         closing = record.result_event
         assert closing is not None
@@ -162,6 +174,7 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
         if entries and entries[-1].decision.invalid_at is None:
             entries[-1] = _end(entries[-1], closing)
             replaced = [Supersession(decision=entries[-1].decision.id)]
+
         if _is_decision(history.get_config(record).proposal, closing.event.result):
             entry = _build_entry(history, record)
             entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
@@ -169,42 +182,51 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
 
 
 def _list_context_entries(note: StoredEvent[NoteAdded], successor: StoredEvent | None = None) -> list[LogEntry]:
+    """Return the log entry for a context entry that states a decision, ended by its successor. Otherwise nothing."""
     value = note.event.value
     if not isinstance(value, ProjectDecision):
         return []
     decision = LoggedDecision(id=str(note.id), question=value.topic, result=value.choice, valid_at=_get_time(note))
-    entry = LogEntry(decision=decision, replaces=tuple(Supersession(decision=each) for each in note.event.replaces))
+    replaces = tuple(Supersession(decision=id) for id in note.event.replaces)
+    entry = LogEntry(decision=decision, replaces=replaces)
     return [_end(entry, successor) if successor else entry]
 
 
 def _is_decision(asked: RoomQuestion, result: Result) -> bool:
-    """A plan is one only if it is accepted."""
+    """Return whether a result belongs in the log: it has a winner, which for a plan must be a firm yes."""
     if result.winner is None or asked.plan is None:
         return result.winner is not None
     return result.winner.label == "yes" and result.outcome != "tied" and not result.provisional
 
 
 def _get_time(stored: StoredEvent) -> datetime:
-    """A room's events run ahead of a stopped clock, by which its decision would never have been made."""
+    """Return when an event occurred, but no later than when it was recorded.
+
+    Under a stopped clock, a room's events lie in the future, so its decision would never come to hold.
+    """
     return min(stored.occurred_at, stored.recorded_at)
 
 
 def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
+    """Return the entry with its decision ending at the time of `successor`."""
     return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
 
 
 def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
+    """Build the log entry for the count with which a room closed."""
     closing = record.result_event
     config = history.get_config(record)
     assert closing is not None
     result = closing.event.result
     proposal = config.proposal
+
     effects = list_effects(proposal.project_context, result)
-    replaces = list[Supersession]()
+    replaces: list[Supersession] = []
     for precedent, effect in effects.items():
         if effect == "replaced":
-            for id in (precedent.decision, *precedent.predecessors):
-                replaces.append(Supersession(decision=id, item=precedent.item))
+            ids = (precedent.decision, *precedent.predecessors)
+            replaces += [Supersession(decision=id, item=precedent.item) for id in ids]
+
     assert result.winner is not None
     parts = proposal.list_parts(result.winner)
     decision = LoggedDecision(
@@ -218,14 +240,16 @@ def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
     )
     if proposal.plan:
         decision = decision.replace(question=proposal.issues[0].name, result="the plan is accepted")
+
+    ends = [issue.find_booked(candidate).end for issue, candidate in parts]
     return LogEntry(
         decision=decision,
         headline=closing.event.summary.decision if closing.event.summary else "",
         replaces=tuple(replaces),
-        related=tuple(each.decision for each, effect in effects.items() if effect == "undetermined"),
+        related=tuple(precedent.decision for precedent, effect in effects.items() if effect == "undetermined"),
         first_version=proposal.first_version,
         options=tuple(proposal.list_labels()),
-        over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
+        over_at=max(filter(None, ends), default=None),
         is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
         voters=config.proposal.participants,
         is_by_few=result.outcome == "decided_by_few",
@@ -236,8 +260,9 @@ def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
     """Return the parts of a result, each of which can be overturned alone."""
     if result.winner is None:
         return ()
+
     choices = {choice.issue: choice for choice in result.winner.choices}
-    items = list[str]()
+    items: list[str] = []
     for issue in _name_owners(proposal):
         if issue.name in choices:
             items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
@@ -245,7 +270,8 @@ def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
 
 
 def _name_owners(proposal: RoomQuestion) -> Sequence[Issue]:
+    """Return the question's issues, with the owners of a plan's items given by name instead of UID."""
     if proposal.plan is None:
         return proposal.issues
-    items = [each.replace(owner=each.owner and proposal.get_name(each.owner)) for each in proposal.plan.items]
+    items = [item.replace(owner=item.owner and proposal.get_name(item.owner)) for item in proposal.plan.items]
     return [proposal.issues[0].replace(plan=proposal.plan.replace(items=items))]

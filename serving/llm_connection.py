@@ -61,15 +61,18 @@ class ActiveLlm:
     """
 
     def __init__(self, environment: Settings, postgres: Postgres, traffic: TrafficStore | None = None) -> None:
-        self.settings = self._environment = environment
+        self.settings = environment
         self.traffic = traffic
+        self._environment = environment
         self._postgres = postgres
-        self._client: ProviderModel | None = None
         self._ledger = ModelLedger(postgres, environment.clock, environment.model)
         self.meter = UsageMeter(self._ledger)
-        self._encrypted: str | None = None
+
         self._model: ChatModel | None = None
+        self._client: ProviderModel | None = None
         self._clients = AsyncExitStack()  # also those of earlier connections, whose calls may still be running
+
+        self._encrypted: str | None = None
         self._checked_at = -math.inf
         self._load_connection = share_calls(load_connection)
 
@@ -87,7 +90,8 @@ class ActiveLlm:
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline. All jobs share it."""
         if self._model is None and self.name:
-            client = self._client = ProviderModel.from_settings(self.settings, self.traffic)
+            client = ProviderModel.from_settings(self.settings, self.traffic)
+            self._client = client
             self._clients.push_async_callback(client.close)
             self._model = meter_and_cache(TracedModel(client, self.name), self.settings, self._ledger)
         return self._model
@@ -102,6 +106,7 @@ class ActiveLlm:
         """Return how much is left of the server's daily budget."""
         if not self.name:
             return "ok"
+
         tokens = (await self._ledger.get_server_cost()).tokens
         limit = self.settings.model.server_tokens_per_day
         if tokens >= limit:
@@ -117,9 +122,11 @@ class ActiveLlm:
         started = time.monotonic()
         if self._environment.has_model or started - self._checked_at < _MAX_AGE_S:
             return
+
         encrypted = await self._load_connection(self._postgres)
         if started < self._checked_at:  # A later lookup finished first.
             return
+
         self._checked_at = started
         if encrypted != self._encrypted:
             self.settings = self._decrypt(encrypted) if encrypted else self._environment
@@ -140,6 +147,7 @@ class ActiveLlm:
         return build_cipher(self._environment, _PURPOSE).encrypt(connection.model_dump_json().encode()).decode()
 
     def _decrypt(self, encrypted: str) -> Settings:
+        """Return the settings with a stored connection applied, or without it if it cannot be decrypted."""
         try:
             data = build_cipher(self._environment, _PURPOSE).decrypt(encrypted)
         except (InvalidToken, RequestError):

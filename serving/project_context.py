@@ -21,10 +21,9 @@ _MATCHES_PER_QUERY = 12
 _MAX_CHARACTERS = 12_000  # Half of what the LLM reads as context.
 _MAX_QUOTE_CHARS = 400
 _MAX_NAMED_CHARS = 200
+_MAX_PASSAGES = 8
 
 log = logging.getLogger(__name__)
-
-_MAX_PASSAGES = 8
 
 
 @dataclass(frozen=True)
@@ -51,37 +50,40 @@ class DecisionQuery:
 def _list_search_texts(proposal: RoomQuestion) -> list[str]:
     """Return a question with the options that it does not name, or a plan's title and each of its items."""
     if proposal.plan:
-        return [proposal.issues[0].name, *(each.description for each in proposal.plan.items)]
+        return [proposal.issues[0].name, *(item.description for item in proposal.plan.items)]
     return [add_unnamed(proposal.question, proposal.list_labels())]
 
 
 def add_unnamed(question: str, labels: Iterable[str]) -> str:
     """Return a question, followed by the labels that it lacks."""
-    return " ".join([question, *(each for each in labels if each.casefold() not in question.casefold())])
+    return " ".join([question, *(label for label in labels if label.casefold() not in question.casefold())])
 
 
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
     """Return the decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
     newest = await log.list_held(END_OF_TIME, _MATCHES_PER_QUERY + 1)
     ranked = list(_cite_standing(newest, query)) if len(newest) <= _MATCHES_PER_QUERY else None
-    if ranked is None or _measure([*chain(*ranked)]) > _MAX_CHARACTERS:
+    if ranked is None or _count_chars([*chain(*ranked)]) > _MAX_CHARACTERS:
         found = [await log.search_standing(text, 2 * _MATCHES_PER_QUERY) for text in query.texts]
-        matches = [islice(_cite_standing(each, query), _MATCHES_PER_QUERY) for each in found]
+        matches = [islice(_cite_standing(decisions, query), _MATCHES_PER_QUERY) for decisions in found]
         ranked = interleave(matches)
-    selected = dict[str, list[DecisionSource]]()
+
+    selected: dict[str, list[DecisionSource]] = {}
     left = _MAX_CHARACTERS
-    for position, (id, sources) in enumerate({each[0].source: each for each in ranked}.items()):
-        if position < len(query.texts) or _measure(sources) <= left:  # Each text gets at least its best match.
+    by_decision = {sources[0].source: sources for sources in ranked}
+    for position, (id, sources) in enumerate(by_decision.items()):
+        if position < len(query.texts) or _count_chars(sources) <= left:  # Each text gets at least its best match.
             selected[id] = sources
-            left -= _measure(sources)
+            left -= _count_chars(sources)
+
     cited = _cite_standing(await log.find(set(query.cited).difference(selected)), query)
-    return sorted(chain(*cited, *reversed(selected.values())), key=lambda each: each.entry.decision.valid_at)
+    return sorted(chain(*cited, *reversed(selected.values())), key=lambda source: source.entry.decision.valid_at)
 
 
 def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Iterator[list[DecisionSource]]:
     """Yield the sources of each decision of another room that would stand without the asking room."""
     for linked in found:
-        later = [each for each in linked.later if each.entry.decision.room_id != query.room]
+        later = [successor for successor in linked.later if successor.entry.decision.room_id != query.room]
         decision = linked.replace(later=later).resolve()
         plan = linked.entry.first_version
         is_own = decision.room_id == query.room or (plan is not None and plan == query.first_version)
@@ -89,8 +91,9 @@ def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Ite
             yield _cite(decision, linked.entry, query)
 
 
-def _measure(sources: Sequence[DecisionSource]) -> int:
-    return sum(len(each.quote) for each in sources)
+def _count_chars(sources: Sequence[DecisionSource]) -> int:
+    """Return the total length of the sources' quotes."""
+    return sum(len(source.quote) for source in sources)
 
 
 def _cite(decision: LoggedDecision, entry: LogEntry, query: DecisionQuery) -> list[DecisionSource]:
@@ -102,6 +105,7 @@ def _cite(decision: LoggedDecision, entry: LogEntry, query: DecisionQuery) -> li
     for position, item in enumerate(entry.decision.items):
         if item in decision.items:
             quotes[position] = entry.describe(position)
+
     is_protected = not set(entry.voters).isdisjoint(query.absent)
     return [
         DecisionSource(
@@ -117,7 +121,10 @@ def _cite(decision: LoggedDecision, entry: LogEntry, query: DecisionQuery) -> li
 
 
 class ProjectContextService:
-    """Implements `ProjectRecords`. All methods raise `SyncError` if Postgres fails."""
+    """Loads the context that a room gets from its project. Implements `ProjectRecords`.
+
+    All methods raise `SyncError` if Postgres fails.
+    """
 
     def __init__(self, adapters: Adapters) -> None:
         self._journal = adapters.journal
@@ -140,39 +147,45 @@ class ProjectContextService:
         passages = []
         if self.reader.model:
             passages = await search_shared_documents(self._journal, project, question, _MAX_PASSAGES)
-        entries = [each for each in await self.store.list_entries(project) if not each.is_description]
+
+        entries = [entry for entry in await self.store.list_entries(project) if not entry.is_description]
         owner = (await self._registry.get_project(project)).owner
-        entries.sort(key=lambda each: each.by in (owner, None))
+        entries.sort(key=lambda entry: entry.by in (owner, None))
         return [
             *passages,
             *await self._search_decisions(project, query or DecisionQuery([question])),
-            *(ContextSource(source=each.id, quote=each.text, value=each.value) for each in entries),
+            *(ContextSource(source=entry.id, quote=entry.text, value=entry.value) for entry in entries),
         ]
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         """Return the current context for a room, with the standing decisions that bear on it."""
-        return await self.load_sources(
-            config.proposal.project, config.proposal.question, await self._build_query(config)
-        )
+        query = await self._build_query(config)
+        return await self.load_sources(config.proposal.project, config.proposal.question, query)
 
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
-        """Return only those decisions, or `UNCHECKED_DECISIONS`."""
+        """Return the standing decisions that bear on a room, or `UNCHECKED_DECISIONS` if the graph is unavailable."""
         return await self._search_decisions(config.proposal.project, await self._build_query(config))
 
     async def _build_query(self, config: RoomConfig) -> DecisionQuery:
+        """Build a room's query of the decision log, which includes the decisions that it already cites."""
         proposal = config.proposal
-        known = config.proposal.project_context
+        known = proposal.project_context
+        cited = set(known.supersedes)
+        cited.update(rule.source for rule in known.rules)
+        cited.update(precedent.decision for precedent in known.precedents)
+
         members = (await self._registry.get_project(proposal.project)).members
         return DecisionQuery(
             texts=_list_search_texts(proposal),
-            cited={*known.supersedes, *(x.source for x in known.rules), *(x.decision for x in known.precedents)},
-            absent=set(members).difference(config.proposal.participants),
+            cited=cited,
+            absent=set(members).difference(proposal.participants),
             room=proposal.room,
             first_version=proposal.first_version,
             with_unsettled=proposal.plan is None,
         )
 
     async def _search_decisions(self, project: str, query: DecisionQuery) -> Sequence[ContextSource]:
+        """Return a project's decisions that match a query, or `UNCHECKED_DECISIONS` if the graph is unavailable."""
         try:
             return await select_sources(await self._decisions.open(project), query)
         except RetrievalError as error:

@@ -28,12 +28,14 @@ async def drop_projections(adapters: Adapters) -> int:
     memory_store, graph, *_ = await build_stores(adapters.settings)
     try:
         await adapters.leases.rewind("twin/")
+
         people = await adapters.registry.list_people()
         if isinstance(memory_store, Mem0Store):
             await memory_store.drop()  # with the record of its embedder, which may have been changed
         else:
             for person in people:
                 await memory_store.clear(person.uid)
+
         for person in people:
             await graph.clear(person_group(person.uid))
         for project in await adapters.registry.list_projects():
@@ -41,6 +43,7 @@ async def drop_projections(adapters: Adapters) -> int:
     finally:
         await memory_store.close()
         await graph.close()
+
     await adapters.leases.rewind("twin/")
     return await adapters.outbox.refill()
 
@@ -65,11 +68,13 @@ async def rebuild_projections(settings: Settings) -> int:
 
 async def fill_projections(settings: Settings) -> int:
     """Project the journal in this process, without a server, after a restore. Return the number of events."""
-    single_process = settings.model_copy(update={"ray": settings.ray.model_copy(update={"address": "none"})})
+    without_ray = settings.ray.model_copy(update={"address": "none"})
+    single_process = settings.model_copy(update={"ray": without_ray})
     adapters = await open_adapters(single_process)
     try:
         await adapters.leases.rewind("twin/")
         rows = await adapters.outbox.refill()
+
         twins = build_directory(adapters)
         projector = Projector(replace(build_projector_dependencies(adapters, twins), recounts=None))
         progress_task = asyncio.create_task(_wait_for_outbox(adapters, rows))
@@ -82,6 +87,7 @@ async def fill_projections(settings: Settings) -> int:
 
 
 async def _wait_for_outbox(adapters: Adapters, rows: int) -> None:
+    """Wait until the outbox is empty, showing a progress bar over its initial number of `rows`."""
     columns = (TextColumn("rebuilding"), BarColumn(), MofNCompleteColumn(), TimeElapsedColumn())
     with Progress(*columns, console=Console(stderr=True)) as progress:
         bar = progress.add_task("rebuilding", total=rows)

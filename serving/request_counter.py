@@ -2,7 +2,6 @@
 
 import asyncio
 import math
-from contextlib import suppress
 
 from memory.metrics import MetricsStore, RequestCount
 from parley.errors import SyncError
@@ -30,12 +29,14 @@ class RequestCounter:
         async with self._flushing:
             counts = list(self._counts.values())
             self._counts = {}
-            with suppress(SyncError):
-                if counts:
-                    await store.add_request_counts(counts)
+            if not counts:
                 return
-            for each in counts:
-                self.add(each)
+
+            try:
+                await store.add_request_counts(counts)
+            except SyncError:
+                for count in counts:
+                    self.add(count)
 
     async def flush_periodically(self, store: MetricsStore) -> None:
         """Flush every few seconds until cancelled."""

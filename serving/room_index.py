@@ -64,6 +64,7 @@ class ListedRoom:
         config = events[0].narrow(RoomOpened).event.config
         summary = summarise_room(history)
         result = history.last_count.result_event
+
         asked = Heading(**dict(config.proposal), title=config.title)
         closings = _CLOSINGS.dump_json(summary.closings)
         questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
@@ -78,33 +79,43 @@ class ListedRoom:
 
     def is_current(self, now: datetime) -> bool:
         """Return whether the room is open, or its decision lies ahead."""
-        return lies_ahead(self.closings[-1], now) if self.summary.status == "closed" else self.summary.status == "open"
+        if self.summary.status == "closed":
+            return lies_ahead(self.closings[-1], now)
+        return self.summary.status == "open"
 
     def list_questions(self, person: str) -> list[Question]:
         """Return the result's unanswered questions for a person."""
         asked = _QUESTIONS.validate_json(self.questions_json)
-        return [each for each in asked if each.person == person and each.id in self.summary.questions]
+        return [question for question in asked if question.person == person and question.id in self.summary.questions]
 
     async def find_conflict(
         self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
     ) -> RoomConflict | None:
-        """Like `find_conflict`. It is replayed only for a vote by hand, or once the twin objects to a decision."""
+        """Return the conflict that a person's twin sees with this room's decision or with their vote, if any.
+
+        The room's events are read only if the person has voted, or once the twin objects to the decision.
+        """
         summary = self.summary
-        asked = None
-        causes = ()
         if person not in summary.participants:
             return None
+
+        asked = None
+        causes = ()
         if summary.status == "closed" and (config := await read_config(journal, self.stream)):
             asked = build_decision_query(self.closings[-1], config.proposal, person, now)
-            if not (asked.choices and (causes := await ask_twin(asked))):
+            if asked.choices:
+                causes = await ask_twin(asked)
+            if not causes:
                 return None
         elif summary.status != "open" or person not in summary.voters:
             return None
 
         async def ask_once(query: ConflictQuery) -> Sequence[ConflictCause]:
+            """Ask the twin for conflicts, unless it has just answered the same query."""
             return causes if query == asked else await ask_twin(query)
 
-        return await find_conflict(RoomHistory(await read_listed_room(journal, self.stream)), person, ask_once, now)
+        history = RoomHistory(await read_listed_room(journal, self.stream))
+        return await find_conflict(history, person, ask_once, now)
 
 
 async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) -> list[ListedRoom]:
@@ -152,7 +163,10 @@ async def read_stream(journal: Journal, stream: str) -> list[StoredEvent]:
 
 
 async def read_listed_room(journal: Journal, stream: str) -> list[StoredEvent]:
-    """Read one of many rooms. It has no events if it was deleted meanwhile, or if one is invalid, which is logged."""
+    """Return a room's events, or none if it was deleted or has an invalid event.
+
+    An invalid event is only logged, so that one room cannot break a list of many.
+    """
     try:
         return await read_stream(journal, stream)
     except InvalidEventError as error:

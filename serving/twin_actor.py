@@ -35,14 +35,17 @@ class _Proxy:
         return _Proxy(self._host, (*self._path, name))
 
     async def __call__(self, *args: object, **kwargs: object) -> Any:
+        """Call the method at this path in the host, and return its result."""
         *part, method = self._path
         invocation = Invocation(method, args, kwargs, ".".join(part))
         return await self._host.call(TwinHost.call_factory, invocation, current_scope(), get_traceparent())
 
 
 class _TrafficProxy(_Proxy):
+    """Stands for the host's store of LLM traffic."""
+
     async def watch(self, name: str, notify: Callable[[], None]) -> None:
-        """Poll while LLM requests are under way, because the host cannot call a function of this process."""
+        """Call `notify` at intervals until cancelled, because the host cannot call a function of this process."""
         while True:
             notify()
             await asyncio.sleep(_TRAFFIC_POLL_S)
@@ -53,6 +56,7 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
     configure(settings)
     start_tracing(settings)
     start_cache_sweeper()
+
     actor = build_twin_hosts(settings).find()[host]
     factory: Any = _Proxy(actor)
     model = None
@@ -65,7 +69,7 @@ def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
         await factory.open_workspace()
         return factory.workspace
 
-    remote = {each.name: getattr(factory.shared, each.name) for each in fields(TwinDependencies)}
+    remote = {field.name: getattr(factory.shared, field.name) for field in fields(TwinDependencies)}
     local = build_local_dependencies(settings, model, factory.shared.embedder)
     return TwinDependencies(**(remote | local | {"open_workspace": open_workspace}))
 

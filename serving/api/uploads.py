@@ -33,9 +33,9 @@ from serving.api.projects import require_member
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
+from serving.file_parts import read_parts, store_part
 from serving.llm_connection import ActiveLlm
 from serving.services import Services
-from serving.workers.watched_folder import read_parts, store_part
 
 MAX_FILES = 200
 _EXCERPT_CONTEXT_BYTES = 1_500  # on each side of a quote

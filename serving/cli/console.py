@@ -35,6 +35,7 @@ def report(as_json: bool, result: object, *lines: str | Table) -> None:
 
         print(to_json(result, indent=2, inf_nan_mode="null").decode())
         return
+
     for line in lines:
         if isinstance(line, str):
             print(_remove_control_characters(line), flush=True)
@@ -63,7 +64,7 @@ def build_table(columns: Sequence[str], rows: Iterable[Iterable[object]]) -> Tab
 
 
 def _remove_control_characters(text: str) -> str:
-    """Keep text that other people wrote from sending escape sequences to the terminal."""
+    """Remove control characters other than newlines and tabs, so that nobody's text can steer the terminal."""
     return "".join(char for char in text if char in "\n\t" or unicodedata.category(char) != "Cc")
 
 
@@ -93,6 +94,7 @@ def open_client(url: str | None) -> "Client":
             print("Starting the server. Stop it with `parley stop`.", file=sys.stderr)
             server = lifecycle.start_server(settings)
         url = server.url
+
     token = settings.token.get_secret_value() if settings.token else None
     return Client(url, token=token, timeouts=Timeouts(request_s=_TIMEOUT_S))
 
@@ -104,12 +106,13 @@ def build_page_link(client: "Client", view: str) -> str:
 
 def describe_costs(*costs: "PricedCost | None") -> Iterator[str]:
     """Yield a line with the total tokens and, if it is known, their price. Yield nothing if no LLM was used."""
-    used = [each for each in costs if each and each.tokens]
+    used = [cost for cost in costs if cost and cost.tokens]
     if not used:
         return
-    bound = "at most " if any(each.is_rounded for each in used) else ""
-    line = f"LLM usage: {bound}{sum(each.tokens for each in used):,} tokens"
-    prices = [each.dollars for each in used if each.dollars is not None]
+
+    bound = "at most " if any(cost.is_rounded for cost in used) else ""
+    line = f"LLM usage: {bound}{sum(cost.tokens for cost in used):,} tokens"
+    prices = [cost.dollars for cost in used if cost.dollars is not None]
     if len(prices) == len(used):
         line += ", less than US$0.01" if 0 < sum(prices) < 0.01 else f", roughly US${sum(prices):.2f}"
     yield f"{line}."

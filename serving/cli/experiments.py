@@ -39,6 +39,7 @@ def demo(
     loaded = load_story(story or ("dating-profile" if has_llm else "barbecue"))
     folder = out or Path("out", loaded.name).resolve()
     interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json
+
     code = run_demo(
         loaded, folder, Console(stderr=as_json), own_stores=own_stores, offline=offline, interactive=interactive
     )
@@ -63,6 +64,7 @@ def simulate(
     study = read_study(file)
     folder = out or Path("out", file.stem)
     variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache).summary
+
     if not as_json:
         print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)
     files = {"report": str(folder / "report.html"), "rooms": str(folder / "rooms.csv")}
@@ -89,15 +91,18 @@ def selftest(
         results = check_story_twins(twin, golden)
     if not results:
         raise ValueError(f"There is nothing to ask {twin}. Confirm some profile entries, or pass --golden FILE.")
+
     rows = [
         (
             result.fact.question,
             f"no longer: {result.fact.said}" if result.fact.ended else result.fact.said,
-            *("yes" if passed else "NO" for passed in (result.recalled, result.answered)),
+            "yes" if result.recalled else "NO",
+            "yes" if result.answered else "NO",
             result.answer,
         )
         for result in results
     ]
+
     recall = sum(result.recalled for result in results) / len(results)
     answered = sum(result.answered for result in results) / len(results)
     report(

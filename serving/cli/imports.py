@@ -32,6 +32,7 @@ def import_files(
     with open_client(url) as client:
         result = FileImport(client, person, project, dry_run, release)
         result.run(paths, interactive=_is_terminal() and not as_json)
+
     output = {
         "files": result.files,
         "left_out": result.skipped,
@@ -55,7 +56,7 @@ def undo_import(
     """Erase an import and all that was learned from it. What it replaced counts again."""
     with open_client(url) as client:
         receipts = [client.erase_upload(upload) for upload in uploads]
-    remains = dict.fromkeys(f"What remains: {each}" for receipt in receipts for each in receipt.remains)
+    remains = dict.fromkeys(f"What remains: {note}" for receipt in receipts for note in receipt.remains)
     report(as_json, receipts, "The import is undone.", *remains)
 
 
@@ -79,6 +80,7 @@ def redrive(
     """Queue failed jobs again."""
     if bool(ids) == retry_all:
         raise BadParameter("Give either IDs or --all.")
+
     with open_client(url) as client:
         results = [client.redrive(id=job) for job in ids] if ids else [client.redrive(person=person)]
     count = sum(result.redriven for result in results)

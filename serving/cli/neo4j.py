@@ -63,6 +63,7 @@ def empty(folder: Folder = _FOLDER, as_json: Json = False) -> None:
 
 
 def _report_settings(login: "Neo4jLogin", folder: Path, as_json: bool) -> None:
+    """Print the environment variables that connect Parley to this Neo4j."""
     from graph import local_neo4j
 
     settings = {

@@ -37,19 +37,25 @@ def serve(
     auth = lifecycle.fetch_auth(server)
     url = find_base_url(settings) if auth.get("required") else server.url
     setup = issue_sign_in_link(settings, url, None) if auth.get("needs_setup") else None
-    dashboard = find_dashboard(settings)
-    token = settings.folder / RAY_TOKEN_FILE
-    report(
-        as_json,
-        {"url": url, "state": settings.folder}
-        | ({"setup_url": setup} if setup else {})
-        | ({"ray_dashboard": dashboard, "ray_token_file": token} if dashboard else {}),
+
+    result: dict[str, object] = {"url": url, "state": settings.folder}
+    if setup:
+        result["setup_url"] = setup
+
+    lines = [
         f"Parley is running at {url} (API reference: {url}/docs).",
         f"Data is stored in {settings.folder}. Stop the server with `parley stop`.",
-        *([f"Ray's dashboard is at {dashboard}. It asks for the token in {token}."] if dashboard else []),
-        *([_UNENCRYPTED] if settings.share and not settings.uses_tls else []),
-        *([f"Open this link to sign in as the operator. Do not pass it on:\n{setup}"] if setup else []),
-    )
+    ]
+    if dashboard := find_dashboard(settings):
+        token_file = settings.folder / RAY_TOKEN_FILE
+        result |= {"ray_dashboard": dashboard, "ray_token_file": token_file}
+        lines.append(f"Ray's dashboard is at {dashboard}. It asks for the token in {token_file}.")
+    if settings.share and not settings.uses_tls:
+        lines.append(_UNENCRYPTED)
+    if setup:
+        lines.append(f"Open this link to sign in as the operator. Do not pass it on:\n{setup}")
+    report(as_json, result, *lines)
+
     if browser and not as_json and sys.stdout.isatty():
         with suppress(webbrowser.Error):  # Without a desktop, the default would be a text browser in this terminal.
             webbrowser.get(None if sys.platform == "darwin" else "xdg-open").open(setup or url)
@@ -117,6 +123,7 @@ def operators(
         raise ValueError("The server is not running. Start it with `parley serve`.")
 
     async def update() -> list[str]:
+        """Withdraw the role if asked to, and return the remaining operators."""
         async with Postgres(postgres_source(settings)) as postgres:
             sessions = SessionStore(postgres)
             if remove and not await sessions.remove_operator(remove):
@@ -147,6 +154,7 @@ def token(
         raise ValueError(f"This server only accepts tokens from {settings.auth.issuer}. Request one there.")
     if not all(re.fullmatch(UID_PATTERN, identifier) for identifier in (name, *projects)):
         raise ValueError("Names and project IDs may have up to 64 characters from a-z, 0-9, _ and -.")
+
     encoded = issue_local_token(settings.folder, name, projects, operator, hours, cluster_key=settings.cluster_key)
     report(as_json, {"token": encoded}, encoded)
     for project in projects:

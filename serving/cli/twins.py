@@ -54,6 +54,7 @@ def add_person(
                 raise
             current = models.Person(uid=person, name=person.title())
             action = "Added"
+
         saved = client.put_person(
             person, name=name or current.name, aliases=alias or current.aliases, timezone=timezone or current.timezone
         )
@@ -83,13 +84,15 @@ def chat(
     with open_client(url) as client:
         if message is None and sys.stdin.isatty():
             print("Type a message and press Enter. Ctrl-D ends the chat.", file=sys.stderr)
-        for text in filter(None, map(str.strip, sys.stdin)) if message is None else [message]:
+
+        texts = filter(None, map(str.strip, sys.stdin)) if message is None else [message]
+        for text in texts:
             response = _send_message(client, person, text, session)
             report(as_json, response, response.answer)
 
 
 def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":
-    """Return the twin's stored answer. Until then, a terminal shows the words that have arrived."""
+    """Send a chat message and return the twin's stored answer. Meanwhile, a terminal shows the words so far."""
     from parley.client import models
 
     provisional = ""
@@ -127,10 +130,12 @@ def decide(
 
     if not (participants or project):
         raise ValueError("Say who decides: --with PERSON, or --project for all of its members.")
+
     project_id = project or _derive_project_id(participants or ())
     candidates = [models.OptionRequest(label=label) for label in option or ()]
     issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
     topics = _parse_topics(about) if about else None
+
     with open_client(url) as client:
         participants = participants or list(client.get_project(project_id).members)
         open_room = partial(
@@ -145,6 +150,7 @@ def decide(
             expected=len(participants) if wait else None,
             secret=secret,
         )
+
         with show_spinner("Reading the question…"):
             try:
                 room = open_room()
@@ -153,12 +159,14 @@ def decide(
                     raise
                 client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
                 room = open_room()
+
         print(f"Room: {build_page_link(client, f'rooms/{room.room_id}')}", file=sys.stderr)
         room = _wait_for_count(client, room.room_id)
     report(as_json, room, *_describe_room(room), *describe_costs(room.you.cost))
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
+    """Return the topics given with `--about`; "neither" adds none. Raises ValueError for any other word."""
     if not set(words) <= {"food", "place", "neither"}:
         raise ValueError("--about takes food, place or neither.")
     return [topic for topic in ("food", "place") if topic in words]

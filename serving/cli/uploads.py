@@ -65,20 +65,22 @@ class FileImport:
         if not files and not self.files:
             raise ValueError("There are no files to import.")
         self.client.get_ingestion_status(self.person, limit=0)  # Fail before uploading if there is no such person.
+
         with Progress(console=Console(stderr=True), transient=True) as progress:
             batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
-            tracked = progress.track(batches, description="Uploading")
-            uploads = [upload for batch in tracked for upload in self._upload(batch)]
+            uploads: list[str] = []
+            for batch in progress.track(batches, description="Uploading"):
+                uploads += self._upload(batch)
+
             task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
                     self._report_delays(status.files, progress.console)
                     finished = sum(file.state in ("ingested", "failed") for file in status.files)
-                    description = _describe_progress(status.files)
-                    progress.update(
-                        task, completed=index + finished / (len(status.files) or 1), description=description
-                    )
+                    completed = index + finished / (len(status.files) or 1)
+                    progress.update(task, completed=completed, description=_describe_progress(status.files))
                     time.sleep(_POLL_INTERVAL_S)
+
         for upload in uploads:
             if interactive:
                 _ask_questions(self.client, upload)
@@ -101,16 +103,18 @@ class FileImport:
             yield from self.skipped
             yield f"{len(parsed)} of {len(self.files)} files can be imported; nothing was stored."
             return
+
         for review in self.reviews:
             yield from _describe_review(review)
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
         yield from describe_costs(*self.costs)
         if self.reviews:
             yield f"To answer questions or correct the review: {build_page_link(self.client, 'profile/sources')}"
-            yield f"To undo: parley undo-import {' '.join(each.upload_id for each in self.reviews)}{options}"
+            yield f"To undo: parley undo-import {' '.join(review.upload_id for review in self.reviews)}{options}"
         yield f"{len(parsed)} of {len(self.files)} files ingested."
 
     def _find_files(self, paths: Sequence[Path]) -> Iterator[_NamedFile]:
+        """Yield the upload name and path of each file under `paths`. What cannot be listed is recorded as a failure."""
         for path in paths:
             if path.is_dir():
                 for file, _ in list_files(path, lambda failed, error: self._record_failure(format_path(failed), error)):
@@ -121,7 +125,10 @@ class FileImport:
                 raise ValueError(f"{format_path(path)} is not a regular file or a folder.")
 
     def _upload(self, batch: Sequence[_NamedFile]) -> Iterator[str]:
-        """Yield upload IDs. A rejected batch is sent again file by file, so that each gets its own reason."""
+        """Upload a batch of files and yield the uploads' IDs. A dry run only records the result.
+
+        A rejected batch is sent again file by file, so that each gets its own reason.
+        """
         try:
             with ExitStack() as stack:
                 response = self.client.upload(
@@ -136,21 +143,27 @@ class FileImport:
             if len(batch) == 1:
                 self._record_failure(batch[0][0], error)
             else:
-                yield from (upload for file in batch for upload in self._upload([file]))
+                for file in batch:
+                    yield from self._upload([file])
             return
+
         if isinstance(response, models.UploadStatus):
             self._record(response)
         else:
             yield response.upload_id
 
     def _report_delays(self, files: Sequence[models.FileStatus], console: Console) -> None:
-        """Print each reason once. The progress bar has no room for it, and appears only in a terminal."""
+        """Print why files are held up, each reason once.
+
+        The progress bar has no room for it, and appears only in a terminal.
+        """
         for file in files:
             if file.state == "reading" and file.reason and file.reason not in self._reported_delays:
                 self._reported_delays.add(file.reason)
                 console.out(file.reason, highlight=False)
 
     def _record(self, status: models.UploadStatus) -> None:
+        """Add an upload's files, review and cost to this run's results."""
         self.files += status.files
         self.skipped += status.left_out
         if status.review:
@@ -158,37 +171,46 @@ class FileImport:
         self.costs.append(status.cost or PricedCost())
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:
+        """Record a file as failed because it could not be read, or the server refused it."""
         if isinstance(error, Problem):
             code = "refused"
             reason = f"{error.detail} {error.what_to_do}".strip()
         else:
             code = "unreadable"
             reason = f"{error.strerror or type(error).__name__}."
+
         failure = models.FileStatus(name=name, state="failed", code=code, reason=reason)
         self.files.append(failure)
         self._unsent.append(failure)
 
 
 def _describe_progress(files: Sequence[models.FileStatus]) -> str:
+    """Return the progress bar's label: the stage, the items done, and the time, tokens and money left."""
     if not (running := [file.progress for file in files if file.progress]):
         return "Waiting"
-    left = [f"{max(1, round(sum(each.seconds_left for each in running) / 60))} min"]
-    if tokens := round(sum(each.tokens_left for each in running), -3):
+
+    minutes = round(sum(progress.seconds_left for progress in running) / 60)
+    left = [f"{max(1, minutes)} min"]
+    if tokens := round(sum(progress.tokens_left for progress in running), -3):
         left.append(f"{tokens:,} tokens")
-    if cost := round(sum(each.cost_left or 0 for each in running), 2):
+    if cost := round(sum(progress.cost_left or 0 for progress in running), 2):
         left.append(f"US${cost:.2f}")
+
     stage = _STAGES[running[0].stage]
     return f"{stage} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
 
 
 def _measure_file(file: _NamedFile) -> int:
+    """Return a file's size in bytes, or 0 if it cannot be read."""
+    _, path = file
     try:
-        return file[1].stat().st_size
+        return path.stat().st_size
     except OSError:  # Reported when the file is opened.
         return 0
 
 
 def _format_row(file: models.FileStatus) -> list[str]:
+    """Return a file's cells in the table of a dry run."""
     dates = (f"{moment:%Y-%m-%d}" if moment else "" for moment in (file.since, file.until))
     return [file.name, file.source, f"{file.found or 0:,}", f"{file.owned or 0:,}", *dates]
 
@@ -196,21 +218,22 @@ def _format_row(file: models.FileStatus) -> list[str]:
 def _describe_review(review: models.UploadReview) -> Iterator[str]:
     """Yield the lines of a review."""
     speakers = [group.description for group in review.authorship if not group.needs_answer]
-    replaced = [_describe_replacement(each) for each in review.replacements if each.state == "replaced"]
+    replaced = [_describe_replacement(change) for change in review.replacements if change.state == "replaced"]
     sections = {
-        "Whose words were read": _limit(speakers),
+        "Whose words were read": _truncate(speakers),
         "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
-        "The group may hear": _limit([each.text for each in review.group]),
-        "The mediator may hear, in confidence": _limit([each.text for each in review.mediator]),
-        "Kept to yourself, unless you import with --release": _limit([each.text for each in review.releasable]),
+        "The group may hear": _truncate([entry.text for entry in review.group]),
+        "The mediator may hear, in confidence": _truncate([entry.text for entry in review.mediator]),
+        "Kept to yourself, unless you import with --release": _truncate([entry.text for entry in review.releasable]),
         "Not understood": _describe_unread(review),
-        "No longer holds": _limit([_quote(entry) for entry in review.ended]),
-        "Replaced": _limit(replaced),
-        "Skipped": _limit(review.skipped),
-        "Failed": _limit(review.failed),
-        "Questions": _limit(list(_describe_questions(review)), _MAX_QUESTIONS),
+        "No longer holds": _truncate([_quote(entry) for entry in review.ended]),
+        "Replaced": _truncate(replaced),
+        "Skipped": _truncate(review.skipped),
+        "Failed": _truncate(review.failed),
+        "Questions": _truncate(list(_describe_questions(review)), _MAX_QUESTIONS),
     }
+
     for title, paragraphs in sections.items():
         if paragraphs:
             yield title
@@ -218,39 +241,45 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
 
 
 def _describe_unread(review: models.UploadReview) -> list[str]:
+    """Return the review's notice, and the sentences that were not understood but may state a limit."""
     lines = [review.notice] if review.notice else []
     if review.unread:
         lines.append("These sentences may state a limit. Enter or dismiss them on the web page, under Profile:")
-        lines += _limit([f"“{shorten(each.quote, 600)}”" for each in review.unread])
+        lines += _truncate([f"“{shorten(sentence.quote, 600)}”" for sentence in review.unread])
     return lines
 
 
 def _describe_questions(review: models.UploadReview) -> Iterator[str]:
+    """Yield a paragraph for each open question: which speaker is the person, and which file replaces another."""
     for group in review.authorship:
         if group.needs_answer:
-            yield "\n  ".join([group.description, *_limit(_list_speakers(group))])
+            yield "\n  ".join([group.description, *_truncate(_list_speakers(group))])
     for replacement in review.replacements:
         if replacement.state == "asked":
             yield _describe_replacement(replacement)
 
 
 def _describe_replacement(replacement: models.FileReplacement) -> str:
+    """Say which file replaces which, why, and what that removes."""
     label = "Removed" if replacement.state == "replaced" else "Would be removed"
-    removed = _limit([f"{label}: {each}" for each in replacement.removed])
+    removed = _truncate([f"{label}: {entry}" for entry in replacement.removed])
     return "\n  ".join([replacement.description, replacement.reason, *removed])
 
 
 def _list_speakers(group: models.SpeakerGroup) -> list[str]:
-    return [f"{each.name}: “{each.sample}”" for each in group.speakers]
+    """Return a line for each speaker, with a sample of their words."""
+    return [f"{speaker.name}: “{speaker.sample}”" for speaker in group.speakers]
 
 
 def _quote(entry: models.ProfileEntryOut) -> str:
+    """Describe an entry, followed by the shortened quote that it rests on."""
     quote = " ".join(entry.evidence.quote.split())
     ellipsis = "…" if len(quote) > _MAX_QUOTE_LENGTH else ""
     return f"{entry.description.rstrip('.')}: “{quote[:_MAX_QUOTE_LENGTH]}{ellipsis}”"
 
 
-def _limit(lines: Sequence[str], limit: int = _MAX_LINES) -> list[str]:
+def _truncate(lines: Sequence[str], limit: int = _MAX_LINES) -> list[str]:
+    """Keep the first `limit` lines, and add one that counts the rest."""
     if len(lines) <= limit:
         return list(lines)
     return [*lines[:limit], f"… and {len(lines) - limit:,} more, which --json lists."]
@@ -267,13 +296,15 @@ def _fetch_review(client: Client, upload: str) -> models.UploadReview:
 def _ask_questions(client: Client, upload: str) -> None:
     """Ask an upload's open questions on the terminal."""
     review = _fetch_review(client, upload)
-    while group := next((each for each in review.authorship if each.needs_answer), None):
-        names = _ask_for_names(group)
+    while groups := [group for group in review.authorship if group.needs_answer]:
+        names = _ask_for_names(groups[0])
         if names is None:
             break
-        client.change_document(review.person, group.files[0].sha256, speakers=names)
+        client.change_document(review.person, groups[0].files[0].sha256, speakers=names)
         review = _fetch_review(client, upload)  # One answer can settle other files too.
-    while asked := next((each for each in review.replacements if each.state == "asked"), None):
+
+    while undecided := [change for change in review.replacements if change.state == "asked"]:
+        asked = undecided[0]
         report(False, None, _describe_replacement(asked))
         answer = prompt("Replace it? (y, n, or Enter to answer later)", default="", show_default=False).strip().lower()
         if answer not in ("y", "yes", "n", "no"):
@@ -283,9 +314,11 @@ def _ask_questions(client: Client, upload: str) -> None:
 
 
 def _ask_for_names(group: models.SpeakerGroup) -> list[str] | None:
-    names = {str(number): each.name for number, each in enumerate(group.speakers, 1)}
+    """Ask on the terminal which speakers are the person. Return their names, or None to answer later."""
+    names = {str(number): speaker.name for number, speaker in enumerate(group.speakers, 1)}
     lines = [f"  {number}. {line}" for number, line in enumerate(_list_speakers(group), 1)]
     report(False, None, group.description, *lines, "  0. None of them")
+
     while typed := prompt("Your number or numbers (Enter to answer later)", default="", show_default=False).strip():
         numbers = typed.replace(",", " ").split()
         if numbers == ["0"]:

@@ -51,8 +51,10 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[s
     """
     twins = [twin_address(person), *await rewrite.fetch_ids("twins_in", projects=projects)]
     await rewrite.fence(twins)  # They may be writing more of it.
+
     found = await rewrite.fetch_all("reasoned_events", person=person, projects=projects, since=rewrite.since)
     await rewrite.blank([id for _, id in found])
+
     people = [parse_owner(stream) for stream in {stream for stream, _ in found}.union(twins)]
     rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=people)
 
@@ -69,38 +71,42 @@ async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     superseding = await rewrite.fetch_events("superseding", stream=stream, keys=list(rewrite.blanked_keys))
     if not superseding:
         return
+
     stated = select_events(await rewrite.fetch_events("statements_of", stream=stream), PreferenceStated)
-    keys = {each.statement.key for each in stated}
+    keys = {event.statement.key for event in stated}
 
     def prune(statement: Statement) -> Statement:
+        """Return the statement without the superseded keys that no statement has any more."""
         return statement.replace(supersedes=[key for key in statement.supersedes if key in keys])
 
     for stored in select(superseding, PreferenceStated):
         await rewrite.replace(stored, stored.event.replace(statement=prune(stored.event.statement)))
     for stored in select(superseding, Corrected):
-        statements = {id: prune(each) for id, each in stored.event.statements.items()}
+        statements = {id: prune(statement) for id, statement in stored.event.statements.items()}
         await rewrite.replace(stored, stored.event.replace(statements=statements))
 
 
 def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
     """Return the event without references to erased events, or None to erase all of it."""
     erased = rewrite.blanked
+
     match event:
         case MessageSent() | WordsPosted():  # They stay the person's own, even if they answer or name an erased event.
             return event
         case MessageAnswered():
-            is_stale = any(_is_stale_evidence(each, rewrite) for each in event.answer.evidence)
+            is_stale = any(_is_stale_evidence(evidence, rewrite) for evidence in event.answer.evidence)
             has_read = any(id in erased or id in rewrite.replaced for id in event.answer.read)
             return blank_answer(event) if is_stale or has_read else event
         case Retracted():
-            ids, restores = ([id for id in each if id not in erased] for each in (event.ids, event.restores))
+            ids = [id for id in event.ids if id not in erased]
+            restores = [id for id in event.restores if id not in erased]
             return event.replace(ids=ids, restores=restores) if ids or restores else None
         case Forgotten():
             ids = [id for id in event.ids if id not in erased]
             return event.replace(ids=ids) if ids or event.remainders or event.silenced else None
         case Corrected():  # The remaining repetitions stay corrected.
             ids = [id for id in event.ids if id not in erased]
-            statements = {id: each for id, each in event.statements.items() if id in ids}
+            statements = {id: statement for id, statement in event.statements.items() if id in ids}
             return event.replace(ids=ids, statements=statements) if ids else None
         case Disclosed() | DisclosureWithdrawn():  # They have only IDs, and the other entries must still find the room.
             return event
@@ -112,6 +118,7 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
 
 
 def _is_stale_evidence(evidence: Evidence, rewrite: JournalRewrite) -> bool:
+    """Return whether the cited event was erased, or rewritten so that it no longer contains the quote."""
     id = get_event_id(evidence.id)
     if id in rewrite.blanked:
         return True

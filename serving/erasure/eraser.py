@@ -74,6 +74,7 @@ class Eraser:
         async with self._lock:
             await self._transact(partial(self._begin, target))
             failures = await self._finish()
+
         for (receipt,) in await self._fetch("last_receipt", target=target.key):
             if receipt["id"] in failures:
                 raise failures[receipt["id"]]
@@ -93,11 +94,13 @@ class Eraser:
             answered = await self._fetch("people_with_new_answers")
             targets = [ErasureTarget(what="forgotten", of=parse_owner(stream), name=id) for stream, id in forgotten]
             targets += [ErasureTarget(what="attribution", of=person) for (person,) in answered]
+
             for target in targets:
                 try:
                     await self._transact(partial(self._begin, target))
                 except InvalidEventError as error:  # It must not stop other people's erasures.
                     log.warning("%s; a request to forget waits for it", error)
+
             failures = await self._finish()
             await self._advance_graph_reset()
             for failure in failures.values():
@@ -115,29 +118,37 @@ class Eraser:
             await asyncio.sleep(max(_TICK_S, 3 * (time.monotonic() - started)))
 
     async def _transact[T](self, work: Callable[[JournalRewrite], Awaitable[T]]) -> T:
+        """Run `work` on a new `JournalRewrite` in one transaction, and return its result."""
         return await self.adapters.postgres.run(lambda connection: work(JournalRewrite(connection)))
 
     async def _begin(self, target: ErasureTarget, rewrite: JournalRewrite) -> None:
+        """Erase the target from Postgres, and store its receipt and the work left in other stores, if it exists."""
         erasure = JournalErasure(rewrite, self.adapters.originals, self.adapters.clock.now())
-        if (pending := await erasure.erase(target)) is not None:
-            receipt = ErasureReceipt(
-                id=rewrite.transaction_id,
-                what=target.what,
-                at=self.adapters.clock.now(),
-                removed=_ZERO_COUNTS | +rewrite.removed,
-                files_rewritten=False,
-                remains=erasure.remains,
-            )
-            parameters = {"receipt": receipt.model_dump_json(), "pending": pending.model_dump_json()}
-            await rewrite.run("begin_erasure", target=target.key, person=pending.person, **parameters)
+        pending = await erasure.erase(target)
+        if pending is None:
+            return
+
+        receipt = ErasureReceipt(
+            id=rewrite.transaction_id,
+            what=target.what,
+            at=self.adapters.clock.now(),
+            removed=_ZERO_COUNTS | +rewrite.removed,  # The plus drops counts of zero.
+            files_rewritten=False,
+            remains=erasure.remains,
+        )
+        parameters = {"receipt": receipt.model_dump_json(), "pending": pending.model_dump_json()}
+        await rewrite.run("begin_erasure", target=target.key, person=pending.person, **parameters)
 
     async def _run(self, statement: str, /, **parameters: object) -> None:
+        """Run a named erasure statement in a transaction of its own."""
         await self._transact(lambda rewrite: rewrite.run(statement, **parameters))
 
     async def _fetch(self, statement: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+        """Run a named erasure statement in a transaction of its own, and return its rows."""
         return await self._transact(lambda rewrite: rewrite.fetch_all(statement, **parameters))
 
     async def _list_pending(self) -> list[tuple[int, ErasureReceipt, PendingErasure]]:
+        """List the unfinished erasures, oldest first: each one's row number, receipt and remaining work."""
         return [
             (number, ErasureReceipt.model_validate(receipt), PendingErasure.model_validate(pending))
             for number, receipt, pending in await self._fetch("pending_erasures")
@@ -155,6 +166,7 @@ class Eraser:
                 await self._save_progress(number, receipt, PendingErasure())
             except ServerError as error:
                 failures[receipt.id] = error
+
         if due := await self._fetch("erasures_to_purge", after_s=self.adapters.settings.erasure.rewrite_after_s):
             await self._compact({number: ErasureReceipt.model_validate(receipt) for number, receipt in due})
         return failures
@@ -165,14 +177,17 @@ class Eraser:
         remains = await compact(await resolve_conninfo(settings))
         if settings.erasure.empty_graph is None and not await self.graph.compact():
             remains.append(_REMAINS_IN_NEO4J)
+
         for number, receipt in receipts.items():
-            receipt.files_rewritten, receipt.remains = not remains, receipt.remains + remains
+            receipt.files_rewritten = not remains
+            receipt.remains = receipt.remains + remains
             if settings.erasure.empty_graph is None:
                 await self._save_progress(number, receipt, None)
             else:
                 await self._schedule_graph_reset(number, receipt)
 
     async def _schedule_graph_reset(self, number: int, receipt: ErasureReceipt) -> None:
+        """Make an erasure wait for the next daily emptying of the graph, and say so in its receipt."""
         due = _find_next_hour(self.adapters.clock.now(), self.adapters.settings.erasure.empty_graph_hour)
         pending = PendingErasure(graph_reset=GraphReset(due=due, final_receipt=deepcopy(receipt)))
         receipt.files_rewritten = False
@@ -185,7 +200,9 @@ class Eraser:
         """Continue the rebuild of an emptied graph, or else empty it if that is due."""
         command = self.adapters.settings.erasure.empty_graph
         now = self.adapters.clock.now()
-        resets = {number: each.graph_reset for number, _, each in await self._list_pending() if each.graph_reset}
+        erasures = await self._list_pending()
+        resets = {number: pending.graph_reset for number, _, pending in erasures if pending.graph_reset}
+
         if emptied := {number: reset for number, reset in resets.items() if reset.is_emptied}:
             if await self._continue_rebuild():
                 for number, reset in emptied.items():
@@ -202,12 +219,16 @@ class Eraser:
                 await self._save_progress(number, reset.final_receipt, PendingErasure(graph_reset=reset))
 
     async def _continue_rebuild(self) -> bool:
-        """Restore one partition after another for a moment, and return whether all are back. A restart begins anew."""
+        """Restore projects' and people's facts to the graph for a few seconds. Return whether all are back.
+
+        Progress is kept in memory, so a restart begins anew.
+        """
         if not self._unrestored:
             projects = await self.adapters.registry.list_projects()
             people = await self.adapters.registry.list_people()
-            self._unrestored += [partial(self.projector.restore_project_facts, each.id) for each in projects]
-            self._unrestored += [partial(self.projector.restore_personal_facts, each.uid) for each in people]
+            self._unrestored += [partial(self.projector.restore_project_facts, project.id) for project in projects]
+            self._unrestored += [partial(self.projector.restore_personal_facts, person.uid) for person in people]
+
         deadline = time.monotonic() + _REBUILD_STEP_S
         while self._unrestored:
             try:
@@ -222,33 +243,40 @@ class Eraser:
         return not self._unrestored
 
     async def _save_progress(self, number: int, receipt: ErasureReceipt, pending: PendingErasure | None) -> None:
+        """Store an erasure's receipt and remaining work: empty if only compaction is left, None if nothing is."""
         remaining = pending.model_dump_json(exclude_defaults=True) if pending else None
         await self._run("advance_erasure", number=number, receipt=receipt.model_dump_json(), pending=remaining)
 
     async def _erase_projections(self, pending: PendingErasure) -> Counter[str]:
-        removed = Counter[str]()
+        """Bring Mem0, the graph, loaded twins and caches in line with an erasure. Count the removals by store."""
+        removed: Counter[str] = Counter()
         await self._unload_twins(pending.twins)
+
         async with self.projector.pause([*pending.twins, *chain(*pending.projects.values())]):
             if pending.gone and pending.person:
                 removed["mem0"] += await self.memory_store.clear(pending.person)
                 removed["graph"] += await self.graph.clear(person_group(pending.person))
                 stream = twin_address(pending.person)  # The uid may be in use again by now.
                 await self._reproject(stream, [str(id) for (id,) in await self._fetch("stream_events", stream=stream)])
+
             for stream, ids in pending.streams.items():
                 owner = parse_owner(stream)
                 voice = [make_style_memory_id(owner)] if owner == pending.person else []
                 removed["mem0"] += await self.memory_store.forget(owner, [*ids, *voice, make_value_summary_id(owner)])
                 removed["graph"] += await self.graph.retract(person_group(owner), ids)
                 await self._reproject(stream, ids)
+
             for project, changed in pending.projects.items():
                 await self.projector.repair_project(parse_owner(project), changed)
             await self._unload_twins(pending.twins)  # A twin loaded meanwhile has read stale projections.
+
         await self.clear_vectors()
         clear_caches()
         await self._run("redeliver_last_erased", stream=twin_address(pending.person or ""))
         return removed
 
     async def _unload_twins(self, twins: list[str]) -> None:
+        """Unload the twins at these addresses, so that they drop what they hold in memory."""
         await asyncio.gather(*(self.sleep(parse_owner(twin)) for twin in twins))
 
     async def _reproject(self, stream: str, ids: list[str]) -> None:
@@ -256,21 +284,29 @@ class Eraser:
         events = await self._transact(
             lambda rewrite: rewrite.fetch_events("unretracted_events", stream=stream, ids=ids)
         )
-        for person in await self.adapters.registry.list_people([parse_owner(stream)]) if events else ():
+        if not events:
+            return
+
+        for person in await self.adapters.registry.list_people([parse_owner(stream)]):
             await self.memory_store.write(person.uid, build_memories(person.uid, events))
-            await self.graph.put_facts(
-                build_personal_facts(person.uid, name_or_default(person.name, person.uid), events)
-            )
+            name = name_or_default(person.name, person.uid)
+            await self.graph.put_facts(build_personal_facts(person.uid, name, events))
 
     async def _erase_files(self, pending: PendingErasure, receipt: ErasureReceipt) -> None:
+        """Delete or redact uploaded files, and take an erased person's UID out of the logs.
+
+        The receipt gets the counts, and notes on the copies that remain.
+        """
         settings = self.adapters.settings
-        holdings = self.adapters.documents.references
-        receipt.removed["originals"] = await holdings.delete_unreferenced(pending.files)
-        shared = await holdings.filter_referenced(list(pending.holes), except_person=pending.person)
+        references = self.adapters.documents.references
+        receipt.removed["originals"] = await references.delete_unreferenced(pending.files)
+
+        shared = await references.filter_referenced(list(pending.holes), except_person=pending.person)
         for file in pending.holes.keys() - shared:
             await self.adapters.originals.redact(file, pending.holes[file])
             receipt.removed["originals"] += 1
-        if shared or await holdings.filter_referenced(pending.files, except_person=pending.person):
+
+        if shared or await references.filter_referenced(pending.files, except_person=pending.person):
             receipt.remains.append("A file that somebody else has also uploaded.")
         if pending.person and (BASE_FOLDER / settings.ingestion.watch / pending.person).exists():
             receipt.remains.append("The files in the watched folder, which Parley only reads.")
@@ -278,10 +314,12 @@ class Eraser:
             receipt.remains.append("What the bucket's storage keeps of deleted objects, until it compacts its disks.")
         if settings.mem0_api_key is not None:
             receipt.remains.append("What Mem0 Cloud keeps of deleted memories, by its own terms.")
+
         if pending.gone and pending.person:
             receipt.removed["logs"] = await asyncio.to_thread(erase_from_logs, settings.folder, pending.person)
 
     async def _empty_graph(self, command: str) -> None:
+        """Run the operator's command that empties the graph database, with projection paused, and reconnect."""
         async with self.projector.pause(None):
             await self.adapters.decisions.store.mark_unprojected(None)
             with translate_errors(SyncError, "PARLEY_ERASURE__EMPTY_GRAPH cannot be run", OSError, retryable=True):
@@ -311,6 +349,7 @@ def erase_from_logs(folder: Path, person: str) -> int:
     pattern = re.compile(
         rb'(?:"(?:twin|person)": "|twin/|people/|person-)(%b)(?![\w-])|(?<![\w-])(%b)\'s ' % (uid, uid)
     )
+
     count = 0
     for path in folder.rglob("*.log*"):
         with suppress(FileNotFoundError):  # rotated away meanwhile
@@ -320,6 +359,7 @@ def erase_from_logs(folder: Path, person: str) -> int:
 
 
 def _overwrite_matches(path: Path, pattern: re.Pattern[bytes]) -> int:
+    """Overwrite each match's captured group in a file with asterisks, in place. Return the number of matches."""
     with path.open("r+b") as file, mmap.mmap(file.fileno(), 0) as data:
         spans = [hit.span(hit.lastindex or 0) for hit in pattern.finditer(data)]
         for start, end in spans:

@@ -73,8 +73,9 @@ async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, 
     rows = await rewrite.fetch_all("take_files_to_check", person=person)
     files = [(sha256, FileAuthors.model_validate(speakers)) for sha256, speakers in rows]
     answers = [parse_row(AnsweredFile, row) for row in await rewrite.fetch_all("speaker_answers", person=person)]
-    outdated = set[str]()
-    changed_names = set[str]()
+
+    outdated: set[str] = set()
+    changed_names: set[str] = set()
     for sha256, before in files:
         after = apply_answers(before, sha256, answers)
         is_changed = (after.own_names, after.needs_answer) != (before.own_names, before.needs_answer)
@@ -84,6 +85,7 @@ async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, 
             wrong = await _list_wrong_events(rewrite, person, sha256, before, after)
             await _restore_replaced(rewrite, person, wrong)
             await rewrite.blank(wrong)
+
     for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
         if speakers.names & changed_names and await originals.has(sha256):
             outdated.add(sha256)
@@ -93,12 +95,14 @@ async def _reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, 
 async def _list_wrong_events(
     rewrite: JournalRewrite, person: str, sha256: str, before: FileAuthors, after: FileAuthors
 ) -> list[str]:
+    """List the IDs of a file's events that are wrongly attributed, now that its authors have changed to `after`."""
     names = list(before.own_names ^ after.own_names)
     has_items = any(author.sample for author in before.authors)
     if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
         return []
     if not has_items:
         return await rewrite.find_file_events(person, [sha256])
+
     if SELF in names or UNNAMED in names:
         names.append("")
     ids = await rewrite.fetch_ids("events_of_speakers", person=person, file=sha256, names=names)
@@ -115,15 +119,18 @@ async def _restore_replaced(rewrite: JournalRewrite, person: str, erased: Collec
     stream = twin_address(person)
     erased = set(erased)
     rulings = await rewrite.fetch_events("file_rulings", stream=stream, ids=list(erased))
-    affected = set[str]()
-    inherited = dict[str | None, set[str]]()
+
+    affected: set[str] = set()
+    inherited: dict[str | None, set[str]] = {}
     for stored in select(rulings, Retracted):
         event = stored.event
         if str(stored.id) in erased:
             affected.update(event.ids, event.restores)
             inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
         elif event.item and event.ids and event.item in inherited:
-            await rewrite.replace(stored, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
+            ids = inherited.pop(event.item).union(event.ids)
+            await rewrite.replace(stored, event.replace(ids=sorted(ids)))
+
     rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
     await rewrite.blank(await rewrite.fetch_ids("links_to_files", ids=list(erased)))
 
@@ -150,6 +157,7 @@ class JournalErasure:
         if target.what == "room":
             await self._erase_target(target)
             return await self._propagate() if self._projects else None
+
         if target.what == "context":
             self._projects = [project_address(target.of)]
         else:
@@ -157,12 +165,14 @@ class JournalErasure:
             if not await rewrite.run("lock_person", person=self._person):
                 return None
             self._projects = await rewrite.fetch_ids("projects_of", person=self._person)
+
         rooms = await rewrite.fetch_ids("running_rooms", person=self._person, projects=self._projects)
         await rewrite.lock([twin_address(self._person), *self._projects, *rooms])
         await self._erase_target(target)
         return await self._propagate() if rewrite.removed.total() else None
 
     async def _erase_target(self, target: ErasureTarget) -> None:
+        """Erase the target itself, according to its kind. `_propagate` then erases what derives from it."""
         match target.what:
             case "person":
                 await self._erase_person()
@@ -182,29 +192,36 @@ class JournalErasure:
                 await self._erase_notes(target.of, target.name or None)
 
     async def _propagate(self) -> PendingErasure:
+        """Erase what derives from the erased events, in twins and rooms. Return the work left for other stores."""
         rewrite = self._rewrite
         pending = self._pending
         await erase_dependents(rewrite)  # such as the entries of an erased message, which rooms may have used
         await self._erase_from_rooms()
+
         for stream in (*self._list_touched("project/"), *self._list_touched("room/")):
             [project] = await rewrite.fetch_ids("projects_of_rooms", rooms=[stream]) or [stream]
             pending.projects.setdefault(project, {})[stream] = [*rewrite.touched[stream], *rewrite.restored[stream]]
+
         await erase_reasoning(rewrite, self._person, list(map(parse_owner, pending.projects)))
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
+
         await rewrite.fence(rewrite.touched)
         for stream in self._list_touched("twin/"):
             pending.streams[stream] = [*rewrite.restored[stream], *rewrite.touched[stream]]
         pending.person = self._person or None
-        pending.twins = sorted(each for each in rewrite.fenced if each.startswith("twin/") and each != "twin/")
+        twins = {address for address in rewrite.fenced if address.startswith("twin/")}
+        pending.twins = sorted(twins - {"twin/"})  # the address of nobody, if the erasure has no person
         return pending
 
     async def _erase_from_rooms(self) -> None:
+        """Redact the rooms that used the erased events, or in which an erased person took part."""
         rewrite = self._rewrite
         is_gone = self._pending.gone
         erased = set(self._forgotten_ids).union(*rewrite.touched.values())
         projects = [*self._projects, *self._list_touched("project/")]
         await erase_notes(rewrite, projects, self._notes)
+
         for person in {self._person, *self._authors} - {""}:
             if is_gone and person == self._person:
                 for room in await rewrite.fetch_ids("rooms_of", person=person, projects=projects):
@@ -216,6 +233,7 @@ class JournalErasure:
                     await erase_sources(rewrite, room, person, erased)
         if self._person and self._list_touched("room/"):
             self.remains += [_KEPT_OF_PERSON if is_gone else _KEPT_IN_ROOMS, _DELIVERED]
+
         changed = {id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS}
         await erase_citations(rewrite, changed)
         if redacted := self._list_touched("room/"):
@@ -223,6 +241,7 @@ class JournalErasure:
             self.remains.append(_ADOPTED)
 
     def _list_touched(self, prefix: str) -> list[str]:
+        """List the addresses with this prefix of the streams that the erasure has changed so far."""
         return [stream for stream in self._rewrite.touched if stream.startswith(prefix)]
 
     async def _erase_room(self, room: str) -> None:
@@ -232,48 +251,60 @@ class JournalErasure:
         ids = await rewrite.fetch_ids("stream_events", stream=stream)
         if not ids:
             return
+
         self._projects = await rewrite.fetch_ids("projects_of_rooms", rooms=[stream])
         twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
+
         twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream)
-        await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
+        written = [stored for stored in twin_events if isinstance(stored.event, _WRITTEN_BY_ROOMS)]
+        await rewrite.blank([str(stored.id) for stored in written])
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
+
         dropped = await rewrite.fetch_all("drop_room", stream=stream)
         rewrite.since = min(ordinal for (ordinal,) in dropped)
         rewrite.removed["journal"] += len(dropped)
         await rewrite.run("drop_stream", stream=stream)
-        if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
+
+        if len(written) < len(twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
+
         await erase_citations(rewrite, set(ids))
         self._pending.projects[self._projects[0]] = {stream: ids}
 
     async def _erase_person(self) -> None:
+        """Erase the person's files, contributions and rows, and the content of projects that had no other member."""
         rewrite = self._rewrite
         person = self._person
         self._pending.gone = True
         await self._drop_files(await rewrite.fetch_ids("uploads_of", person=person))
+
         for project in await rewrite.fetch_ids("abandon_projects", person=person):
             await self._erase_notes(project)
             await rewrite.blank(await rewrite.fetch_ids("conversation_of_project", project=project))
+
         shared = await rewrite.fetch_ids("project_contributions", person=person)
         notes = await rewrite.fetch_events("notes_by", person=person)
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         await rewrite.blank([*shared, *await rewrite.fetch_ids("messages_to_other_twins", person=person)])
+
         await rewrite.run("add_tombstones", names=[twin_address(person)])
         await rewrite.run("disown_pending", person=person)
         await rewrite.run("drop_from_audiences", person=person)
         await rewrite.delete_personal_rows(person)
 
     async def _erase_notes(self, project: str, id: str | None = None) -> None:
+        """Erase one of a project's notes with those that it replaced, or all its notes if `id` is None."""
         notes = await self._rewrite.fetch_events("notes_of_project", project=project, id=id)
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         self._authors |= {note.by for note in select_events(notes, NoteAdded) if note.by}
         await self._rewrite.blank([str(note.id) for note in notes])
 
     async def _erase_source(self, kind: str, name: str) -> None:
+        """Delete one of the person's connected sources, and erase all that was imported from it."""
         rewrite = self._rewrite
         source = {"person": self._person, "kind": kind, "name": name}
         rewrite.removed["source_connection"] += await rewrite.run("drop_source", **source)
@@ -288,15 +319,17 @@ class JournalErasure:
         files = await rewrite.fetch_ids("files_of", uploads=uploads)
         overlapping = await rewrite.fetch_ids("overlapping", person=person, uploads=uploads, files=files)
         inherited = await rewrite.fetch_ids("hand_over_files", person=person, uploads=uploads)
+
         transactions = await self._drop_files(uploads)
         if await rewrite.run("update_held_documents", person=person, files=files):
             self.remains.append(_KEPT_IN_OTHER_UPLOADS)
+
         kept = await rewrite.fetch_ids("files_imported_by_others", person=person, files=files)
         events = await rewrite.find_file_events(person, set(files) - set(kept), transactions=transactions)
         incomplete = {*overlapping, *inherited, *await rewrite.fetch_ids("files_of_events", ids=events)}
         await _restore_replaced(rewrite, person, events)
         await rewrite.blank(events)
-        await rewrite.reingest_files(person, [each for each in incomplete if await self._originals.has(each)])
+        await rewrite.reingest_files(person, [file for file in incomplete if await self._originals.has(file)])
 
     async def _drop_files(self, uploads: list[str]) -> list[str]:
         """Delete the uploads' files. Return their transaction IDs, which are blocked from further writes."""
@@ -312,8 +345,9 @@ class JournalErasure:
         return transactions
 
     async def _load_own_events(self, ids: Iterable[str]) -> list[StoredEvent]:
+        """Load the events behind these evidence IDs, ignoring any that are not in the person's own stream."""
         found = await self._rewrite.load_events([id for id in map(get_event_id, ids) if _UUID.fullmatch(id)])
-        return [each for each in found if each.stream == twin_address(self._person)]
+        return [stored for stored in found if stored.stream == twin_address(self._person)]
 
     async def _erase_memory(self, id: str) -> None:
         """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text.
@@ -325,6 +359,7 @@ class JournalErasure:
             if isinstance(event, PreferenceStated) and event.copy_of:
                 await self._erase_memory(event.copy_of)  # It has the whole sentence, and takes the copy with it.
                 continue
+
             part = id.partition(":")[2]
             quotes = [
                 memory.text
@@ -332,6 +367,7 @@ class JournalErasure:
                 if part in ("", str(memory.extra.get("part")))
             ]
             sentences = SentenceRedactor([*quotes, _get_title(event)])
+
             is_part_of_turn = isinstance(event, ChatTurn) and part
             if not (is_part_of_turn or isinstance(event, _HAS_SEVERAL_SENTENCES)):
                 await self._rewrite.blank([str(origin.id)])
@@ -339,6 +375,7 @@ class JournalErasure:
             for stored in found:
                 await self._redact_event(stored, sentences, near=_is_near(stored, origin))
             await self._redact_files(sentences, get_file_hash(event))
+
             if self._pending.holes:
                 stated = event.statement if isinstance(event, PreferenceStated) else None
                 around = (*stated.sentences, fingerprint_claim(stated)) if stated else ()
@@ -353,12 +390,18 @@ class JournalErasure:
         self.remains.append(_KEPT_AS_HASH)
 
     async def _redact_event(self, stored: StoredEvent, sentences: SentenceRedactor, *, near: bool) -> None:
+        """Blank the sentences in an event, or erase all of it if its kind cannot do without them.
+
+        Args:
+            near: Whether the event comes from the same message or file, where matching is less strict.
+        """
         rewrite = self._rewrite
         event = stored.event
         original = dump_event(event)
         redacted = sentences.redact(original, near=near)
         if redacted == original or isinstance(event, Corrected):  # A correction is erased with its entries.
             return
+
         if isinstance(event, MessageAnswered):
             await rewrite.replace(stored, blank_answer(event))
         elif isinstance(event, MessageSent):
@@ -369,16 +412,23 @@ class JournalErasure:
             await rewrite.blank([str(stored.id)])
 
     async def _replace_message(self, stored: StoredEvent, redacted: MessageSent) -> None:
+        """Store a redacted chat message and blank the answers to it, or erase the message if no text is left."""
         rewrite = self._rewrite
         ids = [str(stored.id)]
         if not redacted.content.strip():
             await rewrite.blank(ids)
             return
+
         await rewrite.replace(stored, redacted)
         for answer in select(await rewrite.fetch_events("answers_to", ids=ids), MessageAnswered):
             await rewrite.replace(answer, blank_answer(answer.event))
 
     async def _redact_files(self, sentences: SentenceRedactor, origin: str | None) -> None:
+        """Note the sentences' byte ranges in the person's files for blanking, and drop the entities named there.
+
+        Args:
+            origin: The hash of the file that the sentences came from, if any.
+        """
         rewrite = self._rewrite
         holes = self._pending.holes
         for file in await rewrite.fetch_ids("documents_of", person=self._person):
@@ -386,9 +436,10 @@ class JournalErasure:
                 text = await self._originals.read_text(file)
                 if spans := await asyncio.to_thread(sentences.find_spans, text, near=file == origin):
                     holes[file] = spans
-        tagged = await rewrite.load_events(
-            await rewrite.find_file_events(self._person, holes, EntitiesFound.get_kind())
-        )
+
+        entity_events = await rewrite.find_file_events(self._person, holes, EntitiesFound.get_kind())
+        tagged = await rewrite.load_events(entity_events)
+
         for stored in select(tagged, EntitiesFound):
             spans = holes[stored.event.sha256]
             mentions = stored.event.mentions
@@ -401,21 +452,24 @@ class JournalErasure:
         for request in select(await self._load_own_events([id]), Forgotten):
             final = request.event.replace(awaits_erasure=False)
             for undo in select(await rewrite.fetch_events("undo_events", stream=request.stream, id=id), Forgotten):
-                ids = [each for each in final.ids if each not in undo.event.restores]
+                ids = [event_id for event_id in final.ids if event_id not in undo.event.restores]
                 final = final.replace(ids=ids, remainders=(), silenced=())
                 await rewrite.replace(undo, undo.event.replace(restores=()))
             await rewrite.replace(request, final)
+
             self._forgotten_ids += final.ids
             forgotten = await self._load_own_events(final.ids)
-            from_chat = [each for each in forgotten if not (get_file_hash(each.event) or _find_post(each))]
+            from_chat = [stored for stored in forgotten if not (get_file_hash(stored.event) or _find_post(stored))]
             if final.silenced or from_chat != forgotten or select(from_chat, Forgotten):
                 rewrite.since = 0  # The words may be older than any event that changes.
-            await rewrite.blank([str(each.id) for each in from_chat if not isinstance(each.event, Forgotten)])
+
+            await rewrite.blank([str(stored.id) for stored in from_chat if not isinstance(stored.event, Forgotten)])
             for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
                 await rewrite.replace(earlier, earlier.event.replace(remainders=()))
 
 
 def _get_title(event: Event) -> str:
+    """Return the title of an appointment or a booking, or "" for any other event."""
     match event:
         case AppointmentImported(busy=titled) | TimeBooked(booking=titled):
             return titled.title

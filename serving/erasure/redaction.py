@@ -57,11 +57,12 @@ def dump_event(event: Event) -> Payload:
 def walk_objects(value: object) -> Iterator[Payload]:
     """Yield every dict in a JSON tree, parents before their children."""
     if isinstance(value, dict):
-        yield (found := cast(Payload, value))
+        found = cast(Payload, value)
+        yield found
         yield from walk_objects(list(found.values()))
     elif isinstance(value, list):
-        for each in cast(list[object], value):
-            yield from walk_objects(each)
+        for child in cast(list[object], value):
+            yield from walk_objects(child)
 
 
 def _map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
@@ -71,9 +72,9 @@ def _map_strings(value: object, transform: Callable[[str, str], str], field: str
         field: The field name to pass for `value` itself. Items of a list get the name of the list's field.
     """
     if isinstance(value, dict):
-        return {name: _map_strings(each, transform, name) for name, each in cast(Payload, value).items()}
+        return {name: _map_strings(child, transform, name) for name, child in cast(Payload, value).items()}
     if isinstance(value, list):
-        return [_map_strings(each, transform, field) for each in cast(list[object], value)]
+        return [_map_strings(child, transform, field) for child in cast(list[object], value)]
     return transform(field, value) if isinstance(value, str) else value
 
 
@@ -87,13 +88,14 @@ def map_texts[Record: Value](
     """
 
     def convert(value: object, name: str, annotation: object) -> object:
+        """Copy the value of the field `name`, whose type is `annotation`, with its texts transformed."""
         if isinstance(value, Value):
             return map_texts(value, transform, rename)
         if isinstance(value, Mapping):
             keys = [key if _enumerates(annotation, key) else rename(key) for key in value]
-            return {key: convert(each, name, annotation) for key, each in zip(keys, value.values(), strict=True)}
+            return {key: convert(child, name, annotation) for key, child in zip(keys, value.values(), strict=True)}
         if isinstance(value, (tuple, list, frozenset)):
-            return [convert(each, name, annotation) for each in value]
+            return [convert(child, name, annotation) for child in value]
         if not isinstance(value, str) or isinstance(value, Enum) or _enumerates(annotation, value):
             return value
         return transform(name, value)[: _find_max_length(annotation)]
@@ -111,7 +113,7 @@ def _enumerates(annotation: object, value: str) -> bool:
     """Return whether a type has the value in one of its `Literal`s."""
     if isinstance(annotation, TypeAliasType):
         return _enumerates(annotation.__value__, value)
-    return annotation == value or any(_enumerates(each, value) for each in get_args(annotation))
+    return annotation == value or any(_enumerates(argument, value) for argument in get_args(annotation))
 
 
 def _find_max_length(annotation: object) -> int | None:
@@ -123,7 +125,12 @@ def _find_max_length(annotation: object) -> int | None:
 def collect_strings(value: object) -> list[str]:
     """List all string values in a JSON tree."""
     found: list[str] = []
-    _map_strings(value, lambda _, text: found.append(text) or text)
+
+    def collect(_: str, text: str) -> str:
+        found.append(text)
+        return text
+
+    _map_strings(value, collect)
     return found
 
 
@@ -143,16 +150,21 @@ class SentenceRedactor:
     """
 
     def __init__(self, texts: Iterable[str]) -> None:
-        sentences = {part.strip() for text in texts for part in split_quotable(text) if re.search(r"\w", part)}
+        parts = [part for text in texts for part in split_quotable(text)]
+        sentences = {part.strip() for part in parts if re.search(r"\w", part)}
         self.filters = ["%".join(["", *PIECE.findall(sentence), ""]) for sentence in sentences]
         self._longest_words: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
-        escaped = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
-        near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in escaped.items()]
-        far = [
-            pattern + r"(?! *\w)" * each[-1].isalnum()
-            for each, pattern in escaped.items()
-            if len(each.split()) >= _MIN_DISTINCTIVE_WORDS
-        ]
+
+        near: list[str] = []
+        far: list[str] = []
+        for sentence in sorted(sentences, key=len, reverse=True):
+            words = sentence.split()
+            pattern = r"\s+".join(map(re.escape, words))
+            ends_in_word = sentence[-1].isalnum()
+            near.append(pattern + r"(?!\w)" if ends_in_word else pattern)
+            if len(words) >= _MIN_DISTINCTIVE_WORDS:
+                far.append(pattern + r"(?! *\w)" if ends_in_word else pattern)
+
         self._patterns = {
             is_near: re.compile(rf"(?<!\w)(?:{'|'.join(patterns) or '(?!)'})")
             for is_near, patterns in ((True, near), (False, far))
@@ -165,11 +177,10 @@ class SentenceRedactor:
         """
 
         def blank(field: str, text: str) -> str:
-            return (
-                self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text)
-                if field in _TEXT_FIELDS
-                else text
-            )
+            """Replace the sentences in a text field with one space per byte, so that offsets stay valid."""
+            if field not in _TEXT_FIELDS:
+                return text
+            return self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text)
 
         return _map_strings(payload, blank)
 
@@ -183,6 +194,7 @@ class SentenceRedactor:
         text = data.decode(errors="surrogateescape")
 
         def offset(chars: int) -> int:
+            """Convert an offset in characters to one in bytes."""
             return len(text[:chars].encode(errors="surrogateescape"))
 
         return [(offset(hit.start()), offset(hit.end())) for hit in self._patterns[near].finditer(text)]
@@ -197,18 +209,21 @@ class HiddenWords:
 
     def __init__(self, history: RoomHistory, erased: str | None = None) -> None:
         debate = history.debate
-        self._hidden = {each.version for each in debate.contributions if each.hidden_at}
-        self._hidden_notes = {each.version for each in debate.notes if each.hidden_at}
-        self._standing = {x.version: x.content.id for x in (*debate.messages, *debate.unsent) if not x.hidden_at}
-        kept, lost = _sort_proposals(history, erased)
+        self._hidden = {contribution.version for contribution in debate.contributions if contribution.hidden_at}
+        self._hidden_notes = {note.version for note in debate.notes if note.hidden_at}
+        messages = (*debate.messages, *debate.unsent)
+        self._standing = {message.version: message.content.id for message in messages if not message.hidden_at}
+
+        kept, lost = _partition_proposals(history, erased)
         self._wordings = _collect_wordings(lost) - _collect_wordings(kept)
         self._placeholders: dict[str, Candidate] = {}
-        kept_labels = {each["id"]: each["label"] for each in _find_candidates(kept)}
-        labels = dict[str, str]()
-        for each in _find_candidates(lost):
-            if each["id"] not in kept_labels:
-                placeholder = _build_placeholder(Candidate.model_validate(each), len(self._placeholders) + 1)
-                labels[each["label"]] = self._placeholders.setdefault(each["id"], placeholder).label
+        kept_labels = {candidate["id"]: candidate["label"] for candidate in _find_candidates(kept)}
+        labels: dict[str, str] = {}
+        for candidate in _find_candidates(lost):
+            if candidate["id"] not in kept_labels:
+                placeholder = _build_placeholder(Candidate.model_validate(candidate), len(self._placeholders) + 1)
+                labels[candidate["label"]] = self._placeholders.setdefault(candidate["id"], placeholder).label
+
         spared = {label: label for label in kept_labels.values()}  # one that stays may contain one that goes
         self._relabel = _build_replacer(labels | dict.fromkeys(self._wordings, ERASED) | spared)
 
@@ -222,13 +237,14 @@ class HiddenWords:
             return event
 
         def replace(field: str, text: str) -> str:
+            """Replace a lost option's ID, wording or label in the text of one field."""
             if field in _ID_FIELDS:
                 return self._placeholders[text].id if text in self._placeholders else text
             if field == "wording":
                 return ERASED if text in self._wordings else text
             return self._relabel(text) if field in _LABEL_FIELDS and not isinstance(event, _HAS_OWN_TEXT) else text
 
-        by_new_id = {each.id: each for each in self._placeholders.values()}
+        by_new_id = {placeholder.id: placeholder for placeholder in self._placeholders.values()}
         payload = dump_event(map_texts(event, replace))
         for candidate in _find_candidates(payload):
             if placeholder := by_new_id.get(candidate["id"]):
@@ -237,8 +253,10 @@ class HiddenWords:
         return event.model_validate(payload)
 
     def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
+        """Return the event at this stream version with its hidden words erased, or unchanged if it has none."""
         if version not in self._hidden:
             return event
+
         match event:
             case PositionWritten(opening=opening):
                 if opening.position and version not in self._standing:
@@ -253,7 +271,7 @@ class HiddenWords:
             case BallotCast(ballot=ballot):
                 return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
             case TextDrafted(text=text) | PassEnded(text=text) if text:
-                red_lines = [each for each in text.red_lines if each.message in self._standing.values()]
+                red_lines = [line for line in text.red_lines if line.message in self._standing.values()]
                 return event.replace(text=text.replace(lines=(), red_lines=red_lines))
             case PlanAdvised():
                 return PlanAdvised()
@@ -265,7 +283,7 @@ def remove_limits(event: JournalEvent, person: str, erased: Collection[str]) -> 
     """Drop the limits with these evidence IDs from a person's ballot. The room's next count asks their twin again."""
     if not (isinstance(event, BallotCast) and event.ballot.person == person):
         return event
-    limits = {id: each for id, each in event.ballot.sum_limits.items() if id not in erased}
+    limits = {id: limit for id, limit in event.ballot.sum_limits.items() if id not in erased}
     return event.replace(ballot=event.ballot.replace(sum_limits=limits), basis="")
 
 
@@ -275,12 +293,15 @@ class Pseudonym:
     def __init__(self, history: RoomHistory, person: str, pseudonym: str) -> None:
         self._person = person
         self._pseudonym = pseudonym
+
         names = history.get_config().names
         name = names.get(person, person)
         own = [name, *(word for word in name.split() if word.istitle() and word[2:])]
+
         issues = [issue for record in history.rounds for issue in history.merge_candidates(record).issues]
         self._issue_names = {issue.name for issue in (*issues, *history.get_config().proposal.issues)}
-        spared = [each.label for issue in issues for each in issue.candidates if _is_date(each)]
+        candidates = [candidate for issue in issues for candidate in issue.candidates]
+        spared = [candidate.label for candidate in candidates if _is_date(candidate)]
         spared += [other for other in names.values() if other != name]
         self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
@@ -293,10 +314,11 @@ class Pseudonym:
         return map_texts(event, self._replace_text, self._replace_key)
 
     def _replace_key(self, key: str) -> str:
-        """Some mappings are by person, and some by issue name."""
+        """Pseudonymise a mapping's key if it is the person's UID or an issue's name. Other keys stay."""
         return self._replace_text("issue", key) if key == self._person or key in self._issue_names else key
 
     def _replace_text(self, field: str, text: str) -> str:
+        """Replace the person's UID or name in the text of one field, unless the field holds a code."""
         if field in _CODE_FIELDS:
             return text
         if text == self._person:
@@ -304,37 +326,63 @@ class Pseudonym:
         return text if field in _ID_FIELDS else self._rename(text)[: _MAX_LENGTHS.get(field)]
 
 
-def _sort_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
+def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
     """Return the records whose options stay, and those whose options go unless they are among the former."""
-    kept: list[Value] = [each.result.winner for each in history.closings if each.result and each.result.winner]
-    lost: list[Value] = []
+    results = [closing.result for closing in history.closings if closing.result]
+    kept: list[Value] = [result.winner for result in results if result.winner]
     for record in history.rounds:
         kept += fill_shortlists(history.get_config(record).proposal).issues
-        kept += [day for own in record.days.values() for days in own.values() for day in days]
+        for own_days in record.days.values():
+            for days in own_days.values():
+                kept += days
+
+    lost: list[Value] = []
     for contribution in history.debate.contributions:
-        (lost if contribution.hidden_at else kept).extend(_list_proposed(contribution.content))
+        if contribution.hidden_at:
+            lost += _list_proposed(contribution.content)
+        else:
+            kept += _list_proposed(contribution.content)
+
     count = history.last_count.result
     leading = count.winner.parts if count and count.winner else ()
+    for person, issue, idea in _list_ideas(history):
+        if person == erased and (issue, idea.id) not in leading:
+            lost.append(idea)
+        else:
+            kept.append(idea)
+
+    return [value.model_dump(mode="json") for value in kept], [value.model_dump(mode="json") for value in lost]
+
+
+def _list_ideas(history: RoomHistory) -> Iterator[tuple[str, str, Candidate]]:
+    """Yield the person, the issue's name and the candidate for each one that people proposed themselves."""
     for submission in history.get_submissions().values():
-        for issue, ideas in submission.proposed.items() if isinstance(submission, Vote | CandidateAnswer) else ():
-            for idea in ideas:
-                (lost if submission.person == erased and (issue, idea.id) not in leading else kept).append(idea)
-    return [each.model_dump(mode="json") for each in kept], [each.model_dump(mode="json") for each in lost]
+        if isinstance(submission, Vote | CandidateAnswer):
+            for issue, ideas in submission.proposed.items():
+                for idea in ideas:
+                    yield submission.person, issue, idea
 
 
 def _list_proposed(content: object) -> list[Value]:
+    """Return the records that hold what a contribution proposes: a message, or the mediator's own candidates."""
     match content:
         case Message() as message:
             return [message]
         case DraftRecord(option=option) if option:
-            new = [x.replace(candidates=[each for each in x.candidates if each.is_mediated]) for x in option.choices]
-            return [option.replace(choices=new)]
+            choices = []
+            for choice in option.choices:
+                mediated = [candidate for candidate in choice.candidates if candidate.is_mediated]
+                choices.append(choice.replace(candidates=mediated))
+            return [option.replace(choices=choices)]
         case _:
             return []
 
 
 def _build_placeholder(lost: Candidate, number: int) -> Candidate:
-    """An ID may spell out its label. The time stays, and with it people's vetoes of that time."""
+    """Build the numbered "Withdrawn option" that takes a lost candidate's place.
+
+    It gets a new ID if the old one may spell out its label. The time stays, and with it people's vetoes of that time.
+    """
     is_opaque = lost.is_mediated or lost.id.startswith("erased-")
     id = lost.id if is_opaque else f"erased-{uuid4().hex}"
     label = f"Withdrawn option {number}"
@@ -342,15 +390,18 @@ def _build_placeholder(lost: Candidate, number: int) -> Candidate:
 
 
 def _blank(sources: Collection[Source]) -> list[Source]:
-    return [each.replace(text=ERASED) for each in sources]
+    """Return the sources with their text erased."""
+    return [source.replace(text=ERASED) for source in sources]
 
 
 def _find_candidates(tree: object) -> Iterator[Payload]:
-    return (each for each in walk_objects(tree) if {"id", "label", "attributes"} <= each.keys())
+    """Yield the dicts in a JSON tree that are serialised candidates."""
+    return (node for node in walk_objects(tree) if {"id", "label", "attributes"} <= node.keys())
 
 
 def _collect_wordings(tree: object) -> set[str]:
-    return {each["wording"] for each in walk_objects(tree) if "choices" in each and "wording" in each}
+    """Return the wording of every option in a JSON tree."""
+    return {node["wording"] for node in walk_objects(tree) if "choices" in node and "wording" in node}
 
 
 def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:

@@ -29,10 +29,12 @@ async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erase
     history = RoomHistory(room)
     if not history.is_settled:  # The twin's answer may be on its way.
         await rewrite.fence([stream])
+
     used = _collect_ids(history, person)
     for cast in select_events(room, BallotCast):
         if cast.ballot.person == person:
             used.update(cast.ballot.sum_limits, collect_strings(dump_event(cast)))
+
     sources = sorted(id for id in used if get_event_id(id) in erased)
     if sources:
         for stored in room:
@@ -46,6 +48,7 @@ async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -
     pseudonym = Pseudonym(history, person, new_pseudonym())
     withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
     await _withdraw(rewrite, stream, withdrawal, erased=person)
+
     copies = await rewrite.fetch_events("twin_events_of_room", stream=stream)
     for stored in (*await _load_room(rewrite, stream), *copies):
         await _replace(rewrite, stored, pseudonym.apply(stored.event))
@@ -69,12 +72,14 @@ async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> 
         events = await _load_room(rewrite, room)
         for stored, redacted in zip(events, _redact(events, sources), strict=True):
             await _replace(rewrite, stored, redacted)
-        await erase_answers(rewrite, [str(each.id) for each in events])  # A twin's report on a room has its quotes.
+
+        # A twin's report on a room has its quotes.
+        await erase_answers(rewrite, [str(stored.id) for stored in events])
         await _erase_prose(rewrite, events[0].narrow(RoomOpened))
 
 
 async def _erase_prose(rewrite: JournalRewrite, opening: StoredEvent[RoomOpened]) -> None:
-    """Whatever an LLM wrote for a room may repeat the project's context."""
+    """Withdraw and erase all that an LLM wrote for a room, because it may repeat the project's context."""
     if opening.event.config.model:
         await _withdraw(rewrite, opening.stream, Withdrawal(person=None))
 
@@ -85,26 +90,29 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
     key = f"submission:erasure:{room[-1].version}"
     event = Submitted(submission=withdrawal)
     room.append(await rewrite.append(NewEvent(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
+
     hidden = HiddenWords(RoomHistory(room), erased)
     for stored in room[1:]:
         await rewrite.replace(stored, hidden.redact(stored))
     for stored in await rewrite.fetch_events("twin_events_of_room", stream=stream):
         await rewrite.replace(stored, hidden.remove_options(stored.event))
-    await erase_answers(rewrite, [str(each.id) for each in room])
+    await erase_answers(rewrite, [str(stored.id) for stored in room])
 
 
 def _collect_ids(history: RoomHistory, person: str) -> set[str]:
     """Return the IDs of a person's messages and notes, and of all that their twin wrote from."""
-    return {id for each in history.debate.contributions if each.person == person for id in each.ids}
+    own = [contribution for contribution in history.debate.contributions if contribution.person == person]
+    return {id for contribution in own for id in contribution.ids}
 
 
 async def _load_room(rewrite: JournalRewrite, stream: str) -> list[StoredEvent]:
+    """Lock a room's stream for the rest of the transaction, and return all its events."""
     await rewrite.lock([stream])
     return await rewrite.fetch_events("stream_events", stream=stream)
 
 
 async def _replace(rewrite: JournalRewrite, stored: StoredEvent, event: JournalEvent) -> None:
-    """A room's configuration keeps its original hash."""
+    """Rewrite a stored event. If it is a room's opening, the configuration keeps its original hash."""
     if isinstance(event, RoomOpened) and event != stored.event:
         original = stored.narrow(RoomOpened).event.config
         event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
@@ -112,21 +120,23 @@ async def _replace(rewrite: JournalRewrite, stored: StoredEvent, event: JournalE
 
 
 def _redact(events: Sequence[StoredEvent], sources: Collection[str]) -> list[JournalEvent]:
-    payloads = [dump_event(each.event) for each in events]
-    cited = [each for each in walk_objects(payloads) if "origin" in each and each.get("source") in sources]
-    quotes = {each["quote"]: each["source_file"] for each in cited}
+    """Return a room's events without their citations and quotes of the sources with these IDs."""
+    payloads = [dump_event(stored.event) for stored in events]
+    cited = [node for node in walk_objects(payloads) if "origin" in node and node.get("source") in sources]
+    quotes = {citation["quote"]: citation["source_file"] for citation in cited}
+
     for part in walk_objects(payloads):
         if "digest" in part and "unread" in part:
-            part["unread"] = [each for each in part["unread"] if each not in cited]
-            part["rules"] = [each for each in part["rules"] if each not in cited]
+            part["unread"] = [citation for citation in part["unread"] if citation not in cited]
+            part["rules"] = [citation for citation in part["rules"] if citation not in cited]
     for citation in cited:
         citation |= {"source": "", "quote": ERASED, "source_file": None}
 
     def replace(field: str, text: str) -> str:
+        """Erase the cited quotes from the text of one field."""
         for quote, file in quotes.items():
             text = text.replace(f"“{quote}” ({file})", ERASED).replace(f"“{quote}”", ERASED)
         return ERASED if field == "facts" and text in quotes else text
 
-    return [
-        map_texts(each.event.model_validate(payload), replace) for each, payload in zip(events, payloads, strict=True)
-    ]
+    uncited = [stored.event.model_validate(payload) for stored, payload in zip(events, payloads, strict=True)]
+    return [map_texts(event, replace) for event in uncited]

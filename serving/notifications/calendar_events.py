@@ -65,15 +65,23 @@ class RoomCalendar:
         return self._replay(person, is_mailed=True)
 
     def _replay(self, person: str | None, *, is_mailed: bool) -> list[FeedEvent]:
+        """Replay the room's closings and departures, and return the latest state of each calendar event.
+
+        Args:
+            person: Only the events that this person attends or attended. None for all.
+            is_mailed: Whether tentative events are left out, as for invitations.
+        """
         known: dict[str, FeedEvent] = {}
         for sequence, (at, decided) in enumerate(self._changes):
             current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
-            for event in (event for event, people in decided if person is None or person in people):
+            attended = [event for event, people in decided if person is None or person in people]
+            for event in attended:
                 old = known.get(event.uid)
                 if event.status != "TENTATIVE" or not is_mailed:
                     current[event.uid] = event
                 elif old and (old.start, old.end, old.rrule) == (event.start, event.end, event.rrule):
                     current[event.uid] = old
+
             for uid, event in current.items():
                 if event != known.get(uid):
                     known[uid] = replace(event, sequence=sequence, changed_at=at)
@@ -86,15 +94,17 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
     winner = closing.winner
     if winner is None:
         return
-    positions = Counter[str]()
+
     zone = ZoneInfo(proposal.timezone)
     issues = {issue.name: issue for issue in proposal.issues}
     times = [
-        (choice.issue, each, _find_first_time(each, winner, zone))
+        (choice.issue, candidate, _find_first_time(candidate, winner, zone))
         for choice in winner.choices
-        for each in _list_attended(choice, issues[choice.issue])
+        for candidate in _list_attended(choice, issues[choice.issue])
     ]
     several = sum(first is not None for _, _, first in times) > 1
+
+    positions: Counter[str] = Counter()
     for issue, candidate, first in times:
         positions[issue] += 1
         if first is not None:
@@ -112,20 +122,26 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
 
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
-    """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
+    """Return the candidates of a choice that people would attend.
+
+    The "yes" to "Shall we meet every Monday?" stands for that meeting.
+    """
     if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
         return [issue.subject]
     return choice.candidates
 
 
 def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
+    """Return the start and end of a candidate's first occurrence, as in `FeedEvent`, or None if it has no time."""
     if candidate.start and candidate.end and candidate.start < candidate.end:
         slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
         start = slot.start
         end = slot.end
         return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
+
     if candidate.start:
         return candidate.start.astimezone(UTC), None
+
     if not (times := candidate.list_times(zone)):
         return None
     start = times[0].start
@@ -154,12 +170,14 @@ def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -
     if feed_name is not None:
         calendar.calendar_name = feed_name
         calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
-    for each in events:
-        properties = {name: value for name, value in vars(each).items() if name not in ("changed_at", "rrule")}
-        event = Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at)
-        if each.rrule:
-            event.add("rrule", vRecur.from_ical(each.rrule))
-        calendar.add_component(event)
-    if years := [each.start.year for each in calendar.events if "rrule" in each]:
+
+    for event in events:
+        properties = {name: value for name, value in vars(event).items() if name not in ("changed_at", "rrule")}
+        component = Event.new(**properties, stamp=event.changed_at, last_modified=event.changed_at)
+        if event.rrule:
+            component.add("rrule", vRecur.from_ical(event.rrule))
+        calendar.add_component(component)
+
+    if years := [component.start.year for component in calendar.events if "rrule" in component]:
         calendar.add_missing_timezones(date(min(years) - 1, 1, 1), date(max(years) + 11, 1, 1))
     return calendar

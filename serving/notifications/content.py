@@ -66,11 +66,13 @@ async def describe_notification(
         heading, text = _PROJECT_WORDS[notification.kind]
         link = f"#/projects/{notification.project}" if notification.kind == "promoted" else "#/projects"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
+
     if room is None:
         return None
     heading, text = _describe_room(notification, room, timezone)
     if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
         text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
+
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(
         heading=heading, title=sanitize_title(room.asked.question, "A decision"), text=text, link=link
@@ -78,10 +80,11 @@ async def describe_notification(
 
 
 def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
-    """Return the heading and the text."""
+    """Return the heading and the text of a notification about a room."""
     summary = room.summary
     person = notification.person
     organiser = room.asked.opened_by
+
     match notification.kind:
         case kind if kind in _FIXED_WORDS:
             return _FIXED_WORDS[kind]
@@ -112,6 +115,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
 
 
 def _describe_wait(deadline: datetime | None, timezone: str) -> str:
+    """Return a sentence that asks for the reader's answer, with any deadline in their time zone."""
     if deadline is None:
         return "Your answer could change the result."
     until = deadline.astimezone(ZoneInfo(timezone))
@@ -120,23 +124,25 @@ def _describe_wait(deadline: datetime | None, timezone: str) -> str:
 
 def _describe_times(events: Sequence[FeedEvent], timezone: str, stated: str) -> str:
     """Return a sentence with the decided hours on the reader's clock, or nothing if `stated` has all their words."""
-    times = dict.fromkeys(
-        ("first on " if each.rrule else "")
-        + describe_interval(Interval(start=each.start, end=each.end), ZoneInfo(timezone))
-        for each in events
-        if each.status != "CANCELLED" and isinstance(each.start, datetime) and isinstance(each.end, datetime)
-    )
-    listed = "; ".join(times)
-    return f" Your time ({timezone}): {listed}." if set(_WORD.findall(listed)) - set(_WORD.findall(stated)) else ""
+    times: list[str] = []
+    for event in events:
+        if event.status != "CANCELLED" and isinstance(event.start, datetime) and isinstance(event.end, datetime):
+            hours = describe_interval(Interval(start=event.start, end=event.end), ZoneInfo(timezone))
+            times.append(f"first on {hours}" if event.rrule else hours)
+
+    listed = "; ".join(dict.fromkeys(times))
+    new_words = set(_WORD.findall(listed)) - set(_WORD.findall(stated))
+    return f" Your time ({timezone}): {listed}." if new_words else ""
 
 
 def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
-    """Give the record's headline, and then what it means for the reader."""
+    """Return the heading and the text for a room's result: the record's headline, and what it means for the reader."""
     summary = room.summary
     person = notification.person
     text = room.summary.decision
     if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
+
     *earlier, closing = room.closings
     if not closing.winner:
         if summary.status == "closed" and person == room.asked.opened_by and summary.best_attended:
@@ -152,11 +158,12 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
     elif person not in (*closing.proposal.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
-    elif any(each.status == "TENTATIVE" for each in events):
+    elif any(event.status == "TENTATIVE" for event in events):
         text += " It is confirmed in your calendar once it is firm."
+
     if closing.provisional:
         return "Provisional", text
     if closing.is_best_guess:
         return "Best guess", text
-    is_change = any(each.winner and (not each.provisional or each.winner != closing.winner) for each in earlier)
+    is_change = any(past.winner and (not past.provisional or past.winner != closing.winner) for past in earlier)
     return "Changed" if notification.kind == "changed" and is_change else "Decided", text

@@ -46,6 +46,7 @@ def compose_notification(
     if len(subject) > _MAX_SUBJECT_LENGTH:
         subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
     body = _BODY.format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
+
     message = mailer.compose(recipient.address, subject, body)
     message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")  # Folding would turn a long URL into encoded words.
     message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"

@@ -67,6 +67,7 @@ class Mailer:
         smtp = self._smtp
         if not self.is_configured:
             raise RequestError("This server cannot send e-mail.", 409, "Ask its operator to set PARLEY_SMTP__HOST.")
+
         try:
             await aiosmtplib.send(
                 message.as_bytes(),
@@ -85,6 +86,7 @@ class Mailer:
 
 
 def _translate_error(error: Exception) -> MailError:
+    """Turn an SMTP or network error into a `MailError` that names no address."""
     match error:
         case aiosmtplib.SMTPRecipientsRefused(recipients=[first, *_]):
             return MailError(f"The mail server refused the address (SMTP {first.code}).", permanent=first.code >= 500)

@@ -39,13 +39,15 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
     project = history.get_config().proposal.project
     if history.open_since is None:  # a draft, even if it was cancelled
         return RoomNotifications(project=project, notifications=())
+
     notifications = list(_announce(events, history))
-    remind_in_s = None
     if history.status == "open" or not notifications:
         notifications += _invite(history)
     if not history.is_cancelled:
         notifications += _ask(events, history)
     notifications += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
+
+    remind_in_s = None
     deadline = find_deadline(history)
     if deadline:
         remind_at = deadline - min((deadline - history.open_since) * _REMINDER_SHARE, _MAX_REMINDER_LEAD)
@@ -53,6 +55,7 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
             remind_in_s = (remind_at - now).total_seconds()
         elif now < deadline:
             notifications += _remind(history)
+
     closing = history.current.result_event if history.status == "closed" else None
     return RoomNotifications(
         project=project,
@@ -64,20 +67,26 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
 
 def _find_latest(history: RoomHistory, *kinds: type) -> int:
     """Return the stream version of the latest submission of these types, or else of the room's opening."""
-    return max((each.version for each in history.submissions if isinstance(each.event.submission, kinds)), default=1)
+    versions = [stored.version for stored in history.submissions if isinstance(stored.event.submission, kinds)]
+    return max(versions, default=1)
 
 
 def _invite(history: RoomHistory) -> Iterator[NewNotification]:
-    """An invitation dates from the person's last joining. Whoever knows a result is told of the reopening instead."""
+    """Yield the notifications that invite people to a room, or tell them that it has reopened.
+
+    An invitation dates from the person's last joining. Whoever knows a result is told of the reopening instead.
+    """
     config = history.get_config()
-    joins = [each for each in history.submissions if isinstance(each.event.submission, Joined)]
-    joined = {each.event.submission.person: each.version for each in joins}
-    reopeners = {each.person for each in history.list_since_closing(Reopened)}
+    joins = [stored for stored in history.submissions if isinstance(stored.event.submission, Joined)]
+    joined = {stored.event.submission.person: stored.version for stored in joins}
+    reopeners = {reopening.person for reopening in history.list_since_closing(Reopened)}
     reopened = _find_latest(history, Reopened) if any(map(_is_announced, history.closings)) else 0
+
     # After a card, the next count closes the room again.
     is_brief = history.list_since_closing(BallotAccepted) or any(vote.card for vote in history.list_since_closing(Vote))
     if is_brief and reopened and not config.wait_for_people:
         return
+
     for person in _list_readers(history):
         if joined.get(person, 1) < reopened:
             if person not in reopeners:
@@ -87,45 +96,53 @@ def _invite(history: RoomHistory) -> Iterator[NewNotification]:
 
 
 def _ask(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
-    """A question dates from when it was first asked, so a recount that repeats it notifies nobody.
+    """Yield a notification for each person for whom the room has an open question.
+
+    A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
     All cards of a person count as one question, and whoever has voted is not called back for one.
     """
     config = history.get_config()
-    first_asked = dict[str, int]()
-    first_card = dict[str, int]()
+    first_asked: dict[str, int] = {}
+    first_card: dict[str, int] = {}
     for stored in select(events, ResultReached):
         for question in stored.event.result.questions:
             if question.kind == "rating":
                 first_asked[question.id] = first_card.setdefault(question.person, stored.version)
             first_asked.setdefault(question.id, stored.version)
+
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
-    questions = [each for each in history.list_open_questions() if each.kind != "rating" or each.person not in voters]
-    latest = {each.person: first_asked[each.id] for each in questions}
+    latest = {
+        question.person: first_asked[question.id]
+        for question in history.list_open_questions()
+        if question.kind != "rating" or question.person not in voters
+    }
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
+
     for person, version in latest.items():
         yield NewNotification(person=person, kind="question", version=version)
 
 
 def _remind(history: RoomHistory) -> Iterator[NewNotification]:
-    """Each deadline has one reminder."""
+    """Yield a reminder for each participant who has not answered. Each deadline has only one."""
     record = history.last_count
     if record.result is None:
         return
-    counted = set(history.get_config(record).proposal.participants).intersection(
-        history.get_config().proposal.participants
-    )
+
+    counted = set(history.get_config(record).proposal.participants)
+    counted = counted.intersection(history.get_config().proposal.participants)
     version = _find_latest(history, Reopened, DeadlineChanged)
     for person in counted - list_answered(history, record, record.result):
         yield NewNotification(person=person, kind="deadline", version=version)
 
 
 def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
-    """Whoever was removed is told, and again if their vetoes are discarded later."""
+    """Yield a notification for each person removed from the room. It is renewed if their vetoes are discarded later."""
     config = history.get_config()
-    removed = dict[str, int]()
+    removed: dict[str, int] = {}
     is_draft = config.confirm
+
     for stored in history.submissions:
         match stored.event.submission:
             case IssuesReviewed():
@@ -136,14 +153,18 @@ def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
                 removed[person] = stored.version
             case Joined(person=person) | Left(person=person):
                 removed.pop(person, None)
+
     for person in removed.keys() - config.proposal.participants:
         yield NewNotification(person=person, kind="removed", version=removed[person])
 
 
 def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> Iterator[NewNotification]:
-    """The organisers are told once per decision, unless it is over."""
+    """Yield notifications for the organisers if a closed room counted somebody whose answers were since discarded.
+
+    They are told once per decision, unless it is over.
+    """
     closing = history.current.result_event
-    if closing is None or not any(each.discards_vetoes for each in history.list_late_removals()):
+    if closing is None or not any(removal.discards_vetoes for removal in history.list_late_removals()):
         return
     if is_current(history, now) or not history.has_result:
         for person in filter(None, {history.get_config().opened_by, owner}):
@@ -151,11 +172,12 @@ def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> 
 
 
 def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
-    """Date each person's result from the event that last changed it."""
-    latest = dict[str, tuple[object, int]]()
+    """Yield each person's notification of the result, dated from the event that last changed it for them."""
+    latest: dict[str, tuple[object, int]] = {}
     for version, person, result in _replay_results(events, history):
         if person not in latest or latest[person][0] != result:
             latest[person] = result, version
+
     for person, (result, version) in latest.items():
         if result is not None:
             kind = "changed" if result == _GONE else "decided"
@@ -164,12 +186,15 @@ def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[N
 
 def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
     """Yield a stream version, a person, and what holds for them from then on. None: there is nothing to tell."""
-    is_closed = is_announced = False
+    is_closed = False
+    is_announced = False
+
     for stored in events:
         match stored.event:
             case ResultReached(closed_by=str()):
                 record = history.find_record(stored.version)
-                is_closed = is_announced = is_announced or _is_announced(record)
+                is_announced = is_announced or _is_announced(record)
+                is_closed = is_announced
                 if is_announced:
                     for person, result in _identify_results(history, record):
                         yield stored.version, person, result
@@ -184,25 +209,34 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
 
 
 def _is_announced(closing: CountState) -> bool:
-    """If twins alone know too little, their questions are all there is to say."""
+    """Return whether people are notified of a closing.
+
+    If twins alone know too little, their questions are all there is to say.
+    """
     return closing.closed_by != "twins" or (closing.result is not None and closing.result.outcome not in _LACKS_INPUT)
 
 
 def _list_readers(history: RoomHistory, record: CountState | None = None) -> set[str]:
+    """Return the UIDs of a room's participants and its opener, at the count `record` or else now."""
     config = history.get_config(record)
     return set(filter(None, (*config.proposal.participants, config.opened_by)))
 
 
 def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tuple[str, object]]:
-    """Reduce a closing to what happens, how firmly, and what each person attends."""
+    """Yield each reader of a closing, with a value that differs only if the result differs for them.
+
+    It stands for what happens, how firmly, and what they attend.
+    """
     result = record.result
     assert result is not None
-    chosen = set[object]()
+
+    chosen: set[object] = set()
     absences = [set(result.not_attending)]
     for choice in result.winner.choices if result.winner else ():
-        for each in choice.candidates:
-            chosen.add((choice.issue, each.label, each.start, each.end))
-            absences.append(result.list_absent(choice.issue, each.id))
+        for candidate in choice.candidates:
+            chosen.add((choice.issue, candidate.label, candidate.start, candidate.end))
+            absences.append(result.list_absent(choice.issue, candidate.id))
+
     outcome = chosen or result.outcome
     is_tentative = result.provisional or history.awaits_acceptance(record)
     for person in _list_readers(history, record):

@@ -86,6 +86,7 @@ class WebhookSender:
             self.sending[delivery.webhook] = asyncio.create_task(self._attempt(delivery))
 
     async def _attempt(self, delivery: WebhookDelivery) -> None:
+        """Try a delivery once, log any unexpected error, and free its webhook for the next one."""
         try:
             await self._deliver(delivery)
         except Exception as error:  # it is due again when its lease ends
@@ -101,10 +102,12 @@ class WebhookSender:
         if result is None or opening is None or address is None:
             await self._webhooks.record_result(delivery, "The result no longer exists.", None)
             return
-        body = _build_event(result.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
+
+        event = _build_event(result.narrow(ResultReached), opening.event.config.proposal)
+        body = event.model_dump_json().encode()
         try:
-            async with WebClient(self._fetcher) as pages:
-                response = await pages.post(address, body, _build_signed_headers(delivery, body))
+            async with WebClient(self._fetcher) as client:
+                response = await client.post(address, body, _build_signed_headers(delivery, body))
         except RejectedInputError as refusal:
             await self._record_failure(delivery, str(refusal))
         except FetchError as error:
@@ -118,6 +121,7 @@ class WebhookSender:
                 await self._record_failure(delivery, f"Answered with {response.status}.", response.retry_after_s or 0.0)
 
     async def _record_failure(self, delivery: WebhookDelivery, error: str, retry_after_s: float = 0.0) -> None:
+        """Store a delivery's error, and schedule a retry with backoff unless its attempts are used up."""
         delay_s = None
         if delivery.attempts <= self._backoff.retries:
             delay_s = max(self._backoff.compute_delay(delivery.attempts - 1), min(retry_after_s, _MAX_BACKOFF_S))
@@ -125,6 +129,7 @@ class WebhookSender:
 
 
 def _build_event(stored: StoredEvent[ResultReached], proposal: RoomQuestion) -> RoomDecidedEvent:
+    """Build the body of the webhook request for a room's result."""
     result = stored.event.result
     decision = DecisionPayload(
         room_id=proposal.room,
@@ -142,7 +147,10 @@ def _build_event(stored: StoredEvent[ResultReached], proposal: RoomQuestion) -> 
 
 
 def _build_signed_headers(delivery: WebhookDelivery, body: bytes) -> dict[str, str]:
-    """Sign with the system clock, never a simulated one: receivers reject stale timestamps."""
+    """Build a delivery's HTTP headers, with its ID and signature.
+
+    They use the system clock, never a simulated one, because receivers reject stale timestamps.
+    """
     id = f"msg_{derive_id('delivery', delivery.webhook, delivery.event).hex}"
     now = SystemClock().now()
     return {

@@ -16,11 +16,7 @@ from parley.settings import Settings
 from parley.system.concurrency import Backoff
 from serving.notifications.calendar_events import FeedEvent, RoomCalendar
 from serving.notifications.content import NotificationContent, describe_notification
-from serving.notifications.emails import (
-    attach_invitation,
-    compose_address_change,
-    compose_notification,
-)
+from serving.notifications.emails import attach_invitation, compose_address_change, compose_notification
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
@@ -44,7 +40,10 @@ _ORPHANED = NotificationContent(
 
 
 class NotificationWorker:
-    """Runs in the scheduler. E-mail is sent by the task `sending`, so a slow mail server delays nothing else."""
+    """Fills people's inboxes and mails them, as a step of the scheduler.
+
+    E-mail is sent by the task `sending`, so a slow mail server delays nothing else.
+    """
 
     def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal) -> None:
         self._settings = settings
@@ -62,13 +61,16 @@ class NotificationWorker:
             if (room := await self._outbox.claim_room()) is None:
                 break
             if events := await read_listed_room(self._journal, room.stream):
-                project = await self._registry.get_project(events[0].narrow(RoomOpened).event.config.proposal.project)
+                opening = events[0].narrow(RoomOpened).event
+                project = await self._registry.get_project(opening.config.proposal.project)
                 current = derive_notifications(events, self._settings.clock.now(), project.owner)
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
+
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):
             self.sending = asyncio.create_task(self._send_due())
 
     async def _send_due(self) -> None:
+        """Send all e-mail that is due: warnings to former addresses, notifications and cancellations. Log errors."""
         try:
             while former := await self._outbox.claim_former_address():
                 await self._warn(former)
@@ -96,6 +98,7 @@ class NotificationWorker:
             return None
         if notification.read and notification.kind not in _CALENDAR_KINDS:
             return None
+
         is_invitation = notification.kind in ("invited", "reopened")
         if is_invitation and "question" not in recipient.muted and await self._is_asked(notification):
             return None
@@ -104,10 +107,10 @@ class NotificationWorker:
     async def _is_asked(self, invitation: Notification) -> bool:
         """Return whether the room has a question for the invited person, whose message has the same link."""
         latest = await self._inbox.list_latest(invitation.person, _RECENT_NOTIFICATIONS)
-        return any((each.stream, each.kind) == (invitation.stream, "question") for each in latest)
+        return any((other.stream, other.kind) == (invitation.stream, "question") for other in latest)
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
-        """Send a CANCEL for an event that is not over. Return like `_attempt`."""
+        """Mail a CANCEL for a calendar event that is not over. Return the seconds until a retry, if one is needed."""
         recipient = await self._addresses.load(orphan.person)
         stored = orphan.cancellation
         now = self._settings.clock.now()
@@ -115,6 +118,7 @@ class NotificationWorker:
             return None
         if recipient.address is None or "changed" in recipient.muted:
             return None
+
         event = FeedEvent(
             orphan.uid,
             _ORPHANED.title,
@@ -130,6 +134,7 @@ class NotificationWorker:
         return await self._track(self._mailer.deliver(message), orphan)
 
     async def _track(self, delivery: Awaitable[None], notification: Notification | OrphanedEvent) -> float | None:
+        """Await a delivery and record its outcome. Return the seconds until a retry, if one is needed."""
         try:
             await delivery
         except MailError as error:
@@ -137,6 +142,7 @@ class NotificationWorker:
             await self._addresses.record_result(notification.person, str(error))
             backoff = Backoff(initial_s=FIRST_RETRY_S, max_s=_MAX_BACKOFF_S)
             return None if error.permanent else backoff.compute_delay(notification.attempts - 1)
+
         await self._addresses.record_result(notification.person, None)
         return None
 
@@ -146,10 +152,14 @@ class NotificationWorker:
         base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
         room = next(iter(rooms), None)
-        if (content := await describe_notification(notification, room, self._registry, person.timezone)) is None:
+        content = await describe_notification(notification, room, self._registry, person.timezone)
+        if content is None:
             return
-        if not (events := await self._list_unsent_events(notification, room)):
+
+        events = await self._list_unsent_events(notification, room)
+        if not events:
             await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
+
         for event in events:
             message = compose_notification(self._mailer, content, recipient, base_url)
             await asyncio.to_thread(attach_invitation, message, event)
@@ -172,6 +182,7 @@ class NotificationWorker:
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:
+    """Return what is needed to cancel a mailed event after its room is gone: times and a sequence, but no text."""
     start = event.start.astimezone(UTC) if isinstance(event.start, datetime) else event.start
     last_day = None if event.rrule else date.fromordinal((event.end or event.start).toordinal())
     return EventCancellation(start=start, last_day=last_day, sequence=event.sequence + 1)

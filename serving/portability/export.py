@@ -109,13 +109,15 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     """
     person = await adapters.registry.get_person(uid)
     profile = await twin.call(TwinMemory.profile)
+
     # The tables come before the journal, which then covers them.
     tables = await adapters.postgres.run(partial(export_rows, person.uid))
     shared, withdrawals = await adapters.postgres.run(partial(export_shared_events, uid))
     withdrawn = await _Withdrawn.load(adapters, withdrawals)
     elsewhere = withdrawn.remove_from(shared)
+
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
-        rendered = list[StoredEvent]()
+        rendered: list[StoredEvent] = []
         after = 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while events := await adapters.journal.read(twin_address(person.uid), after=after):
@@ -123,9 +125,11 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(exported, *_RENDERED_KINDS)
                 after = events[-1].version
+
         uploads = await _add_uploads(archive, tables, adapters.originals)
         unread = {row["version"]: row["state"] for row in tables["text_queue"]}
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, text_queue=unread)
+
         texts = await asyncio.to_thread(_render_pages, manifest, profile, [*rendered, *elsewhere])
         texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _to_jsonl(elsewhere)}
         for table in filter(tables.get, tables):
@@ -150,24 +154,27 @@ class _Withdrawn:
 
     @classmethod
     async def load(cls, adapters: Adapters, withdrawals: list[StoredEvent]) -> Self:
+        """Collect what these withdrawals have hidden, reading the rooms in which they were made."""
         found = cls()
-        for each in select(withdrawals, MessageWithdrawn):
-            found.projects.add(parse_owner(each.stream))
-            found.ids.add(each.event.message)
-        rooms = sorted({each.stream for each in select(withdrawals, Submitted)})
+        for stored in select(withdrawals, MessageWithdrawn):
+            found.projects.add(parse_owner(stored.stream))
+            found.ids.add(stored.event.message)
+
+        rooms = sorted({stored.stream for stored in select(withdrawals, Submitted)})
         async for events in read_rooms(adapters.journal, rooms):
             history = RoomHistory(events)
-            if any(each.hidden_at for each in history.debate.contributions):
+            if any(contribution.hidden_at for contribution in history.debate.contributions):
                 found.rooms[events[0].stream] = HiddenWords(history)
                 found.projects.add(history.get_config().proposal.project)
-                found.ids.update(str(each.id) for each in events)
+                found.ids.update(str(stored.id) for stored in events)
         return found
 
     def remove_from(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
         """Return the person's events without those words. What they have withdrawn themselves stays."""
-        return [each.with_event(event) for each in events if (event := self._redact(each))]
+        return [stored.with_event(event) for stored in events if (event := self._redact(stored))]
 
     def _redact(self, stored: StoredEvent) -> JournalEvent | None:
+        """Return an event without the withdrawn words, or None to leave it out of the export."""
         event = stored.event
         room = event.decision.subject.partition("#")[0] if isinstance(event, ChoiceMade) else stored.stream
         match event:
@@ -175,7 +182,7 @@ class _Withdrawn:
                 return None
             case Recommended(recommendation=advice) if advice.request.project in self.projects:
                 return None
-            case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(each.id for each in answer.evidence)}:
+            case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(cited.id for cited in answer.evidence)}:
                 return blank_answer(event)
             case TwinReplied() if room in self.rooms:
                 return self.rooms[room].redact(stored)
@@ -191,9 +198,12 @@ async def _add_uploads(archive: ZipFile, tables: RowsByTable, originals: Origina
     """Add the uploaded files in upload order, and return their manifest entries."""
     known = {row["id"]: row for row in tables["upload"]}
     uploads: dict[str, ExportedUpload] = {}
-    for number, row in enumerate(sorted(tables["upload_file"], key=lambda row: row["number"]), 1):
-        if row["upload"] in known and (file := await _add_file(archive, number, row, originals)):
-            uploads.setdefault(row["upload"], ExportedUpload(**known[row["upload"]], files=[])).files.append(file)
+    rows = sorted(tables["upload_file"], key=lambda row: row["number"])
+    for number, row in enumerate(rows, 1):
+        id = row["upload"]
+        if id in known and (file := await _add_file(archive, number, row, originals)):
+            upload = uploads.setdefault(id, ExportedUpload(**known[id], files=[]))
+            upload.files.append(file)
     return list(uploads.values())
 
 
@@ -206,7 +216,10 @@ async def _add_file(
     members = [f"{folder}/{name}{suffix}" for folder, suffix in zip(("files", "texts"), forms, strict=False)]
     for data, member in zip(forms.values(), members, strict=True):
         await asyncio.to_thread(archive.writestr, member, data)
-    return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None
+
+    if not members:
+        return None
+    return ExportedFile(**row, path=members[0], text=members[1] if len(members) > 1 else None)
 
 
 def _render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent]) -> dict[str, str]:
@@ -221,6 +234,7 @@ def _render_pages(manifest: Manifest, profile: Profile, events: list[StoredEvent
 
 
 def _render_overview(manifest: Manifest) -> Iterator[str]:
+    """Yield the text of the export's README, which explains its files."""
     yield f"""\
 # Parley data export for {manifest.person.name}
 
@@ -239,36 +253,52 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 
 
 def _render_profile(profile: Profile) -> Iterator[str]:
+    """Yield the lines of `profile.md`: the person's values, their entries by type, and their busy times."""
     yield "# Your profile"
+
     if profile.value_summary:
         yield "\n## About you\n"
     for value in profile.value_summary:
         yield f"- {value.text}"
         if value.origin == "llm":
-            yield from (f'    - "{each.quote}"' for each in value.evidence)
+            yield from (f'    - "{evidence.quote}"' for evidence in value.evidence)
+
     for kind, entries in groupby(sorted(profile.entries, key=_format_type), _format_type):
         yield f"\n## {kind.capitalize()}\n"
         for entry in entries:
-            source = entry.source_file or ("form" if entry.origin == "form" else "chat")
-            marks = [source, f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated", entry.status]
-            marks += [f"audience: {entry.audience}"] + ["superseded"] * bool(entry.superseded_at)
-            description = describe_entry(entry, profile)
-            yield f'- **{description}**: "{" ".join(entry.quote.split())}" ({", ".join(marks)})'
+            yield _render_entry(entry, profile)
+
     if profile.busy:
         yield "\n## Busy\n"
-    for busy in (each.busy for each in profile.busy):
+    for appointment in profile.busy:
+        busy = appointment.busy
         yield f"- {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M %Z}: {busy.title}"
 
 
+def _render_entry(entry: ProfileEntry, profile: Profile) -> str:
+    """Return an entry as a Markdown list item, with its quote, source, date, status and audience."""
+    source = entry.source_file or ("form" if entry.origin == "form" else "chat")
+    day = f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated"
+    details = [source, day, entry.status, f"audience: {entry.audience}"]
+    if entry.superseded_at:
+        details.append("superseded")
+
+    quote = " ".join(entry.quote.split())
+    return f'- **{describe_entry(entry, profile)}**: "{quote}" ({", ".join(details)})'
+
+
 def _format_type(entry: ProfileEntry) -> str:
+    """Return the type of an entry's value as words, for a heading."""
     return entry.value.type.replace("_", " ")
 
 
 def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
+    """Yield the lines of `chats.md`, with a section for each session."""
     yield "# Chats"
     sessions: dict[tuple[str, str], list[StoredEvent[ChatTurn]]] = {}
     for turn in turns:
         sessions.setdefault((turn.stream, turn.event.session_id), []).append(turn)
+
     for (twin, _), session in sessions.items():
         yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
         for turn in session:
@@ -277,7 +307,8 @@ def _render_chats(turns: Iterable[StoredEvent[ChatTurn]]) -> Iterator[str]:
 
 
 def _render_decisions(profile: Profile, results: Iterable[StoredEvent[ResultRemembered]]) -> Iterator[str]:
+    """Yield the lines of `decisions.md`: rooms' results and the person's own choices, oldest first."""
     yield "# Decisions\n"
     decisions = [(result.occurred_at, result.event.text) for result in results]
-    decisions += [(each.at, each.description) for each in profile.decisions.values()]
+    decisions += [(choice.at, choice.description) for choice in profile.decisions.values()]
     yield from (f"- {at:%Y-%m-%d}: {text}" for at, text in sorted(decisions))

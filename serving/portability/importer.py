@@ -45,11 +45,7 @@ from parley.identity import derive_event_id, derive_id, new_transaction, twin_ad
 from parley.journal import StoredEvent, select
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import (
-    convert_stored_event,
-    find_text_state,
-    rename_tags,
-)
+from serving.portability.older_exports import convert_stored_event, find_text_state, rename_tags
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -59,16 +55,7 @@ _BATCH_SIZE = 250
 _MARKUP_CHARS = 60  # roughly, around a text in a request
 _IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "waiting"}  # This server has another LLM.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_LOCAL_KINDS = {
-    each.get_kind()
-    for each in (
-        ConsentChanged,
-        Disclosed,
-        DisclosureWithdrawn,
-        Explained,
-        TimeBooked,
-    )
-}
+_LOCAL_KINDS = {kind.get_kind() for kind in (ConsentChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)}
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
@@ -89,6 +76,7 @@ class ExportImporter:
         self._adapters = adapters
         self._transaction = new_transaction()
         self._new_ids: dict[str, str] = {}
+
         try:
             self._archive = ZipFile(file)
             self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
@@ -105,23 +93,25 @@ class ExportImporter:
     async def run(self) -> int:
         """Store the person, files and events that are missing. Return the number of new files."""
         adapters = self._adapters
-        files = 0
         if not await adapters.registry.list_people([self._uid]):
             await adapters.registry.put_person(self.manifest.person.replace(uid=self._uid), self._transaction)
-        existing = set(
-            await adapters.postgres.run(
-                lambda connection: JournalRewrite(connection).fetch_ids("files_by", person=self._uid)
-            )
+
+        hashes = await adapters.postgres.run(
+            lambda connection: JournalRewrite(connection).fetch_ids("files_by", person=self._uid)
         )
+        existing = set(hashes)
+        files = 0
         for upload in self.manifest.uploads:
             upload.files = [file for file in upload.files if file.sha256 not in existing]
             if upload.files:
                 await self._import_upload(upload)
                 files += len(upload.files)
+
         batches = batched(self._convert_events(), _BATCH_SIZE)
         while events := await asyncio.to_thread(lambda: next(batches, ())):
-            for transaction, group in groupby(events, lambda each: each.transaction_id):
+            for transaction, group in groupby(events, lambda stored: stored.transaction_id):
                 await self._append_events(list(group), self._derive_transaction(transaction))
+
         queue = TextQueue(adapters.postgres, self._uid)
         if await queue.has_waiting():
             await queue.schedule()
@@ -132,12 +122,13 @@ class ExportImporter:
         journal = self._adapters.journal
         stream = twin_address(self._uid)
         texts = select(events, ItemImported, ChunkImported)
-        sizes = defaultdict[TextState, dict[str, int]](dict)
         if not texts:
             await journal.append(events, transaction)
             return
-        stored = await FileQueries(journal.query_events, self._uid).read_keys([each.key for each in texts])
-        known = {each.key for each in stored}
+
+        stored = await FileQueries(journal.query_events, self._uid).read_keys([text.key for text in texts])
+        known = {text.key for text in stored}
+        sizes: defaultdict[TextState, dict[str, int]] = defaultdict(dict)
         for text in texts:
             state = self.manifest.text_queue.get(text.version)
             if self.manifest.format == _FORMAT_0_2:
@@ -146,58 +137,67 @@ class ExportImporter:
                 sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
 
         async def queue(connection: Connection, _: Sequence[StoredEvent]) -> None:
+            """Queue the new texts in the transaction that appends them."""
             for state, chars in sizes.items():
                 await add_texts(connection, self._uid, chars, state)
 
         await journal.reconcile(stream, (), lambda _: events, transaction, queue)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
+        """Store an exported upload with its files. Those that were already read are not read again."""
         documents = self._adapters.documents
-        stored = list[NewFile]()
+        stored: list[NewFile] = []
         for file in upload.files:
             data = await asyncio.to_thread(self._read_member, file.path)
-            code, reason = (file.code, file.reason) if file.state == "failed" else (None, None)
-            stored.append(await documents.store_file(NewFile(file.name, file.media_type, data, code, reason, file.own)))
-            if file.text and not await documents.references.filter_referenced(
-                [file.sha256]
-            ):  # Others' spans may refer to it.
+            code = file.code if file.state == "failed" else None
+            reason = file.reason if file.state == "failed" else None
+            saved = await documents.store_file(NewFile(file.name, file.media_type, data, code, reason, file.own))
+
+            # The text of a file that is already held stays, because others' spans may refer to it.
+            if file.text and not await documents.references.filter_referenced([file.sha256]):
                 text = await asyncio.to_thread(self._read_member, file.text)
                 await self._adapters.originals.put_text(file.sha256, text.decode(errors="replace"))
-                stored[-1] = replace(stored[-1], text_size=len(text))
-        new = NewUpload(
-            self._uid, None, stored, self._derive_transaction(upload.transaction_id), connection=upload.connection
-        )
+                saved = replace(saved, text_size=len(text))
+            stored.append(saved)
+
+        transaction = self._derive_transaction(upload.transaction_id)
+        new = NewUpload(self._uid, None, stored, transaction, connection=upload.connection)
         parameters = {"upload": new.transaction_id, "files": to_json(upload.files).decode()}
         await documents.create_upload(
             new, lambda connection: JournalRewrite(connection).run("mark_files_imported", **parameters)
         )
 
     def _derive_transaction(self, transaction: str) -> str:
+        """Return the local ID that this import gives to one of the export's transactions."""
         return derive_id("import", self._transaction, transaction).hex
 
     def _read_member(self, name: str, max_bytes: int | None = None) -> bytes:
+        """Read a file of the archive. Raises RequestError (413) above `max_bytes`, by default the upload limit."""
         max_bytes = max_bytes or self._adapters.settings.serve.max_upload_mb * _MB
         with self._archive.open(name) as member:
-            if len(data := member.read(max_bytes + 1)) > max_bytes:
-                raise RequestError(
-                    f"{name} has more than {max_bytes // _MB} MB.", 413, "See PARLEY_SERVE__MAX_UPLOAD_MB."
-                )
+            data = member.read(max_bytes + 1)
+        if len(data) > max_bytes:
+            raise RequestError(f"{name} has more than {max_bytes // _MB} MB.", 413, "See PARLEY_SERVE__MAX_UPLOAD_MB.")
         return data
 
     def _check_size(self) -> None:
+        """Raise RequestError (413) if the archive's files and journal would be too large when unpacked."""
         files = [file for upload in self.manifest.uploads for file in upload.files]
-        members = [self._archive.getinfo(name) for file in files for name in (file.path, file.text) if name]
+        names = [name for file in files for name in (file.path, file.text)]
+        members = [self._archive.getinfo(name) for name in (*names, JOURNAL) if name]
         max_mb = self._adapters.settings.serve.max_archive_mb
-        if sum(each.file_size for each in (*members, self._archive.getinfo(JOURNAL))) > max_mb * _MB:
+        if sum(member.file_size for member in members) > max_mb * _MB:
             raise RequestError(f"The unpacked export exceeds {max_mb} MB.", 413, "See PARLEY_SERVE__MAX_ARCHIVE_MB.")
 
     def _map_ids(self) -> None:
         """Map exported IDs to local ones. Hashes are recomputed, because a hash grants access to a file."""
-        for file in (file for upload in self.manifest.uploads for file in upload.files):
+        files = [file for upload in self.manifest.uploads for file in upload.files]
+        for file in files:
             digest = hashlib.sha256(self._read_member(file.path)).hexdigest()
             self._new_ids[file.sha256] = digest
             file.sha256 = digest
             self._read_member(file.text or file.path)
+
         for stored in self._read_events():
             if isinstance(stored.event, Recommended):  # Its ID must be unique across all streams.
                 id = stored.event.recommendation.request.id
@@ -206,15 +206,18 @@ class ExportImporter:
             self._new_ids[str(stored.id)] = str(new_id)
 
     def _replace_ids(self, text: str) -> str:
+        """Replace the exported IDs and file hashes in a text with their local ones."""
         return _ID.sub(lambda id: self._new_ids.get(id[0], id[0]), text)
 
     def _read_events(self) -> Iterator[StoredEvent]:
+        """Yield the exported events in today's format, except those that only apply to the other server."""
         with self._archive.open(JOURNAL) as journal:
             for number, line in enumerate(iter(partial(journal.readline, _MAX_EVENT_BYTES), b"")):
                 if number == _MAX_EVENTS:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
+
                 stored = from_json(line if self.manifest.format == FORMAT else rename_tags(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
@@ -224,6 +227,7 @@ class ExportImporter:
                     yield converted
 
     def _convert_events(self) -> Iterator[StoredEvent]:
+        """Yield the exported events as they will be stored here: with local IDs, in the person's stream."""
         for exported in self._read_events():
             if not isinstance(exported.event, TwinEvent | Erased):
                 raise ValueError("not a twin's event")
@@ -250,6 +254,7 @@ class ExportImporter:
 
 
 def _parse_manifest(data: bytes) -> Manifest:
+    """Parse an export's manifest. Raises RequestError (422) if this version cannot read its format."""
     version = ManifestHeader.model_validate_json(data).format
     if version not in (_FORMAT_0_2, FORMAT):
         raise RequestError(

@@ -20,7 +20,10 @@ type Payload = dict[str, Any]
 
 
 def rename_tags(line: bytes) -> bytes:
-    """A result was called a verdict, and a limit a constraint. Quotes in a text are escaped, so no text changes."""
+    """Rename the tags in a line of JSON: "verdict" to "result", and "constraint" to "limit".
+
+    Quotes inside a text are escaped, so no text changes.
+    """
     line = re.sub(rb'("(?:kind|source|origin)":")verdict', rb"\1result", line)
     return line.replace(b'"type":"constraint"', b'"type":"limit"')
 
@@ -36,6 +39,7 @@ def convert_stored_event(stored: Payload) -> StoredEvent | None:
         return None
     if event["kind"] in ("consent_changed", "entries_reviewed", "position_drafted", "draft_discarded"):
         return None  # They concern the projects of that server.
+
     if event["kind"] == "preference_stated":
         event["statement"] = _convert_statement(event["statement"])
     if event["kind"] == "recommended":
@@ -46,20 +50,22 @@ def convert_stored_event(stored: Payload) -> StoredEvent | None:
     if event["kind"] == "corrected":
         event["change"] = "use" if event["change"] == "not_private" else event["change"]
         ending = {"was_ended": event["change"] == "not_any_more"}
-        event["statements"] = {id: _convert_statement(each | ending) for id, each in event["statements"].items()}
+        event["statements"] = {id: _convert_statement(old | ending) for id, old in event["statements"].items()}
+
     return StoredEvent.model_validate_json(to_json(stored), extra="ignore")
 
 
 def find_text_state(text: TextImported, reader: str | None) -> TextState | None:
     """Return a text's state in the queue, if it belongs there. `reader` is its value in the manifest's `backlog`."""
     if isinstance(text, ChunkImported):
-        return "offline" if not text.is_calendar and any(each.own for each in text.passages) else None
+        return "offline" if not text.is_calendar and any(passage.own for passage in text.passages) else None
     if not text.is_own_writing or reader == "llm":
         return None
     return "waiting" if text.deferred and reader != "offline" else "offline"
 
 
 def _convert_statement(statement: Payload) -> Payload:
+    """Return a statement of 0.2.0 in today's form. A suspected limit becomes an unread sentence or a fact."""
     if statement.get("source_file") == "a shared chat":
         # Another member uploaded these words. Like a project's message, they must never end an allergy.
         statement = statement | {"source_file": CONVERSATION}
@@ -67,6 +73,7 @@ def _convert_statement(statement: Payload) -> Payload:
         start = datetime.fromisoformat(statement["stated_at"])
         period: Payload = {"valid_from": start, "valid_until": start + timedelta(microseconds=1), "was_ended": False}
         statement = dict(statement, supersedes=[], **period)
+
     if not _is_suspected_limit(statement):
         return statement
     value = statement["value"]
@@ -76,7 +83,10 @@ def _convert_statement(statement: Payload) -> Payload:
 
 
 def _is_suspected_limit(statement: Payload) -> bool:
-    """0.2.0 kept a sentence that sounded like a limit as one, although it had not understood it."""
+    """Return whether a statement is an unconfirmed limit that was read offline and excludes nothing.
+
+    0.2.0 kept a sentence that sounded like a limit as one, although it had not understood it.
+    """
     value = statement["value"]
     is_unconfirmed = (statement.get("origin"), statement.get("status")) == ("offline", "suggested")
     return is_unconfirmed and value["type"] == "limit" and not value["excludes"]

@@ -44,10 +44,10 @@ class RoomFollower(Protocol):
     """Has rooms checked for recounts and conflicts, without waiting for an LLM."""
 
     async def follow_events(self, events: Sequence[StoredEvent]) -> None:
-        """Take new events of one twin or room."""
+        """Check the rooms that these new events of one twin or room may affect."""
 
     async def follow_queues(self) -> None:
-        """Look for people whose text no longer waits."""
+        """Recount the open rooms that were counted while text was waiting which has now been read."""
 
 
 @dataclass(frozen=True)
@@ -74,11 +74,12 @@ class Projector:
     """
 
     def __init__(self, dependencies: ProjectorDependencies) -> None:
-        self.has_files = self.is_behind = False
+        self.has_files = False
+        self.is_behind = False
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
         self._paused: Collection[str] | None = ()
-        self._log_locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
+        self._log_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def step(self, timeout_s: float | None = None) -> bool:
         """Project one batch per stream. Return whether anything was projected or is still running.
@@ -88,24 +89,32 @@ class Projector:
                 None waits for all.
         """
         projected = await self._collect_finished()
+
         batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=[*self._running])
         is_full = sum(len(batch.rows) for batch in batches) == _BATCH_ROWS
         if is_full:  # One long import can fill the page, and must not hide the other streams.
             busy = [*self._running, *(batch.stream for batch in batches)]
             batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
+
         for batch in batches:
             if not self._is_paused(batch.stream):
                 self._running[batch.stream] = asyncio.create_task(self._project(batch))
         if self._running:
             await asyncio.wait(self._running.values(), timeout=timeout_s)
-        while len(slow := [task for task in self._running.values() if not task.done()]) > _MAX_SLOW_STREAMS:
+        while len(slow := self._list_unfinished()) > _MAX_SLOW_STREAMS:
             await asyncio.wait(slow, return_when=asyncio.FIRST_COMPLETED)
         projected += await self._collect_finished()
+
         await self._finish_files()
         if self._deps.recounts is not None:
             await self._deps.recounts.follow_queues()
+
         self.is_behind = bool(self._running or (is_full and projected))
         return bool(projected or self._running)
+
+    def _list_unfinished(self) -> list[asyncio.Task[int]]:
+        """List the tasks that are still projecting a batch."""
+        return [task for task in self._running.values() if not task.done()]
 
     async def _collect_finished(self) -> int:
         """Release the finished streams, and return the number of rows that they projected."""
@@ -132,6 +141,7 @@ class Projector:
         async with self._log_locks[project]:
             await self._deps.decisions.store.mark_unprojected(project)
             await self._deps.graph.clear(project_group(project))
+
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         async for events in read_rooms(journal, await self._list_rooms(project)):
@@ -147,18 +157,21 @@ class Projector:
         journal = self._deps.journal
         graph = self._deps.graph
         group = project_group(project)
+
         for stream, ids in changed.items():
             is_room = stream != project_address(project)
             room = await read_listed_room(journal, stream) if is_room else []
             async with self._log_locks[project]:  # A running write may still hold an erased decision.
-                await graph.retract(group, [*ids, *(str(each.id) for each in select(room, BallotCounted))])
+                await graph.retract(group, [*ids, *(str(ballot.id) for ballot in select(room, BallotCounted))])
                 await self._deps.decisions.store.mark_unprojected(project, list(ids))
+
             if room:
                 await self._project_room(stream, room)
             elif is_room:
                 await graph.delete_entity(group, proposal(derive_id("proposal", parse_owner(stream)).hex))
             else:
                 await self._write_shared_facts(project, await journal.read_unwithdrawn(list(ids)))
+
         await self._write_decisions(project)
 
     async def restore_project_facts(self, project: str) -> None:
@@ -173,23 +186,28 @@ class Projector:
         people = await self._deps.registry.list_people([uid])
         if not people:  # erased meanwhile
             return
+
         name = name_or_default(people[0].name, uid)
         position = 0
         async with self.pause([stream]):
             retracted = set(list_retracted_ids(await journal.read_kinds(stream, [Retracted, Forgotten])))
             while events := await journal.read(stream, after=position, limit=_BATCH_ROWS):
                 facts = build_personal_facts(uid, name, events)
-                await self._deps.graph.put_facts([each for each in facts if each.evidence_id not in retracted])
+                await self._deps.graph.put_facts([fact for fact in facts if fact.evidence_id not in retracted])
                 position = events[-1].version
 
     async def _list_rooms(self, project: str) -> list[str]:
-        return (await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0))[::-1]
+        """List the addresses of all a project's rooms, oldest first."""
+        newest_first = await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0)
+        return newest_first[::-1]
 
     async def _write_decisions(self, project: str) -> None:
+        """Write a project's changed decisions to the graph, under the lock of its log."""
         async with self._log_locks[project]:
             await self._deps.decisions.write_facts(project)
 
     async def _project(self, batch: OutboxBatch) -> int:
+        """Project one stream's batch, and take it off the outbox. Return its number of rows, or 0 if it failed."""
         try:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
@@ -200,7 +218,8 @@ class Projector:
                     await self._write_decisions(parse_owner(batch.stream))
             else:
                 await self._project_room(batch.stream, batch.events)
-            if self._deps.recounts and any(may_affect_rooms(each.event) for each in batch.events):
+
+            if self._deps.recounts and any(may_affect_rooms(stored.event) for stored in batch.events):
                 await self._deps.recounts.follow_events(batch.events)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             reason = (
@@ -211,6 +230,7 @@ class Projector:
             )
             await self._deps.outbox.record_failure(batch.rows[0].id, reason)
             return 0
+
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
 
@@ -218,14 +238,16 @@ class Projector:
         """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
         ballots = select(new, BallotCounted)
         is_new = bool(select(new, RoomOpened))
-        closings = [each for each in select(new, ResultReached) if each.event.closed_by]
+        closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]
         decided = closings or select(new, SupersessionConfirmed)
         if not (ballots or decided or is_new):
             return
+
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt])
         if not select(frame, RoomOpened):
             raise SyncError(f"{stream} has no config event")
         project = frame[0].narrow(RoomOpened).event.config.proposal.project
+
         if decided or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *decided]))
         await self._write_shared_facts(project, [*frame, *ballots])
@@ -233,15 +255,17 @@ class Projector:
             await self._write_decisions(project)
 
     async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:
-        uids = {each.event.ballot.person for each in select(events, BallotCounted)}
-        uids |= {each.event.person for each in select(events, DocumentShared)}
-        uids |= {each.event.by for each in select(events, MessagePosted) if each.event.by}
+        """Write the facts of a project's or a room's events to the graph, and retract those of withdrawn messages."""
+        uids = {stored.event.ballot.person for stored in select(events, BallotCounted)}
+        uids |= {stored.event.person for stored in select(events, DocumentShared)}
+        uids |= {stored.event.by for stored in select(events, MessagePosted) if stored.event.by}
         people = await self._deps.registry.list_people(list(uids)) if uids else []
-        names = {each.uid: name_or_default(each.name, each.uid) for each in people}
+        names = {person.uid: name_or_default(person.name, person.uid) for person in people}
+
         try:
             for facts in batched(build_project_facts(project, events, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
-            if withdrawn := [each.event.message for each in select(events, MessageWithdrawn)]:
+            if withdrawn := [stored.event.message for stored in select(events, MessageWithdrawn)]:
                 await self._deps.graph.retract(project_group(project), withdrawn)
         except ServerError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error

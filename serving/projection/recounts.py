@@ -72,7 +72,10 @@ _AFFECTS_ROOMS = (
 
 @dataclass(frozen=True)
 class ConflictNotifier:
-    """Its methods are idempotent, and raise transient errors for the caller to retry."""
+    """Tells people when what their twin knows conflicts with a decision or with their vote.
+
+    Its methods are idempotent, and raise transient errors for the caller to retry.
+    """
 
     store: ConflictStore
     journal: PostgresJournal
@@ -81,13 +84,15 @@ class ConflictNotifier:
     check_later: Callable[[str, Sequence[str]], Awaitable[None]]  # queues the `check` of one person's rooms
 
     async def follow_room(self, events: Sequence[StoredEvent]) -> None:
-        """After these new events of a room, check everybody at a closing, latecomers, and known conflicts."""
+        """Check a room for conflicts after new events: for newcomers and known conflicts, or at a closing for all."""
         people = set(await self.store.list_notified(events[0].stream))
-        people.update(x.submission.person for x in select_events(events, Submitted) if isinstance(x.submission, Joined))
-        has_closed = any(each.closed_by for each in select_events(events, ResultReached))
+        submissions = [event.submission for event in select_events(events, Submitted)]
+        people.update(submission.person for submission in submissions if isinstance(submission, Joined))
+        has_closed = any(event.closed_by for event in select_events(events, ResultReached))
         config = await read_config(self.journal, events[0].stream) if people or has_closed else None
         if config is None:
             return
+
         for room in await load_listed_rooms(self.journal, [events[0].stream]):
             if has_closed:
                 people.update(room.summary.participants)
@@ -102,22 +107,27 @@ class ConflictNotifier:
         """
         digest = await self.twin(person).call(Twin.digest_limits)
         checked = await self.store.get_checked(person)
-        stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
+        stated = [event.statement.value for event in events if isinstance(event, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
         has_new_limits = any(map(may_cause_conflict, stated)) or digest != checked
-        options = [x.decision.answer.option for x in events if isinstance(x, ChoiceMade) and x.decision.answer]
-        has_new_calendar = any(isinstance(each, _CHANGES_CALENDAR) for each in events)
+        choices = [event.decision for event in events if isinstance(event, ChoiceMade)]
+        options = [choice.answer.option for choice in choices if choice.answer]
+        has_new_calendar = any(isinstance(event, _CHANGES_CALENDAR) for event in events)
         if not (has_new_limits or options or has_new_calendar):
             return
+
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
         conflicts = "rooms_with_conflict" if has_new_limits else "settled_rooms"
         streams = await find("open_rooms", projects=[])
         if has_new_limits and digest:
             streams += await find("current_rooms", limit=None)
-        if times := [each for event in events for each in _list_times(event)]:
-            streams += await find("overlapping_rooms", starts=[x for x, _ in times], ends=[x for _, x in times])
+        if times := [span for event in events for span in _list_times(event)]:
+            starts = [start for start, _ in times]
+            ends = [end for _, end in times]
+            streams += await find("overlapping_rooms", starts=starts, ends=ends)
         streams += await find(conflicts, options=options, timed=has_new_calendar)
-        streams = [each for each in dict.fromkeys(streams) if has_new_limits or each != informed]
+        streams = [stream for stream in dict.fromkeys(streams) if has_new_limits or stream != informed]
+
         await self.check(streams[:_ROOMS_AT_ONCE], [person])
         if rest := streams[_ROOMS_AT_ONCE:]:
             await self.check_later(person, rest)
@@ -128,10 +138,15 @@ class ConflictNotifier:
         """Notify people of new conflicts in the rooms with these addresses, and withdraw those that have ended."""
         for room in await load_listed_rooms(self.journal, streams):
             notified = await self.store.list_notified(room.stream)
-            for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
+            for batch in batched((person for person in people if not is_pseudonym(person)), BATCH_SIZE):
                 await asyncio.gather(*(self._notify(room, person, notified.get(person, ())) for person in batch))
 
     async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> None:
+        """Ask a person's twin about one room, and add or remove their notification of a conflict.
+
+        Args:
+            told: The causes of which they have already been notified.
+        """
         ask_twin = partial(self.twin(person).call, Twin.find_conflicts)
         now = self.clock.now()
         conflict = None
@@ -144,6 +159,7 @@ class ConflictNotifier:
                 raise
             log.warning("a twin cannot check for conflicts", extra={"twin": person}, exc_info=error)
             await self.store.put_checked(person, f"failed {new_transaction()}")  # The next event checks all rooms.
+
         if conflict and conflict.is_news(told):
             await self.store.put(person, conflict.query.proposal, conflict.keys)
         elif told and not conflict:
@@ -156,7 +172,7 @@ def _list_times(event: Event) -> list[Span]:
         case AppointmentImported(busy=busy):
             return [add_margin(busy.start, busy.end)]
         case TimeBooked(booking=booking):
-            return [ANY_TIME] if booking.work else [add_margin(each.start, each.end) for each in booking.slots]
+            return [ANY_TIME] if booking.work else [add_margin(slot.start, slot.end) for slot in booking.slots]
         case CalendarCovered() | Forgotten(restores=[_, *_]) | Retracted(restores=[_, *_]):
             return [ANY_TIME]
         case _:
@@ -177,7 +193,10 @@ class RecountScheduler:
 
     @cached_property
     def _load_room(self) -> Batcher[str, RoomHistory]:
-        """One result books all of its people, who mostly share their other rooms too."""
+        """A function that loads a room's history by its address. Concurrent calls share one read.
+
+        One result books all of its people, who mostly share their other rooms too.
+        """
 
         async def load(room: str) -> RoomHistory:
             return RoomHistory(await read_listed_room(self.journal, room))
@@ -186,13 +205,15 @@ class RecountScheduler:
 
     async def handle_events(self, learned: Sequence[StoredEvent]) -> None:
         """Review the rooms that these new events of one twin or room may affect."""
-        relevant = [each.event for each in learned if may_affect_rooms(each.event)]
+        relevant = [stored.event for stored in learned if may_affect_rooms(stored.event)]
         if not relevant:
             return
+
         stream = learned[-1].stream
         if stream.startswith("room/"):
             await self.conflicts.follow_room(learned)
             return
+
         origins = {_find_origin(event) for event in relevant}
         informed = origins.pop() if len(origins) == 1 else None
         person = parse_owner(stream)
@@ -203,6 +224,7 @@ class RecountScheduler:
             await self.conflicts.follow_twin(person, relevant, informed)
 
     async def _review(self, room: str, person: str, change: StoredEvent) -> None:
+        """Request a recount of an open room if this change to a person's profile affects it."""
         history = await self._load_room(room)
         try:
             with limit_llm_time(_CHECK_S):
@@ -225,6 +247,7 @@ class RecountScheduler:
                 await self._request_recount(await self._load_room(cast.stream), person, cast.id.hex)
 
     async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
+        """Tell a room that a person's profile has changed, so that it counts again. `key` makes a retry harmless."""
         events = build_submission_events(history, ProfileChanged(person=person), key, self.clock)
         with suppress(ClosingConflict):  # that closing is checked for conflicts
             await self.journal.append(events, new_transaction())
@@ -238,10 +261,12 @@ class RecountScheduler:
             config = history.get_config()
             is_racing = at > config.proposal.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
+
         heard = history.debate.select_for_ballot(person, list_heard(history))
         ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))
         if has_changed(record.ballots[person], ballot):
             return True
+
         asked = fill_shortlists(history.get_config(record).proposal)
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
@@ -254,14 +279,16 @@ def has_changed(before: Ballot, now: Ballot) -> bool:
         return True
     if before.mediated and now.mediated and _has_moved(before.mediated, now.mediated):
         return True
+
     old = before.index_ratings()
     new = now.index_ratings()
     return any(_has_moved(old[key], new[key]) for key in old.keys() & new.keys())
 
 
 def _list_limits(ballot: Ballot) -> list[object]:
-    objections = {(each.candidate, each.evidence_id) for each in ballot.objections}
-    clashes = {(each.parts, each.limits, each.is_certain) for each in ballot.clashes}
+    """Return the parts of a ballot that state limits, in a form that can be compared with another's."""
+    objections = {(objection.candidate, objection.evidence_id) for objection in ballot.objections}
+    clashes = {(clash.parts, clash.limits, clash.is_certain) for clash in ballot.clashes}
     return [
         ballot.hours,
         ballot.max_tasks,
@@ -274,6 +301,7 @@ def _list_limits(ballot: Ballot) -> list[object]:
 
 
 def _has_moved(old: Rating, new: Rating) -> bool:
+    """Return whether a rating has changed enough for a recount: in its obstacles, its basis or its score."""
     if old.obstacles != new.obstacles or (not old.struck and old.violations != new.violations):
         return True
     if old.is_opinion and new.is_opinion:

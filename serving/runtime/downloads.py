@@ -24,6 +24,7 @@ def download_dependencies(settings: Settings) -> None:
 
     for extra in list_required_extras(settings):
         require_extra(extra)
+
     try:
         for file in GPT2_VOCABULARY.files:
             GPT2_VOCABULARY.fetch(file)
@@ -35,5 +36,6 @@ def download_dependencies(settings: Settings) -> None:
         fetch_spacy_model()
     except DownloadError as cause:
         raise ServerFailed(str(cause)) from cause
+
     if settings.stores.postgres_url is None:
         install_postgres()

@@ -42,19 +42,23 @@ def start_server(settings: Settings) -> ServerInfo:
     """
     download_dependencies(settings)  # here, where the user sees the progress
     make_private(settings.folder)
+
     server = find_server(settings)
     if server and (not _is_responsive(server) or (settings.share and not _is_shared(server, settings))):
         _stop_process(server.identity, within_s=10)  # everything it has accepted is in the journal
         server = None
+
     server = server or _wait_until_up(settings, _ensure_supervisor(settings))
     _wait_for_stores(server)
     return server
 
 
 def _ensure_supervisor(settings: Settings) -> ProcessId:
+    """Return the state folder's supervisor process, launching one in the background if there is none."""
     with record.lock_startup(settings):
         if process := find_supervisor(settings):
             return process
+
         # Without cached bytecode, every worker would compile everything it imports.
         overrides = {
             "PARLEY_STATE": str(settings.folder),
@@ -74,19 +78,25 @@ def _ensure_supervisor(settings: Settings) -> ProcessId:
 
 
 def _wait_until_up(settings: Settings, process: ProcessId) -> ServerInfo:
-    """Wait for as long as the start makes progress."""
+    """Wait until the server is healthy, and return it. Raises ServerFailed if it exits or its start stalls."""
     log = settings.folder / record.LOG_FILE
-    error = settings.folder / record.ERROR_FILE
-    progress = StartProgress(sampled := time.monotonic())
+    sampled = time.monotonic()
+    progress = StartProgress(sampled)
+
     while process.running:
         server = find_server(settings)
-        if server and (health := _get_health(server)) is not None and health.is_success:
+        health = _get_health(server) if server else None
+        if server and health is not None and health.is_success:
             return server
-        if (now := time.monotonic()) - sampled >= _SAMPLE_S:
+
+        now = time.monotonic()
+        if now - sampled >= _SAMPLE_S:
             sampled = now
             if reason := progress.check(now, measure_memory(process.pid)):
                 raise ServerFailed(f"The server is starting but {reason}. See {log}; `parley stop` ends it.")
         time.sleep(0.1)
+
+    error = settings.folder / record.ERROR_FILE
     if error.exists():
         raise ServerFailed(error.read_text())
     tail = "\n".join(log.read_text(errors="replace").splitlines()[-5:])
@@ -97,7 +107,8 @@ def _wait_for_stores(server: ServerInfo) -> None:
     """Give the store clients time to load, so that the first answers are complete. A store may also be down."""
     deadline = time.monotonic() + _STORES_TIMEOUT_S
     while time.monotonic() < deadline:
-        if (health := _get_health(server)) is not None and health.is_success and all(health.json()["stores"].values()):
+        health = _get_health(server)
+        if health is not None and health.is_success and all(health.json()["stores"].values()):
             return
         time.sleep(0.2)
 
@@ -106,13 +117,15 @@ def _is_responsive(server: ServerInfo) -> bool:
     """Return whether a replica answers the health check in time, if only to report that a store is down."""
     deadline = time.monotonic() + _UNRESPONSIVE_AFTER_S
     while server.identity.running and time.monotonic() < deadline:
-        if (health := _get_health(server)) is not None and '"UNAVAILABLE"' not in health.text:
+        health = _get_health(server)
+        if health is not None and '"UNAVAILABLE"' not in health.text:
             return True
         time.sleep(0.2)
     return False
 
 
 def _is_shared(server: ServerInfo, settings: Settings) -> bool:
+    """Return whether a running server listens on the configured host and requires sign-in, as `--share` needs."""
     return server.url.startswith(f"http://{settings.serve.host}:") and bool(fetch_auth(server).get("required", True))
 
 
@@ -125,6 +138,7 @@ def fetch_auth(server: ServerInfo) -> dict[str, object]:
 
 
 def _get_health(server: ServerInfo) -> httpx.Response | None:
+    """Request the server's health check. Return None if it does not answer."""
     try:
         return httpx.get(f"{server.url}/healthz", timeout=5, trust_env=False)
     except httpx.HTTPError:
@@ -144,6 +158,7 @@ def stop_server(settings: Settings) -> bool:
 
 
 def _stop_process(process: ProcessId, within_s: float) -> None:
+    """Ask a process to terminate, and kill it if it has not done so within `within_s`."""
     if not process.stop(signal.SIGTERM, within_s):
         process.stop(signal.SIGKILL, within_s)
 
@@ -161,6 +176,7 @@ def reset_state(settings: Settings) -> None:
     }
     if names := ", ".join(filter(external.get, external)):
         raise ServerFailed(f"The data is in servers of your own ({names}): empty them there.")
+
     stop_server(settings)
     for name in _DATA_FOLDERS:
         if (settings.folder / name).exists():
@@ -190,7 +206,8 @@ class StartProgress:
     """
 
     def __init__(self, now: float) -> None:
-        self._began = self._advanced = now
+        self._began = now
+        self._advanced = now
         self._peaks: dict[int, int] = {}
         self._total = 0
 
@@ -203,9 +220,11 @@ class StartProgress:
         """
         for pid, size in memory.items():
             self._peaks[pid] = max(size, self._peaks.get(pid, 0))
-        if (total := sum(self._peaks.values())) >= self._total + _STEP_BYTES:
+        total = sum(self._peaks.values())
+        if total >= self._total + _STEP_BYTES:
             self._total = total
             self._advanced = now
+
         if now - self._advanced > STALLED_AFTER_S:
             return f"has made no progress for {STALLED_AFTER_S:.0f} s"
         if now - self._began > MAX_START_S:

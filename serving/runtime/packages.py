@@ -25,7 +25,6 @@ def check_packages(where: str) -> None:
 
     Args:
         where: Name of the process, for the error message.
-        repository: The folder that holds Parley's packages.
 
     Raises:
         ServerFailed: A package is shadowed or missing.

@@ -80,9 +80,11 @@ class RayHead:
     """
 
     def __init__(self, settings: Settings) -> None:
-        folder = self._folder = _create_temp_folder(settings)
+        folder = _create_temp_folder(settings)
+        self._folder = folder
         self._address_file = folder / "ray_current_cluster"  # see `address` in the documentation of `ray.init`
         self._address_file.unlink(missing_ok=True)
+
         resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={_OBJECT_STORE_MB << 20}")
         command = [*RAY_START, *HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
         command.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
@@ -91,6 +93,7 @@ class RayHead:
             port = find_free_port()
             command.append(f"--dashboard-port={port}")
             (settings.folder / RAY_DASHBOARD_FILE).write_text(f"http://127.0.0.1:{port}")
+
         self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
         self._services: list[ProcessId] = []
         if process := ProcessId.find(self._process.pid):
@@ -121,6 +124,7 @@ def remove_local_ray(settings: Settings) -> None:
             if process.running:
                 with suppress(ProcessLookupError):
                     kill_session(os.getsid(process.pid))
+
         shutil.rmtree(folder.parent, ignore_errors=True)
         (settings.folder / RAY_DASHBOARD_FILE).unlink(missing_ok=True)
         (settings.folder / RAY_PID_FILE).unlink(missing_ok=True)
@@ -138,6 +142,7 @@ def _find_services(folder: Path) -> list[ProcessId]:
 
 
 def _ensure_token(folder: Path) -> Path:
+    """Return the path of Ray's access token in the state folder, creating a random one if there is none."""
     make_private(folder)
     file = folder / RAY_TOKEN_FILE
     if not file.exists() or not file.read_text():

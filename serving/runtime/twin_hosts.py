@@ -20,4 +20,5 @@ def build_twin_hosts(settings: Settings) -> TwinHosts:
 
 
 async def _call_entry_point(name: str, *arguments: object) -> Any:
+    """Import the coroutine function named "module:function", and await it with these arguments."""
     return await resolve_name(name)(*arguments)

@@ -38,6 +38,7 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
     """
     os.setsid()
     threading.Thread(target=_exit_with_supervisor, args=[supervisor], daemon=True).start()
+
     try:
         head = RayHead(settings)
         _connect_and_start_twin_hosts(settings, head)
@@ -46,6 +47,7 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         except ServerFailed as error:
             supervisor.send(str(error))
             raise
+
         supervisor.send(None)
         while head.running:
             time.sleep(0.5)
@@ -56,7 +58,10 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
 
 
 def _connect_and_start_twin_hosts(settings: Settings, head: RayHead) -> None:
-    """They take as long to load as all of Serve, so they do not wait for the first replica to start them."""
+    """Connect to the local Ray once it is up, and start the twin hosts.
+
+    They take as long to load as all of Serve, so they do not wait for the first replica to start them.
+    """
     import ray.serve  # noqa: F401  these imports take seconds, so they overlap with Ray's start
 
     from serving.runtime.twin_hosts import build_twin_hosts
@@ -66,11 +71,13 @@ def _connect_and_start_twin_hosts(settings: Settings, head: RayHead) -> None:
 
 
 def _exit_with_supervisor(supervisor: Connection) -> NoReturn:
+    """Block until the supervisor has exited, then end this process and its Ray node."""
     supervisor.poll(None)  # it sends nothing, so this returns when its end of the pipe closes
     _exit_with_ray()
 
 
 def _exit_with_ray() -> NoReturn:
+    """Kill the Ray processes in this process's session, and exit at once."""
     kill_session(os.getpid())
     os._exit(1)  # an orderly exit would wait for Ray to respond
 
@@ -109,7 +116,10 @@ def deploy(settings: Settings, build: BuildApplication, port: int) -> None:
 
 
 def _deploy_once(settings: Settings, build: BuildApplication, port: int) -> None:
-    """`serve.start` waits for the proxy. The replicas need only the controller, so they load meanwhile."""
+    """Make one attempt to start Ray Serve and deploy the API on it.
+
+    `serve.start` waits for the proxy. The replicas need only the controller, so they load meanwhile.
+    """
     from ray import serve
 
     with ThreadPoolExecutor(1) as thread:
@@ -128,11 +138,13 @@ def _deploy_once(settings: Settings, build: BuildApplication, port: int) -> None
 
 
 def _run_application(settings: Settings, build: BuildApplication) -> None:
+    """Run the API on Ray Serve. Raises ServerFailed with the cause if its replicas do not start."""
     from ray import serve
 
     try:
         serve.run(build(settings), name=_APPLICATION)
     except RuntimeError as error:  # it only names the deployment; the cause ends the traceback in its status
         deployments = serve.status().applications[_APPLICATION].deployments.values()
-        cause = "\n".join(each.message for each in deployments).strip().rpartition("\n")[2]
+        messages = "\n".join(deployment.message for deployment in deployments)
+        cause = messages.strip().rpartition("\n")[2]
         raise ServerFailed(f"The API server failed to start: {cause or error}") from error

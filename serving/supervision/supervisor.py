@@ -31,10 +31,9 @@ from serving.runtime.ray_node import configure_ray, remove_local_ray
 from serving.supervision.driver import BuildApplication, connect, deploy, run_local_driver
 
 _MAX_RAY_STARTS = 3  # in a row without success; on a busy machine Ray gives up on its own processes after 30 s
+_SUPERVISE_EVERY_S = 0.5
 
 log = logging.getLogger(__name__)
-
-_SUPERVISE_EVERY_S = 0.5
 
 
 class PortReservation:
@@ -52,6 +51,7 @@ class PortReservation:
     def __init__(self, host: str, port: int, within_s: float = 15.0) -> None:
         # Serve's proxies set SO_REUSEPORT, so two servers that start together would silently share a port.
         self._lock = (create_short_folder(Path("ports")) / "lock").open("a")
+
         deadline = time.monotonic() + within_s
         while True:
             self.socket = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
@@ -143,6 +143,7 @@ class _LocalRay(ApiBackend):
         self._start_driver()
 
     def _start_driver(self) -> None:
+        """Spawn a driver process, with a pipe on which it reports whether the API came up."""
         context = multiprocessing.get_context("spawn")
         self._pipe, driver_end = context.Pipe()
         with driver_end:
@@ -159,16 +160,19 @@ class _LocalRay(ApiBackend):
 
     @override
     def supervise(self) -> None:
-        error: str | None = ""
+        """Note that the driver has reported success, or replace it if it has failed or died."""
+        error: str | None = ""  # None: the API is up. Empty: the driver died without a reason.
         if self._pipe.poll():
             with suppress(EOFError):
                 error = self._pipe.recv()
         elif self._driver.is_alive():
             return
+
         if error is None:
             self._pending_starts = 0
             self._was_up = True
             return
+
         self._kill_driver()
         if self._pending_starts >= _MAX_RAY_STARTS or (error and not self._was_up):
             raise ServerFailed(error or f"Ray failed to start {_MAX_RAY_STARTS} times in a row.")
@@ -181,7 +185,7 @@ class _LocalRay(ApiBackend):
         remove_local_ray(self._settings)
 
     def _kill_driver(self) -> None:
-        """Kill the workers too: one that lingers could restart a store that is being stopped."""
+        """Kill the driver and all its Ray processes. A worker that lingered could restart a stopped store."""
         self._driver.kill()
         if self._driver.pid:
             kill_session(self._driver.pid)
@@ -207,7 +211,7 @@ class _RayCluster(ApiBackend):
 
     @override
     def supervise(self) -> None:
-        """The cluster restarts its own processes."""
+        """Do nothing, because the cluster restarts its own processes."""
 
     @override
     def stop(self) -> None:
@@ -233,6 +237,7 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
     """
     require_format(postgres_folder(settings))
     configure(settings)
+
     with record.lock_startup(settings):
         other = record.find_supervisor(settings)
         if other and other.pid != os.getpid():
@@ -240,6 +245,7 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
                 f"A server is already running in {settings.folder} (pid {other.pid}). Run `parley stop`."
             )
         process = record.record_supervisor(settings, os.getpid())
+
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a KeyboardInterrupt would wait for the driver process
     try:
         reservation = PortReservation(settings.serve.host, settings.serve.port)
@@ -249,6 +255,7 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
         log.exception("The server failed to start")
         (settings.folder / record.ERROR_FILE).write_text(f"{error}\nSee {settings.folder / record.LOG_FILE}")
         os._exit(1)
+
     exit_code = _supervise(backend)
     (settings.folder / record.INFO_FILE).unlink(missing_ok=True)
     backend.stop()
@@ -256,12 +263,14 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
 
 
 def _start(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
+    """Check the installation, start and migrate the stores, and return the backend once its API is up."""
     check_packages("driver")
     if settings.room.voting_rules:
         from negotiation.rules.registry import load_server_rules  # slow to import
 
         load_server_rules(settings.room.voting_rules)  # report a wrong path before anything starts
     download_dependencies(settings)
+
     gc.disable()  # imports create no garbage, and looking for it takes a fifth of their time
     if settings.stores.postgres_url is None and runs_as_other_user(postgres_folder(settings)):
         settings.folder.chmod(0o711)
@@ -270,15 +279,18 @@ def _start(settings: Settings, build: BuildApplication, reservation: PortReserva
         backend = _create_backend(settings, build, reservation)
         for store in stores:
             store.result()
+
     asyncio.run(_migrate(settings))
     if settings.mem0_api_key is None:
         require_model(postgres_source(settings), settings.embedding.model)
+
     backend.start()
     tune_interpreter()
     return backend
 
 
 async def _migrate(settings: Settings) -> None:
+    """Apply the database's migrations, and move local uploads into the S3 bucket if there is one."""
     async with Postgres(postgres_source(settings)):  # opening it applies the migrations
         pass
     if settings.s3.bucket:
@@ -292,6 +304,7 @@ def _supervise(backend: ApiBackend) -> int:
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda _number, _frame: stopping.set())
+
     try:
         while not stopping.wait(_SUPERVISE_EVERY_S):
             backend.supervise()

@@ -71,15 +71,18 @@ class ProjectorHost(RoomHost):
     async def erase(self, target: ErasureTarget) -> ErasureReceipt:
         """Erase the target from every store and return the receipt."""
         with log_unexpected_errors("erasure"):
-            return await (await self._eraser()).erase(target)
+            eraser = await self._eraser()
+            return await eraser.erase(target)
 
     async def reattribute(self, person: str) -> None:
         """Apply a person's new answers about who they are in their files."""
         with log_unexpected_errors("reattribution"):
-            await (await self._eraser()).reattribute(person)
+            eraser = await self._eraser()
+            await eraser.reattribute(person)
         self._has_work.set()
 
     async def _build_eraser(self) -> Eraser:
+        """Connect to the stores, and build the eraser together with the projector that it pauses."""
         adapters = await self._connect()
         stores = adapters.stores
         twins = build_directory(adapters)
@@ -87,6 +90,7 @@ class ProjectorHost(RoomHost):
         return Eraser(adapters, stores.memory_store, stores.graph, projector, twins.sleep, stores.embedder.clear)
 
     async def _run(self) -> None:
+        """Start the eraser and the scheduler, and project for as long as this process holds the projector's lock."""
         # The API replicas and the room hosts do not need these.
         from serving.workers.scheduler import Scheduler
         from serving.workers.tasks import Dispatcher
@@ -94,11 +98,13 @@ class ProjectorHost(RoomHost):
         eraser = await self._eraser()
         adapters = eraser.adapters
         projector = eraser.projector
+
         erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
         dispatcher = Dispatcher(adapters)
         warming = asyncio.create_task(dispatcher.warm_up())
         scheduling = asyncio.create_task(Scheduler(adapters, dispatcher).run())
+
         try:
             while True:
                 try:
@@ -114,6 +120,7 @@ class ProjectorHost(RoomHost):
             await adapters.close()
 
     async def _connect(self) -> Adapters:
+        """Open the adapters, retrying until the stores are available."""
         while True:
             try:
                 return await open_adapters(self._settings)
@@ -122,6 +129,7 @@ class ProjectorHost(RoomHost):
                 await asyncio.sleep(_POLL_S)
 
     async def _run_once(self, adapters: Adapters, projector: Projector) -> None:
+        """Take one step of the projector, resume abandoned rooms, and wait for more work."""
         self._has_work.clear()
         started = time.monotonic()
         for work in (projector.step(_STEP_TIMEOUT_S), self._activate_rooms(adapters)):
@@ -129,6 +137,7 @@ class ProjectorHost(RoomHost):
                 await work
             except Exception as error:  # One failing step must not stop the other.
                 log.warning("a projector step failed", exc_info=error)
+
         if not projector.has_files:  # Under load, wait for larger batches: requests take priority over projections.
             await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
         if not projector.is_behind:
@@ -136,10 +145,12 @@ class ProjectorHost(RoomHost):
                 await asyncio.wait_for(self._has_work.wait(), _POLL_S)
 
     async def _listen(self, adapters: Adapters) -> None:
+        """Wake the projector whenever the journal announces new events."""
         async for _ in adapters.journal.listen():
             self._has_work.set()
 
     async def _activate_rooms(self, adapters: Adapters) -> None:
+        """Start the rooms that should be running and have no live owner."""
         for address in await adapters.leases.list_abandoned(_ABANDONED_S):
             if parse_owner(address) not in self._activated:  # or it is about to claim its lease
                 log.info("resuming an abandoned room", extra={"room": address})
@@ -169,6 +180,7 @@ class HostedRoomFactory:
         self._connect = AsyncLazy(self._open)
 
     async def _open(self) -> tuple[Adapters, Directory]:
+        """Open the adapters and the twin directory that this process's rooms share."""
         adapters = await open_adapters(self._hosts.settings)
         return adapters, build_directory(adapters)
 
@@ -184,6 +196,7 @@ class HostedRoomFactory:
         opening = await find_opening(adapters.journal, room_address(room))
         if opening is None:  # The config is written before a room is started
             raise Fenced(f"the room {room} was deleted")
+
         config = opening.event.config
         with (
             bind_scope(room=room, transaction=opening.transaction_id),
@@ -204,6 +217,7 @@ class HostedRoomFactory:
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
+    """Return whether the LLM is up, and whoever pays for this room has budget left."""
     state = await adapters.llm.read_state()
     return state.status != "down" and await adapters.ledger.has_budget(build_room_cause(config))
 
@@ -211,13 +225,13 @@ async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
 async def _load_twins(
     adapters: Adapters, twins: Directory, config: RoomConfig, people: Iterable[str]
 ) -> dict[str, AuditedParticipant]:
-    """The twin of somebody who has lost access is never called."""
+    """Return the twins of those people who may still read the room, by UID. The others' are never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.proposal.project, config.proposal.room)
     return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in people if person in readers}
 
 
 async def _activate_twin(twins: Directory, config: RoomConfig, person: str) -> None:
-    """A failure shows in the call that follows."""
+    """Load a person's twin before the room calls it. Errors are ignored, since they show in that call."""
     with suppress(Exception):
         await asyncio.wait_for(twins.call(person, Twin.ready), min(config.deadline_s / 2, _MAX_TWIN_LOAD_S))
 
@@ -264,9 +278,11 @@ class Hosts:
             raise SyncError(f"The answer is saved, but not applied yet: {error}", retryable=True) from error
 
     def _count_room_hosts(self) -> int:
+        """Return the number of actors that only host rooms. With 0, the projector's host runs them."""
         return self.settings.ray.room_hosts or (1 if self.settings.on_cluster else 0)
 
     def _get_room_host(self, number: int) -> Actor[RoomHost]:
+        """Return the room host with this number, modulo their count, or the projector's host if there are none."""
         if not (count := self._count_room_hosts()):
             return self._get_projector_host()
         turn = number % count

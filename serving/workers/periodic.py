@@ -38,23 +38,25 @@ from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
 from serving.composition import Adapters
 
-TRIM, SUMMARISE, RECONCILE, SELFTEST = "trim", "summarise", "reconcile", "selftest"
-"""Queue task names. These tasks take no arguments."""
+log = logging.getLogger(__name__)
+
+# The names of tasks in the job queue. Only the last takes an argument, the person.
+TRIM = "trim"
+SUMMARISE = "summarise"
+RECONCILE = "reconcile"
+SELFTEST = "selftest"
+VALUES_TASK = "write_values"
 
 NIGHTLY_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, SELFTEST)
 PERIODIC_TASKS = (*NIGHTLY_TASKS, POLL_TASK, RECONCILE)
 """The tasks whose last success /healthz reports."""
 
-_MAX_TURNS = 200  # Per session summary.
-
 SAMPLE_SIZE = 5
 """How many of the latest entries, and of the latest rooms with a vote, are tested."""
+
+_MAX_TURNS = 200  # Per session summary.
 _BUDGET_SHARE = 0.25
-log = logging.getLogger(__name__)
-
 _LOCK_TTL_S = 900.0
-
-VALUES_TASK = "write_values"
 
 
 async def trim_memories(adapters: Adapters) -> None:
@@ -78,27 +80,30 @@ async def summarise_sessions(adapters: Adapters) -> int:
 
 
 async def _write_summary(adapters: Adapters, person: str, session: str, last: int, transaction: str) -> bool:
+    """Summarise a chat session up to the stream version `last`. Return whether a summary was stored."""
     journal = adapters.journal
     stream = twin_address(person)
     turns = await journal.read_turns(person, session, _MAX_TURNS)
     name = name_or_default((await adapters.registry.get_person(person)).name, person)
+
     summary = await summarise_session(turns, name, adapters.model, private=find_private_spans)
     if summary is None:
         await journal.pass_over_session(person, session, last)
         return False
     if turns != await journal.read_turns(person, session, _MAX_TURNS):
         return False  # A turn may have been erased while the LLM was awaited.
+
     item = f"session:{session}"
     at = max(turn.occurred_at for turn in turns)
     revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=adapters.clock.now())
     event = SessionSummarised(
         revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
     )
+
     new = NewEvent(stream=stream, key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event)
     version = ItemVersion(revision, [new])
-    return bool(
-        await journal.reconcile(stream, [item], lambda stored: reconcile_versions([version], stored), transaction)
-    )
+    written = await journal.reconcile(stream, [item], lambda stored: reconcile_versions([version], stored), transaction)
+    return bool(written)
 
 
 async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) -> None:
@@ -122,16 +127,21 @@ async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) 
 
 
 async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float]]:
+    """Quiz a twin on its latest entries and its person's latest votes. Return the scores by measure."""
     profile = await twin.call(TwinMemory.profile)
-    facts = [(await twin.call(Twin.examine, each)).graded for each in build_golden_set(profile)[-SAMPLE_SIZE:]]
-    subjects = dict.fromkeys(each.subject.partition("#")[0] for each in profile.decisions.values())
-    votes = list[float]()
-    for room in [each for each in subjects if each.startswith("room/")][-SAMPLE_SIZE:]:
+    sample = build_golden_set(profile)[-SAMPLE_SIZE:]
+    facts = [(await twin.call(Twin.examine, fact)).graded for fact in sample]
+
+    subjects = dict.fromkeys(choice.subject.partition("#")[0] for choice in profile.decisions.values())
+    rooms = [subject for subject in subjects if subject.startswith("room/")]
+    votes: list[float] = []
+    for room in rooms[-SAMPLE_SIZE:]:
         if opening := await find_opening(journal, room):
             votes += await twin.call(Twin.examine_votes, opening.event.config.proposal)
+
     return {
-        "golden_recall": [each.recalled for each in facts],
-        "golden_answers": [each.answered for each in facts],
+        "golden_recall": [fact.recalled for fact in facts],
+        "golden_answers": [fact.answered for fact in facts],
         "golden_votes": votes,
     }
 
@@ -145,11 +155,12 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     for project in await adapters.registry.list_projects():
         rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
         await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
-    comparison = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock)
+
+    auditor = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock)
     inconsistent = 0
     for person in await adapters.registry.list_people():
         try:
-            report = await _reconcile_person(person, comparison, adapters, twins)
+            report = await _reconcile_person(person, auditor, adapters, twins)
         except (ServerError, RequestError) as error:
             if isinstance(error, ServerError) and error.retryable:
                 raise  # A store is unavailable, which affects everybody.
@@ -158,16 +169,18 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
         else:
             await MetricsStore(adapters.postgres).record_reconciliation(report)
             inconsistent += not report.consistent
+
     if inconsistent:
         return JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /ingestion.")
     return DONE
 
 
 async def _reconcile_person(
-    person: Person, comparison: ProjectionAuditor, adapters: Adapters, twins: Directory
+    person: Person, auditor: ProjectionAuditor, adapters: Adapters, twins: Directory
 ) -> ReconciliationReport:
+    """Compare a person's memories and graph with the journal, repair them if they differ, and report on it."""
     position = await adapters.leases.get_position(twin_address(person.uid))
-    mem0, graph = await comparison.compare(person.uid, name_or_default(person.name, person.uid), position)
+    mem0, graph = await auditor.compare(person.uid, name_or_default(person.name, person.uid), position)
     consistent = not (mem0 or graph) or await _repair(person.uid, adapters, twins)
     at = adapters.clock.now()
     return ReconciliationReport(
@@ -176,11 +189,16 @@ async def _reconcile_person(
 
 
 async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
-    """Repair and return whether it worked. The twin's lease is the fence, so the Redis lock is optional."""
+    """Have a person's twin repair its projections, and return whether they now match the journal.
+
+    The twin's lease fences the writes, so the repair goes ahead without its lock if Redis is down.
+    """
     log.warning("projections differ from the journal; repairing", extra={"twin": person})
     lock = f"reconcile:{derive_id('person', person).hex}"
-    if (token := await adapters.streams.acquire(lock, _LOCK_TTL_S)) is None and await adapters.streams.is_alive():
+    token = await adapters.streams.acquire(lock, _LOCK_TTL_S)
+    if token is None and await adapters.streams.is_alive():
         return False
+
     try:
         twin = twins.twin(person)
         consistent = await twin.call(TwinMemory.repair_projections)
@@ -192,11 +210,15 @@ async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
 
 
 def _count_differences(difference: ProjectionDifference[Any]) -> ProjectionCounts:
+    """Count the records that a projection holds, lacks and should not have."""
     return ProjectionCounts(held=len(difference.stored), missing=len(difference.missing), stray=len(difference.stray))
 
 
 async def schedule_values(adapters: Adapters, person: str) -> None:
-    """Queue the job, unless it is waiting already. Its delay lets one LLM call cover a whole conversation."""
+    """Queue the job that rewrites a person's value summary, unless it is waiting already.
+
+    Its delay lets one LLM call cover a whole conversation.
+    """
     at = SystemClock().now() + timedelta(seconds=adapters.settings.ingestion.values_delay_s)
     job = NewJob(task=VALUES_TASK, args={"person": person}, dedupe_key=f"{VALUES_TASK}/{person}", at=at, priority=-1)
     await adapters.postgres.enqueue([job])

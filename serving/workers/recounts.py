@@ -1,4 +1,4 @@
-"""Checking rooms for recounts and conflicts may ask the LLM. The projector then leaves it to a job."""
+"""Checks rooms for recounts and conflicts: in a job if that may ask the LLM, for which the projector never waits."""
 
 from collections.abc import Sequence
 
@@ -30,6 +30,7 @@ class RoomChecks:
         if self._adapters.model is None:
             await self._recounts.handle_events(events)
             return
+
         stream = events[0].stream
         args = {"stream": stream, "first": events[0].version, "last": events[-1].version}
         if stream.startswith("twin/"):  # The job is erased with its person.
@@ -38,6 +39,7 @@ class RoomChecks:
         await self._adapters.postgres.enqueue([job])
 
     async def _check_later(self, person: str, streams: Sequence[str]) -> None:
+        """Queue a job that checks the rooms at these addresses for a person's conflicts."""
         job = NewJob(task=RECOUNT_TASK, args={"person": person, "streams": streams}, lock=f"conflicts/{person}")
         await self._adapters.postgres.enqueue([job])
 
@@ -51,5 +53,6 @@ class RoomChecks:
         await self._recounts.follow_imports(self._has_waiting_text)
 
     async def _has_waiting_text(self, person: str) -> bool:
+        """Return whether any of a person's files or messages has yet to be read."""
         is_importing = await self._adapters.documents.has_unfinished_import(person)
         return is_importing or await TextQueue(self._adapters.postgres, person).has_waiting()

@@ -66,12 +66,13 @@ class Scheduler:
             await asyncio.sleep(_RESTART_DELAY_S)
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
-        handlers: dict[str, JobHandler] = dict.fromkeys(
-            (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS), self._handle
-        )
+        """Run queued jobs and the periodic steps, for as long as `held` says that the lock is ours."""
+        tasks = (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS)
+        handlers: dict[str, JobHandler] = dict.fromkeys(tasks, self._handle)
         nightly: dict[str, str] = dict.fromkeys(NIGHTLY_TASKS, self._adapters.settings.ingestion.nightly)
         periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
         runner = JobRunner(await resolve_conninfo(self._adapters.settings), handlers, _MAX_OPEN_JOBS, periodic)
+
         running = asyncio.create_task(runner.run())
         try:
             while not running.done() and await held():
@@ -85,14 +86,14 @@ class Scheduler:
 
     async def _tick(self) -> None:
         """Run each periodic step. Failures are logged, but a lost database raises `SyncError`."""
-        polls = self._adapters.connections
-        for step in (
+        steps = (
             self._clock_steps.check,
-            polls.enqueue_due,
+            self._adapters.connections.enqueue_due,
             self._webhooks.send_due,
             self._notifications.notify_due,
             self._watcher.scan,
-        ):
+        )
+        for step in steps:
             try:
                 await step()
             except Exception as error:
@@ -101,20 +102,27 @@ class Scheduler:
                 log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
 
     async def _handle(self, job: QueuedJob) -> None:
+        """Run a job from the queue, and have it retried shortly if Postgres fails."""
         try:
             await self._run_job(job)
         except SyncError as error:
             raise RetryJob(str(error), _RESTART_DELAY_S) from error
 
     async def _run_job(self, job: QueuedJob) -> None:
+        """Dispatch a job and settle its outcome.
+
+        It is postponed instead if the LLM is unavailable, or if it has failed and must never be given up.
+        """
         args = dict(job.args)
         postponed = args.pop(_POSTPONED, 0)
         job = job.replace(args=args)
+
         try:
             outcome = await self._dispatch(job.task, args)
         except LlmUnavailable:
             await self._postpone(job, postponed)
             return
+
         if outcome.again and job.task in _NEVER_GIVEN_UP:
             log.warning("a job is postponed", extra={"task": job.task, "error": outcome.reason})
             await self._postpone(job, postponed)
@@ -122,21 +130,25 @@ class Scheduler:
             await self._settle(job, outcome)
 
     async def _postpone(self, job: QueuedJob, postponed: int) -> None:
+        """Queue a job again for later, without using up an attempt. The delay grows with `postponed`, its count."""
         delay_s = _POSTPONEMENT.compute_delay(postponed) * self._adapters.settings.pause_scale
         at = SystemClock().now() + timedelta(seconds=delay_s)
         later = job.replace(args=job.args | {_POSTPONED: postponed + 1}, at=at)
         await self._adapters.postgres.enqueue([later])
 
     async def _settle(self, job: QueuedJob, outcome: JobOutcome) -> None:
+        """Act on a job's outcome: record its success, raise `RetryJob`, or dead-letter it after its last attempt."""
         if not outcome.again:
             if job.task in PERIODIC_TASKS and not outcome.reason:
                 await MetricsStore(self._adapters.postgres).record_success(job.task)
                 await self._adapters.documents.clear_dead_letter(job.task, job.args)
             return
+
         options = self._adapters.settings.ingestion
         if job.task != READ_FILE_TASK and job.attempts + 1 >= options.tries:
             await self._dead_letter(job, outcome)
             return
+
         backoff = Backoff(initial_s=options.retry_s, max_s=MAX_BACKOFF_S)
         raise RetryJob(outcome.reason, backoff.compute_delay(job.attempts, outcome.after_s or None))
 
@@ -150,6 +162,7 @@ class Scheduler:
             person = connection.person
             source = connection.kind
             name = connection.name
+
         await self._adapters.documents.dead_letter_job(
             task=job.task,
             args=job.args,

@@ -81,7 +81,9 @@ class WorkerPool:
         """
         if self._running and self._settings.on_ray:  # A job is often queued by one that is about to free its worker.
             await asyncio.wait(self._running, timeout=_HANDOVER_S, return_when=asyncio.FIRST_COMPLETED)
-        async with self._slow_line if can_wait else nullcontext(), self._line:
+
+        slow_line = self._slow_line if can_wait else nullcontext()
+        async with slow_line, self._line:
             slots = await self._count_slots()
             while len(self._running) >= slots:
                 await asyncio.wait(self._running, timeout=_RECOUNT_S, return_when=asyncio.FIRST_COMPLETED)
@@ -89,15 +91,18 @@ class WorkerPool:
             task = asyncio.create_task(run_in_worker(self._settings, step, *args, cpus=cpus))
             self._running.add(task)
             task.add_done_callback(self._running.remove)
+
         try:
             return await asyncio.shield(task)
         finally:
             await asyncio.wait([task])  # A worker cannot be interrupted, and must not overlap with the job's retry.
 
     async def _count_slots(self) -> int:
+        """Return how many steps may run at once: the `workers` setting, or else the number of CPUs."""
         settings = self._settings
         if settings.ingestion.workers or not settings.on_ray:
             return settings.ingestion.workers or settings.ray.cpus
+
         import ray
 
         resources = await asyncio.to_thread(ray.cluster_resources)
@@ -109,6 +114,7 @@ async def run_in_worker[T](settings: Settings, step: WorkerStep[T], *args: objec
     call = (settings, current_cause(), step, args)
     if not settings.on_ray:
         return await asyncio.get_running_loop().run_in_executor(_THREADS, run_task, *call)
+
     from ray.exceptions import RayError, RayTaskError
 
     try:
@@ -121,6 +127,7 @@ async def run_in_worker[T](settings: Settings, step: WorkerStep[T], *args: objec
 
 @cache
 def _make_remote(cpus: int) -> Any:
+    """Return `run_task` as a Ray remote function that reserves this many CPUs."""
     import ray
 
     return ray.remote(num_cpus=cpus, max_retries=0)(run_task)
@@ -130,6 +137,7 @@ def run_task[T](settings: Settings, cause: Cause, step: WorkerStep[T], args: tup
     """Run a step in this process, blocking."""
 
     def run() -> T:
+        """Run the step on this thread's event loop, with the current LLM and the caller's cause."""
         loop, adapters = _connect(settings, threading.get_ident())
         loop.run_until_complete(adapters.llm.refresh())
         with bind_cause(cause):
@@ -140,7 +148,7 @@ def run_task[T](settings: Settings, cause: Cause, step: WorkerStep[T], args: tup
 
 @cache
 def _connect(settings: Settings, thread: int) -> tuple[asyncio.AbstractEventLoop, Adapters]:
-    """Each thread keeps its event loop and adapters, because connecting takes longer than a small job."""
+    """Return a thread's own event loop and adapters. They are kept, because connecting outlasts a small job."""
     loop = asyncio.new_event_loop()
     return loop, loop.run_until_complete(open_adapters(settings, connections=2))
 
@@ -178,7 +186,10 @@ class Dispatcher:
                 await self._pool.run(_load_parsers)
 
     async def _run_steps(self, task: str, args: dict[str, Any]) -> JobOutcome:
-        """Go on with the next step at once. The queue would find it only at its next poll, a second later."""
+        """Run a task's steps one after another, until none is left or its time is up. Return the last outcome.
+
+        The queue would find the next step only at its next poll, a second later.
+        """
         deadline = time.monotonic() + _MAX_JOB_S
         while True:
             await self._adapters.llm.refresh()
@@ -187,16 +198,19 @@ class Dispatcher:
                 return outcome
 
     async def _run(self, task: str, args: dict[str, Any], model: ChatModel | None) -> JobOutcome | None:
+        """Run one step of the task with this name. None means that it is done."""
         if task == READ_FILE_TASK:
             return await self._pool.run(_import_file, FileKey.model_validate(args), model is not None)
         if task == READ_TEXT_TASK:
             return JobOutcome(has_next_step=await self._read_text(args["person"], model))
+
         if task == RECOUNT_TASK and "streams" in args:
             return await RoomChecks(self._adapters, self._twins).conflicts.check(args["streams"], [args["person"]])
         if task == RECOUNT_TASK:
             return await RoomChecks(self._adapters, self._twins).run_job(args["stream"], args["first"], args["last"])
         if task == EXTRACT_ENTITIES_TASK:
             return await self._find_names(args.get("person"), model)
+
         if task == VALUES_TASK:
             with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):  # Only an outage is worth a retry.
                 await self._twins.twin(args["person"]).call(ProfileEditor.refresh_values)
@@ -207,20 +221,27 @@ class Dispatcher:
             return await self._pool.run(_poll, args, cpus=0)
         if task == RECONCILE:
             return await reconcile(self._adapters, self._twins)
-        await {TRIM: trim_memories, SUMMARISE: summarise_sessions}[task](self._adapters)
+
+        nightly = {TRIM: trim_memories, SUMMARISE: summarise_sessions}
+        await nightly[task](self._adapters)
         return None
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
+        """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
         reader = QueueReader(self._adapters, person, model)
         twin = self._twins.twin(person)
         if await reader.read_messages(twin):
             return True
-        return await reader.read_files(twin) if model else await self._pool.run(_read_files_offline, person)
+        if model:
+            return await reader.read_files(twin)
+        return await self._pool.run(_read_files_offline, person)
 
     async def _find_names(self, person: str | None, model: ChatModel | None) -> JobOutcome:
+        """Find the named entities in the next batch of a person's texts. Without a person, queue that for everybody."""
         adapters = self._adapters
         if not adapters.settings.ingestion.entities:
             return DONE
+
         if person is None:
             await adapters.names.enqueue_all()
         elif model is None and not adapters.settings.has_gemini:
@@ -252,6 +273,7 @@ async def preview_upload(settings: Settings, person: Person, name: str, data: by
 async def _preview(
     adapters: Adapters, person: Person, name: str, data: bytes
 ) -> tuple[str, FileContents] | RejectedInputError:
+    """Parse a file in a worker, for its source kind and summary. A rejection is returned instead of raised."""
     answers = await adapters.documents.list_speaker_answers(person.uid)
     try:
         return await asyncio.to_thread(preview_file, name, data, person, build_ingestion_stores(adapters), answers)
@@ -260,28 +282,34 @@ async def _preview(
 
 
 async def _load_parsers(adapters: Adapters) -> None:
+    """Load the parsers and the tokenizer into a worker, so that its first import is fast."""
     import_module("ingestion.parsers.registry")
     build_ingestion_stores(adapters)
 
 
 async def _import_file(adapters: Adapters, file: FileKey, has_llm: bool) -> JobOutcome:
+    """Run the import pipeline on one uploaded file, in a worker."""
     return await IngestionPipeline(build_ingestion_stores(adapters, has_llm=has_llm)).import_file(file)
 
 
 async def _read_files_offline(adapters: Adapters, person: str) -> bool:
+    """Read a batch of a person's imported text without an LLM. Return whether there was one."""
     return await QueueReader(adapters, person, None).read_files()
 
 
 async def _tag_mentions(adapters: Adapters, person: str) -> bool:
+    """Find the named entities in the next batch of a person's texts with spaCy. Return whether to go on."""
     tagger = MentionTagger(adapters.journal, adapters.names, partial(_extract_with_spacy, adapters))
     return await tagger.tag_next_batch(person)
 
 
 async def _extract_with_spacy(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
+    """Return each text's named entities. It takes `adapters` only to be a `WorkerStep`."""
     return await EntityExtractor([SpacyExtractor()]).extract(texts)
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    """Fetch what is new from the connected source whose `ConnectionKey` is in `args`."""
     decisions = partial(_render_decisions, adapters)
     calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, decisions)
     polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings), calendars)
@@ -293,5 +321,5 @@ async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     texts: dict[str, str] = {}
     for room in await query_rooms(adapters.journal, "feed_rooms", person=person):
         events = RoomCalendar(room).list_events(person)
-        texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
+        texts |= {event.uid: render_icalendar([event]).decode() for event in events if event.status != "CANCELLED"}
     return texts

@@ -58,14 +58,17 @@ type Batch = Sequence[QueuedText]
 
 def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
     """Group texts by their file, in order. All messages form one group."""
-    groups = defaultdict[str | None, list[QueuedText]](list)
+    groups: defaultdict[str | None, list[QueuedText]] = defaultdict(list)
     for text in texts:
         groups[text.sha256].append(text)
     return list(groups.values())
 
 
 class FileReader:
-    """Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran."""
+    """Extracts entries from the queued texts of one person's files, and journals them.
+
+    Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran.
+    """
 
     def __init__(self, adapters: Adapters, person: Person, model: ChatModel | None) -> None:
         self._adapters = adapters
@@ -77,26 +80,33 @@ class FileReader:
         self._history = FileQueries(adapters.journal.query_events, person.uid)
 
     async def read(self, twin: TwinHandle | None, batch: Sequence[QueuedText]) -> None:
-        """Extract texts together. The upload of the newest shows the cost and any caution. Raises LlmError."""
+        """Extract entries from a batch of texts and journal them, offline if there is no `twin`. Raises LlmError.
+
+        The upload of the newest text shows the cost and any caution.
+        """
         fold, texts = await self._load(batch)
         if not texts:
             return
+
         is_bulk = any(text.is_bulk for text in texts)
         if is_bulk and self._has_llm:  # It takes long, and a worker can find its named entities meanwhile.
             await self._adapters.names.schedule(self._author.uid)
+
         newest = max(text.source.written_at for text in texts)
-        is_ahead = is_bulk or await self._queue.has_older([each.id for each in batch], newest)
+        is_ahead = is_bulk or await self._queue.has_older([text.id for text in batch], newest)
         sources = [source.replace(ahead_of_history=is_ahead) for source in self._list_sources(texts)]
         index = StatementIndex(fold.statements)
         read_before = {id for text in texts for id in text.select_own(index)}
         projects = await self._adapters.registry.list_person_projects(self._author.uid)
-        author = self._author.replace(projects=[(each.id, each.title) for each in projects])
+        author = self._author.replace(projects=[(project.id, project.title) for project in projects])
+
         with bind_scope(transaction=texts[-1].stored.transaction_id):
             if twin:
                 known = await twin.call(TwinMemory.list_current_entries, read_before)
                 extraction = await self._extractor.extract(sources, author, known)
             else:
                 extraction = await read_offline(sources, author, self._history, self._fold_entries)
+
         if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
             await self._adapters.documents.report_cautions(file, extraction.cautions)
         for queued in group_by_file(batch):
@@ -109,8 +119,9 @@ class FileReader:
         await self._commit(failed, texts, extraction, "failed")
 
     async def _load(self, batch: Sequence[QueuedText]) -> tuple[ProfileFold, list[StoredText]]:
-        ids = {each.id for each in batch}
-        files = {each.sha256 for each in batch if each.sha256}
+        """Load a batch's texts from the journal, with the profile that bears on them. Mark those gone as replaced."""
+        ids = {queued.id for queued in batch}
+        files = {queued.sha256 for queued in batch if queued.sha256}
         events = await self._history.read_claims(files=files, keys=await self._queue.list_keys(ids))
         fold = self._fold(events)
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
@@ -119,15 +130,19 @@ class FileReader:
         return fold, texts
 
     def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
-        numbers = dict[str, int]()
+        """Yield each text as the extractor's input, with its project and a number for its file."""
+        numbers: dict[str, int] = {}
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
-            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.stored.event.project)
+            number = numbers.setdefault(text.sha256, len(numbers))
+            yield source.replace(file=number, project=text.stored.event.project)
 
     def _fold_entries(self, _: Author, events: Sequence[StoredEvent]) -> Sequence[ProfileEntry]:
+        """Return the current entries that these events give."""
         return self._fold(events).profile.current
 
     def _fold(self, events: Sequence[StoredEvent]) -> ProfileFold:
+        """Build the author's profile from the statements, corrections and retractions among these events."""
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
         fold.read(select(events, PreferenceStated, Corrected, Retracted, Forgotten))
         return fold
@@ -139,33 +154,40 @@ class FileReader:
         adapters = self._adapters
         uid = self._author.uid
         now = self._adapters.clock.now()
-        found = {text: list[ExtractedStatement]() for text in texts if text.sha256 == queued[0].sha256}
-        for each in extraction.statements:
-            if texts[each.source] in found:
-                found[texts[each.source]].append(each)
+
+        file_texts = [text for text in texts if text.sha256 == queued[0].sha256]
+        found: dict[StoredText, list[ExtractedStatement]] = {text: [] for text in file_texts}
+        for extracted in extraction.statements:
+            origin = texts[extracted.source]
+            if origin in found:
+                found[origin].append(extracted)
+
         ids = {text.id for text in found}
         file = await self._queue.find_file(min(ids)) if ids else None
         if file is None:
             return
+
         may_share = state != "failed" and file.project in await adapters.registry.get_memberships(uid)
         fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
+        keys = await self._queue.list_keys(ids)
 
         async def plan(query: EventQuery) -> list[NewEvent]:
-            statements = [each.statement for each in extraction.statements]
+            """Return the events to append, given the journal as it is under the stream's lock."""
+            statements = [extracted.statement for extracted in extraction.statements]
             sources = [text.source for text in found]
             events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
             claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
-            stated = {text: text.list_statements(each, claims) for text, each in found.items()}
+
+            stated = {text: text.list_statements(extracted, claims) for text, extracted in found.items()}
             update = _ProfileUpdate(self._fold(events), claims, file, upload, now)
             if state == "failed":
                 return list(update.add_unread(stated))
             return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_events()]
 
-        keys = await self._queue.list_keys(ids)
         finish = partial(self._queue.finish, file, ids, state)
         await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
         if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
@@ -187,33 +209,45 @@ class _ProfileUpdate:
         self._index = StatementIndex(fold.statements)
 
     def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[NewEvent]:
+        """Yield events for the statements that mark text as unread, except those that the text already has."""
         for text, statements in found.items():
-            known = {each.key for each in text.select_own(self._index).values()}
+            known = {own.key for own in text.select_own(self._index).values()}
             for statement in statements:
                 if statement.key not in known:
                     yield text.build_event(statement, self._upload)
 
     def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[NewEvent]:
+        """Yield the events that merge each text's new statements with its earlier ones.
+
+        Args:
+            is_rereading: Whether the texts were read offline before, so that their project already has its copies.
+        """
         for text, statements in found.items():
             old = text.select_own(self._index)
             added, retracted = merge_readings(old, statements, self._fold.state.corrected)
-            if any(each.private for each in statements):
+            if any(statement.private for statement in statements):
                 yield from hide_successors(statements, self._fold, self._now)
+
             for statement in added:
                 new = text.build_event(statement, self._upload)
                 yield new
                 if statement.private and self._file.project and (old or is_rereading):
                     yield self._withhold(new, self._file.project)
+
             if retracted:
                 key = f"retracted:reread:{hash_parts(*retracted)}"
                 yield build_event(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
-            stated = [*statements, *(each for each in old.values() if not each.is_unread)]
+
+            stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
             if not is_rereading:
-                withheld = [each for each in stated if each.private]
+                withheld = [statement for statement in stated if statement.private]
                 yield from text.build_project_copies(self._upload, withheld, self._claims)
 
     def _withhold(self, stated: NewEvent[PreferenceStated], project: str) -> NewEvent:
-        """The project has had a copy of the sentence since it was read offline."""
+        """Build the event that hides a private statement's sentences from a project.
+
+        The project has had a copy of the sentence since it was read offline.
+        """
         fingerprints = tuple(sorted(fingerprint_statements([stated.event.statement])))
         event = SentencesWithheld(person=self._fold.person, cause=str(stated.id), fingerprints=fingerprints)
         return NewEvent(
@@ -238,12 +272,14 @@ class QueueReader:
         """Have the person's twin read a batch of messages. Return whether there was one."""
 
         async def read(batch: Batch) -> None:
-            ids = [each.id for each in batch]
+            """Have the twin read these messages, and take them off the queue."""
+            ids = [text.id for text in batch]
             await twin.call(TwinMemory.read_messages, ids)
             await self._queue.mark(ids, None)
 
         async def set_aside(batch: Batch) -> None:
-            ids = [each.id for each in batch]
+            """Have the twin list these messages as unread, and mark them as failed."""
+            ids = [text.id for text in batch]
             await twin.call(TwinMemory.set_messages_aside, ids)
             await self._queue.mark(ids, "failed")
 
@@ -263,16 +299,20 @@ class QueueReader:
         if not batch:
             await self._queue.requeue_files_to_share()
             return False
+
         files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
         await self._read_batch(batch, partial(files.read, twin), files.set_aside)
         return True
 
     async def _wait_for_further_files(self) -> None:
-        """Small files share a request, and so the tokens of its instructions."""
+        """Wait a few seconds for files that are still being parsed, unless a batch is full.
+
+        Small files then share a request, and so the tokens of its instructions.
+        """
         deadline = time.monotonic() + _MAX_GATHER_S
         while time.monotonic() < deadline:
             waiting = await self._queue.measure("waiting")
-            if not 0 < sum(each.chars for each in waiting.values()) < MAX_BATCH_CHARS:
+            if not 0 < sum(amount.chars for amount in waiting.values()) < MAX_BATCH_CHARS:
                 return
             await asyncio.sleep(_LINGER_S)
             if not await self._adapters.documents.count_unread_files(self._person):
@@ -281,22 +321,26 @@ class QueueReader:
     async def _read_batch(
         self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
     ) -> None:
+        """Read a batch, halving any part that fails. Set aside the texts at fault, and schedule the next batch."""
         parts = deque([batch])
-        failed = list[QueuedText]()
+        failed: list[QueuedText] = []
         failures_in_a_row = 0
         reason = ""
+
         while parts and failures_in_a_row < MAX_FAILURES_IN_A_ROW:
             part = parts.popleft()
             failure = await self._attempt(read(part))
             if failure is None:
                 failures_in_a_row = 0
                 continue
-            failures_in_a_row = failures_in_a_row + 1
+
+            failures_in_a_row += 1
             reason = failure
             if middle := len(part) // 2:
                 parts += (part[:middle], part[middle:])
             else:
                 failed += part
+
         for part in parts:
             failed += part
         for texts in group_by_file(failed):
@@ -304,11 +348,12 @@ class QueueReader:
             await set_aside(texts)
             if len(failed) == len(batch) and len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
                 await self._queue.set_file_aside(texts[0])
+
         await self._queue.report_delay(None)
         await self._queue.schedule()
 
     async def _attempt(self, reading: Awaitable[None]) -> str | None:
-        """Return why the reading has failed for good, if it has."""
+        """Await a reading. Return None on success, or the reason why it failed for good. An outage is raised."""
         try:
             with bind_scope(twin=self._person):
                 await reading
@@ -325,7 +370,7 @@ class QueueReader:
         return None
 
     async def _write_dead_letter(self, text: QueuedText, reason: str) -> None:
-        """Each file has one, and all messages share one."""
+        """Record that a text could not be read. Each file has one dead letter, and all messages share one."""
         file = await self._queue.find_file(text.id)
         place = {"upload": file.upload, "place": file.place} if file else {}
         await self._adapters.documents.dead_letter_job(

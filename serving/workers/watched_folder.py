@@ -1,27 +1,18 @@
-"""Stores the files that arrive by upload, and ingests those in `<folder>/<uid>/` as uploads of that person."""
+"""Ingests the files that appear in `<folder>/<uid>/`, as uploads of that person."""
 
 import asyncio
-from collections.abc import AsyncGenerator, Iterator
-from mimetypes import guess_type
-from typing import TYPE_CHECKING
-
-from ingestion.parsers.base import RejectedInputError, UnpackedFile
-from memory.journal.documents import DocumentStore
-from memory.journal.uploads import NewFile
-
-if TYPE_CHECKING:
-    from ingestion.unpacking import Unpacker
 import logging
 import time
 from pathlib import Path
 
 from ingestion.folders import format_path, list_files
 from memory.files.references import StorageFull
-from memory.journal.uploads import NewUpload
+from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id
 from parley.settings import BASE_FOLDER
 from serving.composition import Adapters
+from serving.file_parts import read_parts, store_part
 
 log = logging.getLogger(__name__)
 
@@ -30,33 +21,6 @@ _MAX_FILES_PER_SCAN = 50
 
 FileSignature = tuple[int, int, int]
 """Size, mtime and ctime (ns). A file with the same signature is assumed to be unchanged."""
-
-
-async def read_parts(unpacked: "Unpacker") -> AsyncGenerator[UnpackedFile]:
-    """Yield a file's parts, one in memory at a time. An unreadable file gives one rejected part."""
-    parts = unpacked.iter_files()
-    while (part := await asyncio.to_thread(_read_next_part, unpacked.name, parts)) is not None:
-        yield part
-
-
-def _read_next_part(name: str, parts: Iterator[UnpackedFile]) -> UnpackedFile | None:
-    try:
-        return next(parts, None)
-    except RejectedInputError as error:
-        return UnpackedFile(name, b"", error)
-    except OSError as cause:  # One unreadable file must not stop the others.
-        reason = f"{name!r} cannot be read completely: {cause.strerror or type(cause).__name__}."
-        return UnpackedFile(name, b"", RejectedInputError("malformed", reason, "Send it again."))
-
-
-async def store_part(documents: DocumentStore, part: UnpackedFile) -> NewFile:
-    """Store a part's bytes and return its record. A rejected part gets only a record with the reason."""
-    name = part.name[-255:]  # Keep the extension, which identifies some formats.
-    if part.error is not None:
-        return NewFile(name=name, media_type="", data=b"", code=part.error.code, reason=part.error.describe())
-    return await documents.store_file(
-        NewFile(name=name, media_type=guess_type(name)[0] or "text/plain", data=part.data)
-    )
 
 
 class FolderWatcher:
@@ -80,6 +44,7 @@ class FolderWatcher:
         folders = await asyncio.to_thread(self._list_folders)
         if not folders:
             return 0
+
         queued = 0
         people = {person.uid for person in await self._adapters.registry.list_people()}
         for uid in sorted(people & folders):
@@ -90,9 +55,11 @@ class FolderWatcher:
         return queued
 
     def _list_folders(self) -> set[str]:
-        return {each.name for each in self._folder.iterdir()} if self._folder.is_dir() else set()
+        """Return the names in the watched folder, which should be people's UIDs."""
+        return {path.name for path in self._folder.iterdir()} if self._folder.is_dir() else set()
 
     def _find_changed_files(self, folder: Path) -> list[tuple[Path, FileSignature]]:
+        """List the files that are new or changed since they were last seen, unless they may still be being written."""
         cutoff = time.time() - _MIN_FILE_AGE_S
         found = [
             (path, (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns))
@@ -108,6 +75,7 @@ class FolderWatcher:
             log.warning("cannot access a watched path", extra={"error": error})
 
     async def _try_ingest(self, uid: str, path: Path) -> bool:
+        """Ingest a file and return whether it was queued. Its own faults are logged, and the server's are raised."""
         try:
             return await self._ingest(uid, path)
         except Exception as error:
@@ -121,9 +89,10 @@ class FolderWatcher:
         from ingestion.unpacking import Unpacker  # The scheduler starts without importing the parsers.
 
         name = format_path(path.relative_to(self._folder / uid))
-        files = list[NewFile]()
-        skipped = tuple[str, ...]()
+        files: list[NewFile] = []
+        skipped: tuple[str, ...] = ()
         fingerprint = b""
+
         try:
             with path.open("rb") as file:
                 unpacked = Unpacker(name, file, self._adapters.settings.serve.max_upload_mb * 1024 * 1024)
@@ -138,17 +107,21 @@ class FolderWatcher:
                 raise
             reason = f"{name!r} cannot be read: {error.strerror}. Give the server read permission."
             files = [NewFile(name=name, media_type="", data=b"", code="unreadable", reason=reason)]
+
         for file in files:
             if file.code is not None:
                 log.warning("rejected a watched file", extra={"twin": uid, "code": file.code})
-        transaction = TransactionId(
-            derive_id("watched", uid, name, fingerprint or f"{files[0].reason}{name}".encode()).hex
-        )
+
+        content = fingerprint or f"{files[0].reason}{name}".encode()
+        transaction = TransactionId(derive_id("watched", uid, name, content).hex)
         await self._queue(name, NewUpload(uid, None, files, transaction, skipped))
         return True
 
     async def _queue(self, name: str, upload: NewUpload) -> None:
-        """A lack of space is reported under another ID, so that the same file can still be stored later."""
+        """Create the upload, or else a failed one that says that the storage is full.
+
+        A lack of space is reported under another ID, so that the same file can still be stored later.
+        """
         try:
             await self._adapters.documents.create_upload(upload)
         except StorageFull as full:
