@@ -13,7 +13,7 @@ from memory.accounts.sessions import SessionStore
 from memory.journal.feedback import FeedbackStore
 from memory.journal.membership import MembershipStore
 from memory.journal.receipts import ReceiptStore
-from memory.redis_streams import Quotas
+from memory.quotas import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
 from parley.errors import RequestError

@@ -11,7 +11,7 @@ from collections.abc import AsyncGenerator, Callable
 from contextlib import asynccontextmanager
 from typing import Literal, NamedTuple
 
-from memory.redis_streams import SLOT_TTL_S, Quotas
+from memory.quotas import SLOT_TTL_S, Quotas
 from parley.errors import RequestError
 from parley.identity import new_transaction
 

@@ -20,7 +20,7 @@ from parley.identity import parse_owner, twin_address
 from parley.journal import select, select_events
 from parley.profile.entries import Statement
 from parley.records import Evidence
-from serving.erasure.redaction import collect_strings, dump_event, get_event_id
+from serving.erasure.payloads import collect_strings, dump_event, get_event_id
 
 ERASED_ANSWER = "(This answer was based on something that was erased.)"
 

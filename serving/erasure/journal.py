@@ -40,9 +40,10 @@ from serving.erasure.dependents import (
     erase_reasoning,
     remove_erased_keys,
 )
+from serving.erasure.payloads import dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
-from serving.erasure.redaction import SentenceRedactor, dump_event, get_event_id
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
+from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = (

@@ -4,15 +4,12 @@ Every event keeps its place and its scores, so the stream replays as before. An 
 """
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from datetime import date
-from enum import Enum
-from typing import Any, TypeAliasType, cast, get_args
 from uuid import uuid4
 
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
-from parley.events.base import Event
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
@@ -29,13 +26,13 @@ from parley.records import Value
 from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import DraftRecord, Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
-from parley.text.quotation import split_quotable
 from parley.text.times import parse_time_pattern
-from parley.text.words import PIECE
-
-type Payload = dict[str, Any]
-_MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
-_TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "own_words", "rewrite", "context"))
+from serving.erasure.payloads import (
+    Payload,
+    dump_event,
+    map_texts,
+    walk_objects,
+)
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
@@ -47,157 +44,6 @@ _LABEL_FIELDS = ("label", "text", "answers", "unknowns")
 """Where code repeats the label of an option."""
 _MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
 _HAS_OWN_TEXT = PositionWritten | TwinReplied | Submitted | TextDrafted | PassEnded | ActionRecorded
-
-
-def dump_event(event: Event) -> Payload:
-    """Return a copy of an event as a JSON tree. `event.model_validate` turns the changed tree into an event again."""
-    return event.model_dump(mode="json")
-
-
-def walk_objects(value: object) -> Iterator[Payload]:
-    """Yield every dict in a JSON tree, parents before their children."""
-    if isinstance(value, dict):
-        found = cast(Payload, value)
-        yield found
-        yield from walk_objects(list(found.values()))
-    elif isinstance(value, list):
-        for child in cast(list[object], value):
-            yield from walk_objects(child)
-
-
-def _map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
-    """Copy a JSON tree, replacing each string value with `transform(field name, string)`.
-
-    Args:
-        field: The field name to pass for `value` itself. Items of a list get the name of the list's field.
-    """
-    if isinstance(value, dict):
-        return {name: _map_strings(child, transform, name) for name, child in cast(Payload, value).items()}
-    if isinstance(value, list):
-        return [_map_strings(child, transform, field) for child in cast(list[object], value)]
-    return transform(field, value) if isinstance(value, str) else value
-
-
-def map_texts[Record: Value](
-    record: Record, transform: Callable[[str, str], str], rename: Callable[[str], str] = str
-) -> Record:
-    """Copy a record, replacing each text in it, at any depth, with `transform(field name, text)`.
-
-    So that the copy is valid, enumerated values are no texts, and a result is cut to its field's maximum length.
-    `rename` replaces the keys of mappings.
-    """
-
-    def convert(value: object, name: str, annotation: object) -> object:
-        """Copy the value of the field `name`, whose type is `annotation`, with its texts transformed."""
-        if isinstance(value, Value):
-            return map_texts(value, transform, rename)
-        if isinstance(value, Mapping):
-            keys = [key if _enumerates(annotation, key) else rename(key) for key in value]
-            return {key: convert(child, name, annotation) for key, child in zip(keys, value.values(), strict=True)}
-        if isinstance(value, (tuple, list, frozenset)):
-            return [convert(child, name, annotation) for child in value]
-        if not isinstance(value, str) or isinstance(value, Enum) or _enumerates(annotation, value):
-            return value
-        return transform(name, value)[: _find_max_length(annotation)]
-
-    model: type[Value] = type(record)
-    changes = {}
-    for name, field in model.model_fields.items():
-        value = getattr(record, name)
-        # The field's own limit is on the number of items, unless it holds a single text.
-        changes[name] = convert(value, name, field.rebuild_annotation() if isinstance(value, str) else field.annotation)
-    return record.replace(**changes)
-
-
-def _enumerates(annotation: object, value: str) -> bool:
-    """Return whether a type has the value in one of its `Literal`s."""
-    if isinstance(annotation, TypeAliasType):
-        return _enumerates(annotation.__value__, value)
-    return annotation == value or any(_enumerates(argument, value) for argument in get_args(annotation))
-
-
-def _find_max_length(annotation: object) -> int | None:
-    """Return the first length limit in a type, at any depth."""
-    inner = filter(None, map(_find_max_length, get_args(annotation)))
-    return getattr(annotation, "max_length", None) or next(inner, None)
-
-
-def collect_strings(value: object) -> list[str]:
-    """List all string values in a JSON tree."""
-    found: list[str] = []
-
-    def collect(_: str, text: str) -> str:
-        found.append(text)
-        return text
-
-    _map_strings(value, collect)
-    return found
-
-
-def get_event_id(evidence_id: str) -> str:
-    """Return the event ID of an evidence ID, which is either `EVENT` or `EVENT:PART`."""
-    return evidence_id.partition(":")[0]
-
-
-class SentenceRedactor:
-    """Matches the sentences of some texts.
-
-    Pass `near=True` for the message or file that they came from. Elsewhere matching is stricter: short sentences are
-    ignored, and "I like tea" does not match "I like tea cakes".
-
-    Attributes:
-        filters: For each sentence, an SQL `LIKE` pattern of its words, which any JSON with the sentence matches.
-    """
-
-    def __init__(self, texts: Iterable[str]) -> None:
-        parts = [part for text in texts for part in split_quotable(text)]
-        sentences = {part.strip() for part in parts if re.search(r"\w", part)}
-        self.filters = ["%".join(["", *PIECE.findall(sentence), ""]) for sentence in sentences]
-        self._longest_words: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
-
-        near: list[str] = []
-        far: list[str] = []
-        for sentence in sorted(sentences, key=len, reverse=True):
-            words = sentence.split()
-            pattern = r"\s+".join(map(re.escape, words))
-            ends_in_word = sentence[-1].isalnum()
-            near.append(pattern + r"(?!\w)" if ends_in_word else pattern)
-            if len(words) >= _MIN_DISTINCTIVE_WORDS:
-                far.append(pattern + r"(?! *\w)" if ends_in_word else pattern)
-
-        self._patterns = {
-            is_near: re.compile(rf"(?<!\w)(?:{'|'.join(patterns) or '(?!)'})")
-            for is_near, patterns in ((True, near), (False, far))
-        }
-
-    def redact(self, payload: Payload, *, near: bool) -> Payload:
-        """Return a copy of the payload with the sentences blanked in its text fields.
-
-        Set `near` for the message or file that the sentences came from, where matching is less strict.
-        """
-
-        def blank(field: str, text: str) -> str:
-            """Replace the sentences in a text field with one space per byte, so that offsets stay valid."""
-            if field not in _TEXT_FIELDS:
-                return text
-            return self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text)
-
-        return _map_strings(payload, blank)
-
-    def find_spans(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
-        """Return the byte ranges [start, end) of the sentences in UTF-8 data.
-
-        Set `near` for the message or file that the sentences came from, where matching is less strict.
-        """
-        if not any(word.encode() in data for word in self._longest_words):
-            return []
-        text = data.decode(errors="surrogateescape")
-
-        def offset(chars: int) -> int:
-            """Convert an offset in characters to one in bytes."""
-            return len(text[:chars].encode(errors="surrogateescape"))
-
-        return [(offset(hit.start()), offset(hit.end())) for hit in self._patterns[near].finditer(text)]
 
 
 class HiddenWords:

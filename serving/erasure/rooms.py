@@ -10,17 +10,8 @@ from parley.identity import new_pseudonym
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.rooms.debate import Withdrawal
 from serving.erasure.dependents import erase_answers
-from serving.erasure.redaction import (
-    ERASED,
-    HiddenWords,
-    Pseudonym,
-    collect_strings,
-    dump_event,
-    get_event_id,
-    map_texts,
-    remove_limits,
-    walk_objects,
-)
+from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
+from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
 
 
 async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str]) -> None:

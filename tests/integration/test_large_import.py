@@ -29,7 +29,8 @@ from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
-from serving.workers.tasks import Dispatcher, WorkerPool
+from serving.workers.pool import WorkerPool
+from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser

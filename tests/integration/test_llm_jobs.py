@@ -22,8 +22,9 @@ from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from serving.composition import Adapters
 from serving.llm_connection import LlmConnection
+from serving.workers.pool import WorkerPool
 from serving.workers.scheduler import Scheduler
-from serving.workers.tasks import Dispatcher, WorkerPool
+from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.twin_handle import make_handle
@@ -78,7 +79,7 @@ async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
     rig = JobRig(harness, replace(harness.adapters, settings=settings))
     monkeypatch.setattr(ProviderModel, "complete", rig.complete)
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))
-    monkeypatch.setattr("serving.workers.tasks.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
+    monkeypatch.setattr("serving.workers.pool.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
     monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 120)
     monkeypatch.setattr(Directory, "twin", lambda _, uid: make_handle(harness.twins[uid]))
     yield rig
@@ -157,8 +158,8 @@ async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monke
         await both.wait()
 
     monkeypatch.setattr("ray.cluster_resources", lambda: resources)
-    monkeypatch.setattr("serving.workers.tasks.run_in_worker", run_step)
-    monkeypatch.setattr("serving.workers.tasks._RECOUNT_S", 0.01)
+    monkeypatch.setattr("serving.workers.pool.run_in_worker", run_step)
+    monkeypatch.setattr("serving.workers.pool._RECOUNT_S", 0.01)
     pool = WorkerPool(harness.adapters.settings)
     await asyncio.wait_for(asyncio.gather(pool.run(AsyncMock()), pool.run(AsyncMock())), 120)
     assert cpus_seen == [1, 2]

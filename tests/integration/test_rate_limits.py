@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from graph import embedded_falkordb
-from memory import redis_streams
-from memory.redis_streams import Quotas, RedisStreams
+from memory.quotas import Quotas
+from memory.redis_streams import RedisStreams
 from serving.auth.rate_limits import RateLimiter, RateLimitError
 from tests.raw_files import search_files
 
@@ -44,7 +44,7 @@ async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp
 
 async def test_stream_slot_of_a_dead_replica_expires(shared: Quotas, monkeypatch: pytest.MonkeyPatch) -> None:
     assert [await shared.acquire_slot("cleo", holder, 1) for holder in ("dead", "next", "dead")] == [True, False, True]
-    monkeypatch.setattr(redis_streams, "SLOT_TTL_S", 0)
+    monkeypatch.setattr("memory.quotas.SLOT_TTL_S", 0)
     assert await shared.acquire_slot("cleo", "next", 1)
 
 

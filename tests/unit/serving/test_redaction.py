@@ -15,7 +15,9 @@ from parley.options import Candidate
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import Vote
 from serving.erasure.eraser import erase_from_logs
-from serving.erasure.redaction import HiddenWords, Pseudonym, SentenceRedactor, dump_event
+from serving.erasure.payloads import dump_event
+from serving.erasure.redaction import HiddenWords, Pseudonym
+from serving.erasure.sentences import SentenceRedactor
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 from tests.unit.privacy.group import Group
 
