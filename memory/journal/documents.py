@@ -77,7 +77,7 @@ class DocumentStore:
             "connection": upload.connection,
             "left_out": [_sanitise_reason(reason) for reason in upload.left_out],
         }
-        rows = [shared | _build_file_row(file, place) for place, file in enumerate(files)]
+        rows: list[dict[str, Any]] = [shared | _build_file_row(file, place) for place, file in enumerate(files)]
 
         async def work(connection: Connection) -> None:
             await connection.execute(SQL["put_upload"], shared)

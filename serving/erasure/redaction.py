@@ -27,12 +27,7 @@ from parley.rooms.context_checks import fill_shortlists
 from parley.rooms.debate import DraftRecord, Message, Source
 from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
-from serving.erasure.payloads import (
-    Payload,
-    dump_event,
-    map_texts,
-    walk_objects,
-)
+from serving.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"

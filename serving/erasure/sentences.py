@@ -5,10 +5,7 @@ from collections.abc import Iterable
 
 from parley.text.quotation import split_quotable
 from parley.text.words import PIECE
-from serving.erasure.payloads import (
-    Payload,
-    map_strings,
-)
+from serving.erasure.payloads import Payload, map_strings
 
 _MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
 _TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "own_words", "rewrite", "context"))

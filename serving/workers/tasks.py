@@ -43,10 +43,7 @@ from serving.workers.periodic import (
     summarise_sessions,
     trim_memories,
 )
-from serving.workers.pool import (
-    WorkerPool,
-    run_in_worker,
-)
+from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from serving.workers.text_queue import QueueReader
 
