@@ -27,9 +27,11 @@ class ParleyUser(HttpUser):
     def on_start(self) -> None:
         """Create the person, upload their preference and join a group."""
         number = next(_numbers)
-        self.uid, self.dish = f"load-{_run}-{number}", DISHES[number % len(DISHES)]
+        self.uid = f"load-{_run}-{number}"
+        self.dish = DISHES[number % len(DISHES)]
         self.client.put(f"/people/{self.uid}", json={"name": f"Person {number}"}, name="/people/{uid}")
         self.upload_note(f"I love {self.dish}.")
+
         self.group = _groups.setdefault(number // GROUP_SIZE, [])
         self.group.append(self.uid)
 

@@ -45,6 +45,7 @@ def _print_with_baselines(title: str, result: _Result, stream: TextIO) -> None:
 
 
 def _omit_baselines(printer: Callable[[str, Mapping[str, Figures], TextIO], None]) -> _Printer:
+    """Adapt a printer of Parley's own figures so that it takes a whole result, and ignores the baselines."""
     return lambda title, result, stream: printer(title, result[0], stream)
 
 
@@ -79,11 +80,13 @@ def register(configure: Callable[..., Benchmark]) -> None:
         as_json: Json = False,
         **options: Any,
     ) -> None:
+        """Run the benchmark, print and save its result, and exit with status 1 if it has failed."""
         benchmark = configure(**options)
         started = time.monotonic()
         with redirect_stdout(sys.stderr if as_json else sys.stdout), Progress(sys.stderr) as progress:
             figures, baselines = benchmark.run(Bench(name, benchmark.data, seed, limit, benchmark.options), progress)
         seconds = round(time.monotonic() - started, 3)
+
         result = {
             "figures": figures,
             "baselines": baselines,
@@ -97,11 +100,13 @@ def register(configure: Callable[..., Benchmark]) -> None:
             benchmark.print_result(f"{name}, seed {seed}, {seconds:.1f} s", (figures, baselines), sys.stdout)
         if out:
             write_json(out, result)
+
         if benchmark.has_failed and benchmark.has_failed((figures, baselines)):
             raise Exit(1)
 
     *shared, _ = inspect.signature(command).parameters.values()
-    vars(command)["__signature__"] = inspect.Signature([*inspect.signature(configure).parameters.values(), *shared])
+    own = inspect.signature(configure).parameters.values()
+    vars(command)["__signature__"] = inspect.Signature([*own, *shared])
     app.command(name, help=configure.__doc__)(command)
 
 
@@ -162,7 +167,7 @@ def ner(
     """Score named entity recognition. --limit draws that many sentences from each split."""
     from evals.entities import scoring
 
-    sets = select_choices(only, [each.name for each in scoring.DATASETS])
+    sets = select_choices(only, [dataset.name for dataset in scoring.DATASETS])
     options = {"publish": publish, "split": split, "only": sets, "with_model": with_model}
     return Benchmark(scoring.run, data, _omit_baselines(scoring.print_figures), options)
 
@@ -342,7 +347,8 @@ def my_model(
     known = read_suite()
     suite = {name: known[name] for name in select_choices(only, known)}
     if sample:
-        suite = {name: each.replace(size=each.sample) for name, each in suite.items()}
+        suite = {name: benchmark.replace(size=benchmark.sample) for name, benchmark in suite.items()}
+
     with redirect_stdout(sys.stderr if as_json else sys.stdout):
         results, is_complete = run(suite, data, out, confirmed=yes)
     report(as_json, {"results": results})

@@ -82,6 +82,7 @@ class _Installation:
 
 
 def _run_example(parley: _Installation) -> _Footprint:
+    """Run the README's commands, and measure the server after its first answer and after a room and an import."""
     seconds = parley.run("people", "add", "ana") + parley.run("chat", "ana", "I am allergic to peanuts.")
     first_answer = {"seconds": seconds, "cpu_seconds": parley.measure_cpu_s(), **parley.measure_idle()}
 
@@ -95,6 +96,7 @@ def _run_example(parley: _Installation) -> _Footprint:
 
 
 def _measure() -> _Footprint:
+    """Measure one round in a fresh installation, and stop its server."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder).chmod(0o711)  # Under root, Postgres may run as another user.
         parley = _Installation(Path(folder))
@@ -105,10 +107,12 @@ def _measure() -> _Footprint:
 
 
 def _take_medians(rounds: list[_Footprint]) -> _Footprint:
-    return {
-        stage: {name: median(each[stage][name] or 0 for each in rounds) for name in figures}
-        for stage, figures in rounds[0].items()
-    }
+    """Return the median of each figure over the rounds."""
+    medians: _Footprint = {}
+    for stage, figures in rounds[0].items():
+        samples = [footprint[stage] for footprint in rounds]
+        medians[stage] = {name: median(sample[name] or 0 for sample in samples) for name in figures}
+    return medians
 
 
 def run(bench: Bench, _: Progress) -> tuple[_Footprint, dict[str, _Footprint]]:

@@ -55,7 +55,8 @@ class LocalEndpoint(ThreadingHTTPServer):
 
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
         """Return the HTTP response to a request body."""
-        if "messages" not in request or (content := self.answer(request)) is None:
+        content = self.answer(request) if "messages" in request else None
+        if content is None:
             return build_error(400, "unsupported request")
         return build_completion(request, content)
 
@@ -86,9 +87,11 @@ def build_completion(
     if not isinstance(content, str):
         content = json.dumps({"calls": [{"name": call.name, "arguments": call.arguments} for call in content]})
     message = {"role": "assistant", "content": content}
+
     if request.get("stream"):
         chunk = encode_chunk(message, is_last=True, usage=usage)
         return EndpointResponse(200, {"content-type": "text/event-stream"}, [chunk])
+
     choice = {"index": 0, "finish_reason": "stop", "message": message}
     body = json.dumps({**_HEAD, "object": "chat.completion", "choices": [choice], "usage": usage})
     return EndpointResponse(200, {"content-type": "application/json"}, [body])
@@ -102,10 +105,13 @@ def encode_chunk(delta: Mapping[str, object], *, is_last: bool = False, usage: M
 
 
 class _Handler(BaseHTTPRequestHandler):
+    """Passes each request's JSON to the `LocalEndpoint`, and streams its response."""
+
     def do_POST(self) -> None:
         assert isinstance(self.server, LocalEndpoint)
         request = json.loads(self.rfile.read(int(self.headers["content-length"])))
         response = self.server.respond(request)
+
         with suppress(ConnectionError):  # the client has stopped waiting
             self.send_response(response.status)
             for name, value in response.headers.items():
@@ -116,4 +122,4 @@ class _Handler(BaseHTTPRequestHandler):
 
     @override
     def log_message(self, format: str, *args: object) -> None:
-        """Nothing is logged."""
+        """Log nothing."""

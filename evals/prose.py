@@ -101,6 +101,7 @@ class ProseGenerator:
         )
 
     def _make_entry(self) -> str:
+        """Return a diary entry in Markdown: a date as its heading, paragraphs and sometimes a list."""
         day = f"{self._rng.randrange(2023, 2026)}-{self._rng.randrange(1, 13):02}-{self._rng.randrange(1, 29):02}"
         paragraphs = [self._make_paragraph() for _ in range(self._rng.randrange(2, 5))]
         items = [f"- {self.make_sentence()}" for _ in range(self._rng.randrange(4))]
@@ -108,6 +109,7 @@ class ProseGenerator:
         return "\n\n".join([f"## {day}", *paragraphs, *listed]) + "\n\n"
 
     def _make_paragraph(self) -> str:
+        """Return three to seven narrative sentences. One paragraph in five also states a preference."""
         sentences = [self.make_sentence() for _ in range(self._rng.randrange(3, 8))]
         if self._rng.random() < 0.2:
             sentences.insert(self._rng.randrange(len(sentences)), self.make_preference())

@@ -71,6 +71,7 @@ class TemporaryServer:
         self.start()
 
     def _run_command(self, command: str) -> None:
+        """Run a `parley` command in this server's environment. Raise `ValueError` if it fails."""
         environment = {**self.environment, "PYTHONPATH": str(REPOSITORY)}
         result = subprocess.run(
             [sys.executable, "-m", "serving", command],
@@ -160,10 +161,12 @@ def temporary_server(
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
     if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
         inherited["PARLEY_RAY__ADDRESS"] = "none"
+
     environment = inherited | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     if endpoint:  # most scripted endpoints of benchmarks do not recognise entities
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
+
     with Client(timeouts=Timeouts(request_s=wait_s, wait_s=wait_s, pause_s=0.1)) as api:
         server = TemporaryServer(state, api, environment)
         failed = False

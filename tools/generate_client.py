@@ -55,7 +55,10 @@ class Argument:
 
 
 class ClientGenerator:
-    """Renders the operations first, so that only the schemas they use become models."""
+    """Renders the client's source code from an OpenAPI document.
+
+    The operations come first, so that only the schemas they use become models.
+    """
 
     def __init__(self, document: Schema) -> None:
         self._paths = document["paths"]
@@ -64,20 +67,17 @@ class ClientGenerator:
 
     def render_sources(self) -> dict[str, str]:
         """Return unformatted source code by file name."""
-        methods = [
-            text
-            for path, operations in self._paths.items()
-            for verb, operation in operations.items()
-            for text in self._render_methods(verb.upper(), path, operation)
-        ]
-        models = sorted(self._render_model(name) for name in self._named)  # the list grows as models name others
-        operations = 'class Operations:\n    """One method per API route."""\n' + textwrap.indent(
-            "\n".join(methods), "    "
-        )
+        methods: list[str] = []
+        for path, by_verb in self._paths.items():
+            for verb, operation in by_verb.items():
+                methods += self._render_methods(verb.upper(), path, operation)
+        body = textwrap.indent("\n".join(methods), "    ")
+        operations = 'class Operations:\n    """One method per API route."""\n' + body
+
+        classes = sorted(self._render_model(name) for name in self._named)  # the list grows as models name others
+        models = re.sub(r"\bmodels\.(?=[A-Z])", "", "\n".join(classes))
         return {
-            "models.py": _render_module(
-                "The API's request and response schemas.", re.sub(r"\bmodels\.(?=[A-Z])", "", "\n".join(models))
-            ),
+            "models.py": _render_module("The API's request and response schemas.", models),
             "operations.py": _render_module("The API's routes, each declared once for both clients.", operations),
         }
 
@@ -87,11 +87,13 @@ class ClientGenerator:
         arguments = [*self._list_parameters(operation), *self._list_body_arguments(operation)]
         head = _render_route(verb, path, arguments)
         doc = _render_docstring(operation, 8)
-        signature = _render_signature([each for each in arguments if each.name != "stream"])
-        responses = [each.get("content", {}) for status, each in operation["responses"].items() if status < "300"]
-        streams = any(_EVENTS in each for each in responses)
+        signature = _render_signature([argument for argument in arguments if argument.name != "stream"])
+
+        responses = [answer.get("content", {}) for status, answer in operation["responses"].items() if status < "300"]
+        streams = any(_EVENTS in content for content in responses)
         result = self._render_return_type(responses)
-        if streams and any(each.name == "stream" for each in arguments):
+
+        if streams and any(argument.name == "stream" for argument in arguments):
             yield f"@operation({head}, fixed={{'stream': False}})\ndef {name}({signature}) -> {result}:\n{doc}"
             yield f"@stream({head}, fixed={{'stream': True}})\ndef {name}_events({signature}) -> ServerEvent:\n{doc}"
         elif streams:
@@ -100,23 +102,26 @@ class ClientGenerator:
             yield f"@operation({head})\ndef {name}({signature}) -> {result}:\n{doc}"
 
     def _list_parameters(self, operation: Schema) -> Iterator[Argument]:
-        for each in operation.get("parameters", ()):
-            name = each["name"].lower().replace("-", "_") if each["in"] == "header" else each["name"]
-            yield Argument(name, each["in"], self._render_type(each["schema"]), each["required"])
+        """Yield an argument for each of an operation's path, query and header parameters."""
+        for parameter in operation.get("parameters", ()):
+            name = parameter["name"].lower().replace("-", "_") if parameter["in"] == "header" else parameter["name"]
+            yield Argument(name, parameter["in"], self._render_type(parameter["schema"]), parameter["required"])
 
     def _list_body_arguments(self, operation: Schema) -> Iterator[Argument]:
         """Yield one argument per body field, or a single `body` if there are no fields or a name clashes."""
         if (body := operation.get("requestBody")) is None:
             return
+
         described: Schema = body["content"].get(_JSON) or body["content"].get(_FORM) or {}
         schema: Schema = described.get("schema", {})
         resolved = self._schemas[_get_reference_name(schema)] if "$ref" in schema else schema
         fields = resolved.get("properties", {})
-        if not fields or any(each["name"] in fields for each in operation.get("parameters", ())):
+        if not fields or any(parameter["name"] in fields for parameter in operation.get("parameters", ())):
             yield Argument(
                 "body", "body", self._render_type(schema) if schema else "bytes", body.get("required", False)
             )
             return
+
         for name, field in fields.items():
             annotation = self._render_type(field)
             required = name in resolved.get("required", ())
@@ -127,15 +132,18 @@ class ClientGenerator:
                 yield Argument(name, "field", wider, required)
 
     def _render_return_type(self, responses: list[Schema]) -> str:
+        """Render the union of what the successful responses contain, apart from event streams."""
         kinds = ["None" for content in responses if not content]
-        for media_type, response in (pair for content in responses for pair in content.items()):
-            if media_type == _JSON:
-                kinds += map(self._render_type, response["schema"].get("anyOf", [response["schema"]]))
-            elif media_type != _EVENTS:
-                kinds.append("str" if media_type.startswith("text/") else "bytes")
+        for content in responses:
+            for media_type, response in content.items():
+                if media_type == _JSON:
+                    kinds += map(self._render_type, response["schema"].get("anyOf", [response["schema"]]))
+                elif media_type != _EVENTS:
+                    kinds.append("str" if media_type.startswith("text/") else "bytes")
         return " | ".join(sorted(set(kinds), key=lambda kind: (kind == "None", kind)))
 
     def _render_type(self, schema: Schema) -> str:
+        """Render a JSON schema as a Python annotation."""
         match schema:
             case {"$ref": _}:
                 return self._render_reference(_get_reference_name(schema))
@@ -156,6 +164,7 @@ class ClientGenerator:
                 return _FORMATS.get(schema.get("format", "")) or _SCALARS.get(schema.get("type", ""), "Any")
 
     def _render_reference(self, name: str) -> str:
+        """Render a named schema's annotation: a domain type, an inline type, or a model that is then generated too."""
         if (shared := _find_domain_type(self._schemas[name])) is not None:
             return f"{shared.__module__}.{shared.__name__}"
         if "properties" not in self._schemas[name]:
@@ -165,14 +174,14 @@ class ClientGenerator:
         return f"models.{_derive_class_name(name)}"
 
     def _render_model(self, name: str) -> str:
+        """Render the class definition of a named schema."""
         schema = self._schemas[name]
-        fields = [
-            self._render_field(key, each, key in schema.get("required", ()))
-            for key, each in schema["properties"].items()
-        ]
+        required = schema.get("required", ())
+        fields = [self._render_field(key, field, key in required) for key, field in schema["properties"].items()]
         return f"class {_derive_class_name(name)}(Model):\n{_render_docstring(schema, 4)}{''.join(fields)}"
 
     def _render_field(self, name: str, schema: Schema, required: bool) -> str:
+        """Render a model's field with its annotation, its docstring and, unless it is required, a default."""
         annotation = self._render_type(schema)
         default = schema.get("default")
         if annotation.startswith(("list[", "dict[")) and "anyOf" not in schema:
@@ -182,12 +191,15 @@ class ClientGenerator:
         else:
             annotation = annotation.removesuffix(" | None") + " | None"
             value = "None"
-        return f"    {name}: {annotation}{'' if required else f' = {value}'}\n{_render_docstring(schema, 4)}"
+
+        assignment = "" if required else f" = {value}"
+        return f"    {name}: {annotation}{assignment}\n{_render_docstring(schema, 4)}"
 
 
 def _render_module(title: str, body: str) -> str:
+    """Put the header, the docstring `title` and the imports in front of a module's body."""
     shared = sorted(set(re.findall(r"\b(parley\.(?:rooms\.)?\w+)\.[A-Z]", body)))
-    return _HEAD.format(title=title) + "".join(f"import {each}\n" for each in shared) + body
+    return _HEAD.format(title=title) + "".join(f"import {module}\n" for module in shared) + body
 
 
 def _find_domain_type(schema: Schema) -> type | None:
@@ -202,38 +214,50 @@ def _find_domain_type(schema: Schema) -> type | None:
 
 
 def _render_route(verb: str, path: str, arguments: list[Argument]) -> str:
+    """Render the arguments of a method's decorator: the verb, the path, and which arguments go where."""
     parts = [repr(verb), repr(path)]
     for field, place in (("query", "query"), ("headers", "header"), ("files", "files"), ("body", "body")):
-        if names := [each.name for each in arguments if each.place == place]:
+        if names := [argument.name for argument in arguments if argument.place == place]:
             parts.append(f"{field}={(names[0] if place == 'body' else names)!r}")
     return ", ".join(parts)
 
 
 def _render_signature(arguments: list[Argument]) -> str:
     """Render path arguments as positional and all others as keyword-only."""
-    keywords = [str(each) for each in sorted(arguments, key=lambda each: not each.required) if each.place != "path"]
-    ids = [str(each) for each in arguments if each.place == "path"]
+    required_first = sorted(arguments, key=lambda argument: not argument.required)
+    keywords = [str(argument) for argument in required_first if argument.place != "path"]
+    ids = [str(argument) for argument in arguments if argument.place == "path"]
     return ", ".join(["self", *ids, *(["*", *keywords] if keywords else [])])
 
 
 def _render_docstring(described: Schema, depth: int) -> str:
     """Render a docstring, indented once and wrapped for a final indentation of `depth` columns."""
     text = described.get("description") or described.get("summary", "")
-    wrapped = "\n\n".join(textwrap.fill(each, 112 - depth) for each in text.replace("\\", "\\\\").split("\n\n"))
-    end = "\n" if "\n" in wrapped else " " if wrapped.endswith('"') else ""
-    return textwrap.indent(f'"""{wrapped}{end}"""\n', "    ") if text else ""
+    if not text:
+        return ""
+
+    paragraphs = text.replace("\\", "\\\\").split("\n\n")
+    wrapped = "\n\n".join(textwrap.fill(paragraph, 112 - depth) for paragraph in paragraphs)
+    if "\n" in wrapped:
+        wrapped += "\n"
+    elif wrapped.endswith('"'):
+        wrapped += " "
+    return textwrap.indent(f'"""{wrapped}"""\n', "    ")
 
 
 def _get_reference_name(reference: Schema) -> str:
+    """Return the name of the schema that a `$ref` points to."""
     return reference["$ref"].rpartition("/")[2]
 
 
 def _derive_class_name(name: str) -> str:
     """Shorten a name that Pydantic qualified with its module: `a__health__Lag` becomes `HealthLag`."""
-    return "".join(part[0].upper() + part[1:] for part in re.split(r"[_-]+", "_".join(name.split("__")[-2:])) if part)
+    shortened = "_".join(name.split("__")[-2:])
+    return "".join(part[0].upper() + part[1:] for part in re.split(r"[_-]+", shortened) if part)
 
 
 def _escape_keyword(name: str) -> str:
+    """Append an underscore to a name that is a Python keyword."""
     return f"{name}_" if keyword.iskeyword(name) else name
 
 

@@ -20,7 +20,7 @@ def parse_dockerfile() -> list[tuple[str, str]]:
     """Return the instructions with their arguments, in order, with each command of a RUN separately."""
     lines = (REPOSITORY / "Dockerfile").read_text().replace("\\\n", " ").splitlines()
     parts = (line.partition(" ") for line in lines if line[:1].isupper())
-    return [(instruction, each.strip()) for instruction, _, rest in parts for each in rest.split("&&")]
+    return [(instruction, command.strip()) for instruction, _, rest in parts for command in rest.split("&&")]
 
 
 def run_copy(argument: str, workdir: Path) -> None:
@@ -43,6 +43,7 @@ def rehearse(folder: Path) -> None:
     workdir = folder / "parley"
     workdir.mkdir(parents=True)
     venv.create(python, with_pip=True)
+
     for instruction, argument in parse_dockerfile():
         runs = instruction == "RUN" and argument.startswith(_PYTHON_COMMANDS)
         print("run     " if runs or instruction == "COPY" else "skipped ", instruction, argument, flush=True)

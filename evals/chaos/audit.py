@@ -4,7 +4,6 @@ import re
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
 from io import BytesIO
-from itertools import count, takewhile
 from zipfile import ZipFile
 
 from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
@@ -22,7 +21,8 @@ def is_upload_done(api: Client, upload: str) -> bool:
 
 def is_room_done(api: Client, room: str) -> bool:
     """Return whether a room has finished with a result."""
-    return (state := api.get_room(room)).phase == "done" and state.result is not None
+    state = api.get_room(room)
+    return state.phase == "done" and state.result is not None
 
 
 def audit(api: Client, accepted: AcceptedRequests) -> list[str]:
@@ -40,62 +40,82 @@ def audit(api: Client, accepted: AcceptedRequests) -> list[str]:
 
 
 def _compare(what: str, expected: Iterable[Hashable], found: Iterable[Hashable]) -> Iterator[str]:
+    """Yield a line for each value that is found less often, or more often, than expected. `what` names their kind."""
     wanted = Counter(expected)
     actual = Counter(found)
-    yield from (f"lost: {what} {each}" for each in wanted - actual)
-    yield from (f"doubled, or never accepted: {what} {each}" for each in actual - wanted)
+    yield from (f"lost: {what} {value}" for value in wanted - actual)
+    yield from (f"doubled, or never accepted: {what} {value}" for value in actual - wanted)
 
 
 def _audit_messages(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
     """Check that each message, and the very answer that the client received, is stored once."""
-    expected = [
-        (each.person, each.id, role, text)
-        for each in accepted.messages
-        for role, text in (("person", each.text), ("twin", each.answer))
-    ]
-    sessions = {(each.person, each.session) for each in accepted.messages}
-    found = [(uid, t.message_id, t.role, t.content) for uid, session in sessions for t in api.list_turns(uid, session)]
+    expected = []
+    for message in accepted.messages:
+        expected.append((message.person, message.id, "person", message.text))
+        expected.append((message.person, message.id, "twin", message.answer))
+
+    found = []
+    for uid, session in {(message.person, message.session) for message in accepted.messages}:
+        found += [(uid, turn.message_id, turn.role, turn.content) for turn in api.list_turns(uid, session)]
     return _compare("turn", expected, found)
 
 
 def _audit_uploads(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
     """Check that each upload became one document, is journaled once, and is fully projected."""
     for upload in accepted.uploads:
-        if (states := [file.state for file in api.get_upload(upload.id).files]) != ["ingested"]:
+        states = [file.state for file in api.get_upload(upload.id).files]
+        if states != ["ingested"]:
             yield f"not ingested: upload {upload.id} is {states}"
+
     for uid in PEOPLE:
-        words = [each.word for each in accepted.uploads if each.person == uid]
+        words = [upload.word for upload in accepted.uploads if upload.person == uid]
         stats = api.get_profile(uid).stats
         yield from _compare(f"{uid}'s document", range(len(words)), range(stats.documents))
         yield from _compare(f"{uid}'s text", words, _list_markers(api, uid))
-    if (health := api.get_health()).status != "ok" or health.lag.rows:
+
+    health = api.get_health()
+    if health.status != "ok" or health.lag.rows:
         yield f"the projections are {health.lag.rows} events behind; stores: {health.stores}"
 
 
 def _list_markers(api: Client, person: str) -> list[str]:
+    """Return the uploads' marker words in a person's exported journal, once for each occurrence."""
     with ZipFile(BytesIO(api.export_person(person))) as export:
         events = map(StoredEvent.model_validate_json, export.read("journal.jsonl").splitlines())
-    passages = (passage for each in select_events(events, ChunkImported) for passage in each.passages)
+    passages = (passage for chunk in select_events(events, ChunkImported) for passage in chunk.passages)
     return [word for passage in passages for word in re.findall(r"zq\d+x", passage.text)]
 
 
 def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
-    pages = takewhile(
-        bool, (api.list_rooms(project=PROJECT, limit=_PAGE_SIZE, offset=at) for at in count(0, _PAGE_SIZE))
-    )
-    yield from _compare("room", accepted.rooms, (room.room_id for page in pages for room in page))
+    """Check that each room exists once, has ended, and has the right ballots and votes."""
+    listed = []
+    offset = 0
+    while page := api.list_rooms(project=PROJECT, limit=_PAGE_SIZE, offset=offset):
+        listed += [summary.room_id for summary in page]
+        offset += _PAGE_SIZE
+    yield from _compare("room", accepted.rooms, listed)
+
     for room in accepted.rooms:
-        if not is_room_done(api, room):
+        if is_room_done(api, room):
+            yield from _audit_votes(api, accepted, room)
+        else:
             yield f"never ended: room {room}"
-            continue
-        state = api.get_room(room)
-        votes = [each for each in accepted.votes if each.room == room]
-        ballots = list(filter(None, (api.get_room(room, person=uid).you.ballot for uid in state.people.participants)))
-        yield from _compare(f"ballot in {room} of", state.people.participants, (each.person for each in ballots))
-        best = {each.person: max(each.ratings, key=lambda rating: rating.score) for each in ballots if each.own}
-        labels = {each.id: each.label for each in state.options}
-        counted = [(person, labels[rating.option]) for person, rating in best.items()]
-        yield from _compare(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
-        events = [each.json for each in api.stream_room_events(room) if each.kind == "submission"]
-        voters = (each["person"] for each in events if each["kind"] == "vote")
-        yield from _compare(f"vote in {room} of", (each.person for each in votes), voters)
+
+
+def _audit_votes(api: Client, accepted: AcceptedRequests, room: str) -> Iterator[str]:
+    """Check that a room has a ballot of each participant, and has counted and journaled each vote once."""
+    state = api.get_room(room)
+    participants = state.people.participants
+    views = [api.get_room(room, person=uid).you for uid in participants]
+    ballots = [view.ballot for view in views if view.ballot]
+    yield from _compare(f"ballot in {room} of", participants, (ballot.person for ballot in ballots))
+
+    votes = [vote for vote in accepted.votes if vote.room == room]
+    best = {ballot.person: max(ballot.ratings, key=lambda rating: rating.score) for ballot in ballots if ballot.own}
+    labels = {option.id: option.label for option in state.options}
+    counted = [(person, labels[rating.option]) for person, rating in best.items()]
+    yield from _compare(f"counted vote in {room}", ((vote.person, vote.option) for vote in votes), counted)
+
+    submissions = [event.json for event in api.stream_room_events(room) if event.kind == "submission"]
+    voters = (submission["person"] for submission in submissions if submission["kind"] == "vote")
+    yield from _compare(f"vote in {room} of", (vote.person for vote in votes), voters)

@@ -87,6 +87,7 @@ class ChaosWorkload:
         self._rng = random.Random(seed)
         self._numbers = count()
         self._dishes = self._prose.pick_dishes(len(PEOPLE))
+
         api.http.event_hooks["response"].append(self._check_response)
         for uid in PEOPLE:
             api.put_person(uid, name=uid.title())
@@ -95,6 +96,7 @@ class ChaosWorkload:
             self.chat(uid, f"I love {dish}.")
 
     def _check_response(self, response: httpx.Response) -> None:
+        """Record a fault for any server error other than a 503 problem with Retry-After."""
         proper = (
             response.headers.get("content-type") == "application/problem+json" and "retry-after" in response.headers
         )
@@ -109,6 +111,7 @@ class ChaosWorkload:
         text = text or self._prose.make_question()
         session = f"s{number // _MESSAGES_PER_SESSION}"
         id = f"m{number}"
+
         reply = retry_request(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
         answer = reply.answer.removesuffix(reply.reasons)
         self.accepted.messages.append(AcceptedMessage(person, session, id, text, answer))
@@ -128,7 +131,7 @@ class ChaosWorkload:
         key = f"r{next(self._numbers)}"
         participants = self._rng.sample(PEOPLE, 3)
         dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
-        issues = [IssueRequest.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
+        issues = [IssueRequest.model_validate({"name": "Dinner", "options": [{"label": dish} for dish in dishes]})]
         opened = retry_request(
             lambda: self._api.open_room(
                 project=PROJECT,
@@ -138,6 +141,7 @@ class ChaosWorkload:
                 idempotency_key=key,
             )
         )
+
         self.accepted.rooms.append(opened.room_id)
         vote = AcceptedVote(opened.room_id, participants[0], self._rng.choice(dishes))
         retry_request(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option, reopen=True))

@@ -10,10 +10,12 @@ from parley.system.processes import ProcessId, list_process_tree, read_command_l
 
 
 def _find(marker: str, server: TemporaryServer) -> list[int]:
+    """Return the IDs of the server's processes whose command line contains `marker`."""
     return sorted(pid for pid in list_process_tree(server.pid) if marker in read_command_line(pid))
 
 
 def _find_store(name: str, server: TemporaryServer) -> list[int]:
+    """Return the process IDs in the PID files of the embedded store with this name."""
     return [process.pid for process in map(ProcessId.read, (server.state / name).glob("*.pid")) if process]
 
 

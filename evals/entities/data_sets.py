@@ -49,7 +49,7 @@ class LabelledSentence:
     def token_offsets(self) -> list[tuple[int, int]]:
         """Each token's character range [start, end) in `text`."""
         position = 0
-        offsets = list[tuple[int, int]]()
+        offsets: list[tuple[int, int]] = []
         for token in self.tokens:
             offsets.append((position, position + len(token)))
             position += len(token) + 1
@@ -132,8 +132,8 @@ def read_split(folder: Path, dataset: NerDataset, split: str) -> list[LabelledSe
 
 def parse_conll(text: str, dataset: NerDataset, name: str = "") -> Iterator[LabelledSentence]:
     """Yield the sentences of a CoNLL text. Raise `ValueError`, citing file `name`, for a short line."""
-    tokens = list[str]()
-    labels = list[str]()
+    tokens: list[str] = []
+    labels: list[str] = []
     for number, line in enumerate([*text.split("\n"), ""], start=1):
         if not line.strip():
             if tokens:
@@ -143,6 +143,7 @@ def parse_conll(text: str, dataset: NerDataset, name: str = "") -> Iterator[Labe
             continue
         if dataset.token and line.startswith("#"):  # a comment, where lines are numbered
             continue
+
         columns = line.rstrip("\r").split("\t") if "\t" in line else line.split()
         if len(columns) <= max(dataset.token, dataset.label):
             raise ValueError(f"{name} line {number} is not in the format of {dataset.name}: {line[:60]!r}")
@@ -152,11 +153,13 @@ def parse_conll(text: str, dataset: NerDataset, name: str = "") -> Iterator[Labe
 
 
 def _build_sentence(tokens: Sequence[str], labels: Sequence[str], dataset: NerDataset) -> LabelledSentence:
-    spans = list[tuple[int, int, str]]()
+    """Build a sentence from its tokens, joining their BIO labels into typed spans."""
+    spans: list[tuple[int, int, str]] = []
     for position, label in enumerate(labels):
         mark, _, name = label.partition("-")
         if mark not in ("B", "I"):
             continue
+
         kind = dataset.types.get(name, "other")
         continues = mark == "I" and spans and spans[-1][1] == position and labels[position - 1][2:] == name
         if continues:

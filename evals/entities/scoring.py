@@ -73,14 +73,16 @@ class SpanCounts:
 
 
 def _percent(value: float | None) -> float | None:
+    """Convert a share to per cent with one decimal. None stays None."""
     return None if value is None else round(100 * value, 1)
 
 
 def to_token_spans(sentence: LabelledSentence, mentions: Iterable[Mention]) -> set[TokenSpan]:
     """Convert mentions to (start token, end token, type), dropping types that are not scored."""
-    token_at = {
-        offset: number for number, (start, end) in enumerate(sentence.token_offsets) for offset in range(start, end)
-    }
+    token_at: dict[int, int] = {}
+    for number, (start, end) in enumerate(sentence.token_offsets):
+        token_at |= dict.fromkeys(range(start, end), number)
+
     spans: set[TokenSpan] = set()
     for mention in mentions:
         tokens = [token_at[offset] for offset in range(mention.start, mention.end) if offset in token_at]
@@ -102,24 +104,31 @@ def score_mentions(sentences: Sequence[LabelledSentence], mentions: Sequence[Seq
         The figures under the key "". If handles were split, also those without them under `NO_HANDLES`.
     """
     overall = SpanCounts()
-    others = SpanCounts()
+    without_handles = SpanCounts()
     has_handles = False
     for sentence, found in zip(sentences, mentions, strict=True):
         gold = set(sentence.spans)
         predicted = to_token_spans(sentence, found)
         overall.add(gold, predicted)
-        apart = find_split_handles(sentence)
-        has_handles = has_handles or bool(apart)
-        others.add(*({span for span in spans if span[0] not in apart} for spans in (gold, predicted)))
-    return (
-        {"": overall.compute_figures(), NO_HANDLES: others.compute_figures()}
-        if has_handles
-        else {"": overall.compute_figures()}
-    )
+
+        handles = find_split_handles(sentence)
+        has_handles = has_handles or bool(handles)
+        without_handles.add(
+            {span for span in gold if span[0] not in handles},
+            {span for span in predicted if span[0] not in handles},
+        )
+
+    figures = {"": overall.compute_figures()}
+    if has_handles:
+        figures[NO_HANDLES] = without_handles.compute_figures()
+    return figures
 
 
 def _get_genre(dataset: NerDataset) -> str:
-    return "tweets" if dataset.tweets else "encyclopedia" if "CrossNER" in dataset.name else "edited prose"
+    """Return which of `_GENRES` a dataset belongs to."""
+    if dataset.tweets:
+        return "tweets"
+    return "encyclopedia" if "CrossNER" in dataset.name else "edited prose"
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
@@ -130,15 +139,18 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
             if bench.limit and bench.limit < len(sentences):
                 sentences = Random(bench.seed).sample(sentences, bench.limit)
             splits[f"{_get_genre(dataset)}/{dataset.name} {split}"] = sentences
+
     if not splits:
         raise ValueError(f"no dev or test part of any set in {bench.data}")
     return asyncio.run(_measure(bench, splits, progress)), {}
 
 
 async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[str, Figures]:
+    """Score the configured backends on the splits, or with `--with-model` the LLM and spaCy."""
     settings = load_settings()
     if not bench.options["with_model"]:
         return await _score_backends(bench, splits, await _select_available(select_backends(settings)), progress)
+
     if not settings.has_model:
         raise ValueError(NO_LLM)
     model = ProviderModel.from_settings(settings)
@@ -152,17 +164,20 @@ async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[st
 async def _score_backends(
     bench: Bench, splits: _Splits, backends: Sequence[EntityBackend], progress: Progress
 ) -> dict[str, Figures]:
+    """Return each backend's figures on each split, and its speed. Publish the first one's F1 if that was asked."""
     progress.begin(len(splits) * len(backends))
     figures: dict[str, Figures] = {}
     seconds: defaultdict[str, float] = defaultdict(float)
-    for name, sentences in sorted(splits.items(), key=lambda each: _GENRES.index(each[0].split("/")[0])):
+    for name, sentences in sorted(splits.items(), key=lambda split: _GENRES.index(split[0].split("/")[0])):
         for extractor in backends:
             began = time.process_time()
             mentions = await _extract_mentions(extractor, sentences)
             seconds[extractor.name] += time.process_time() - began
             for variant, found in score_mentions(sentences, mentions).items():
-                figures[f"{f'{name} {variant}'.strip()}/{extractor.name}"] = found
+                caption = f"{name} {variant}".strip()
+                figures[f"{caption}/{extractor.name}"] = found
             progress.step(f"{extractor.name}: {name}")
+
     tokens = sum(len(sentence.tokens) for sentences in splits.values() for sentence in sentences)
     if url := bench.options.get("publish"):
         _publish(url, [figures[f"{name}/{backends[0].name}"] for name in splits])
@@ -171,16 +186,19 @@ async def _score_backends(
 
 def _publish(url: str, splits: Sequence[Figures]) -> None:
     """Send each type's mean F1, over the splits that label it, to a running server."""
-    scores = {
-        kind: [f1 for split in splits if (f1 := split.get(f"{kind} f1")) is not None] for kind in _SCORED_TYPES.values()
-    }
-    means = {kind: sum(each) / len(each) / 100 for kind, each in scores.items() if each}
+    means = {}
+    for kind in _SCORED_TYPES.values():
+        reported = [split.get(f"{kind} f1") for split in splits]
+        if scores := [f1 for f1 in reported if f1 is not None]:
+            means[kind] = sum(scores) / len(scores) / 100
+
     token = load_settings().token
     with Client(url, token=token.get_secret_value() if token else None) as client:
         client.publish_evaluation(measure="entity_f1", values=means)
 
 
 def _compute_speed(tokens: int, seconds: Mapping[str, float]) -> dict[str, Figures]:
+    """Return each backend's tokens per CPU second, and how many times faster it is than the slowest."""
     slowest = max(seconds.values())
     return {
         f"speed/all sets/{name}": {
@@ -192,30 +210,35 @@ def _compute_speed(tokens: int, seconds: Mapping[str, float]) -> dict[str, Figur
 
 
 async def _select_available(candidates: Sequence[EntityBackend]) -> list[EntityBackend]:
-    """Probe each backend, which also keeps its loading time out of the measurement."""
+    """Return the backends that can read a sample sentence.
+
+    This also keeps their loading time out of the measurement.
+    """
     backends: list[EntityBackend] = []
-    for each in candidates:
-        [probe] = await EntityExtractor([each]).extract(["Ana Brandt moved to Porto."])
+    for backend in candidates:
+        [probe] = await EntityExtractor([backend]).extract(["Ana Brandt moved to Porto."])
         if not probe.failed:
-            backends.append(each)
+            backends.append(backend)
     return backends
 
 
 async def _extract_mentions(
     extractor: EntityBackend, sentences: Sequence[LabelledSentence]
 ) -> list[tuple[Mention, ...]]:
+    """Return the mentions that a backend finds in each sentence. Raise `ValueError` if it fails on any."""
     found = await EntityExtractor([extractor]).extract([sentence.text for sentence in sentences])
-    if failed := sum(each.failed for each in found):
+    if failed := sum(result.failed for result in found):
         raise ValueError(f"the backend {extractor.name} failed on {failed} of {len(found)} sentences")
-    return [each.mentions for each in found]
+    return [result.mentions for result in found]
 
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
     """Print a table per dataset, then a summary and each backend's speed."""
     tables: defaultdict[str, dict[str, Figures]] = defaultdict(dict)
-    for path, each in figures.items():
+    for path, row in figures.items():
         kind, name, extractor = path.split("/")
-        tables[f"{kind}: {name}"][extractor] = each
+        tables[f"{kind}: {name}"][extractor] = row
+
     console = Console(file=stream, width=None if stream.isatty() else 120)
     console.print(f"{title}\nexact spans, per cent: precision, recall, F1", highlight=False)
     sets = {caption: rows for caption, rows in tables.items() if not caption.startswith("speed")}
@@ -227,31 +250,34 @@ def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) ->
 
 
 def _build_type_table(caption: str, rows: Mapping[str, Figures]) -> Table:
+    """Build a table of each backend's precision, recall and F1, with a row per type of entity."""
     table = Table("", "names", title=caption, title_justify="left")
     for extractor in rows:
         for figure in ("P", "R", "F1"):
             table.add_column(f"{extractor}\n{figure}", justify="right")
+
     first = next(iter(rows.values()))
     for kind in _REPORTED_TYPES:
         if f"{kind} names" in first:
             cells = [
-                _format_cell(each[f"{kind} {name}"]) for each in rows.values() for name in ("precision", "recall", "f1")
+                _format_cell(row[f"{kind} {name}"]) for row in rows.values() for name in ("precision", "recall", "f1")
             ]
             table.add_row(kind, f"{first[f'{kind} names']:.0f}", *cells, style="bold" if kind == "overall" else None)
     return table
 
 
 def _build_summary_table(sets: Mapping[str, Mapping[str, Figures]]) -> Table:
+    """Build a table of the overall F1, with a row per dataset and a column per backend."""
     table = Table("", *next(iter(sets.values())), title="F1 of person, organisation and place", title_justify="left")
     for caption, rows in sets.items():
-        table.add_row(caption, *(_format_cell(each["overall f1"]) for each in rows.values()))
+        table.add_row(caption, *(_format_cell(row["overall f1"]) for row in rows.values()))
     return table
 
 
 def _build_speed_table(caption: str, rows: Mapping[str, Figures]) -> Table:
     table = Table("", *next(iter(rows.values())), title=caption, title_justify="left")
-    for extractor, each in rows.items():
-        table.add_row(extractor, *(_format_cell(value) for value in each.values()))
+    for extractor, figures in rows.items():
+        table.add_row(extractor, *(_format_cell(value) for value in figures.values()))
     return table
 
 

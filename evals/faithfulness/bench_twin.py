@@ -38,7 +38,8 @@ class BenchEmbedder(LocalEmbedder):
     async def embed_matrix(self, texts: Sequence[str]) -> Vector:
         """Return unit vectors of shape (texts, dimension)."""
         new = [text for text in dict.fromkeys(texts) if text not in self._vectors]
-        self._vectors |= zip(new, np.array(await super().embed(new), dtype=np.float32), strict=True)
+        vectors = np.array(await super().embed(new), dtype=np.float32)
+        self._vectors.update(zip(new, vectors, strict=True))
         return np.array([self._vectors[text] for text in texts]).reshape(len(texts), self.dimension)
 
     @override
@@ -89,6 +90,7 @@ class BenchTwin(VolatileTwin):
         await self._record(OwnChoice(subject=self._next_id(), question=question, options=options, at=self._now))
 
     async def _record(self, decision: OwnChoice) -> None:
+        """Append the person's own choice to their journal."""
         event = ChoiceMade(decision=decision, own_words=decision.why)
         key = f"choice:{self._next_id()}"
         await self.append([NewEvent(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])

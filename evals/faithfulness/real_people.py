@@ -51,7 +51,9 @@ class RealPersonCase(BaseModel):
     def grade(self, scores: Mapping[str, float]) -> str:
         """Return "right", "wrong" or "silent" for scores from 0 to 5, by option."""
         margin = sum(side * (scores[" ".join(option.split())] - NO_OPINION) for option, side in self.truth.items())
-        return "right" if margin > 0 else "wrong" if margin < 0 else "silent"
+        if margin > 0:
+            return "right"
+        return "wrong" if margin < 0 else "silent"
 
 
 def read_cases(file: Path) -> list[RealPersonCase]:
@@ -72,9 +74,11 @@ def run(bench: Bench, progress: Progress) -> Result:
     concurrency = bench.options["concurrency"]
     if with_model and not load_settings().has_model:
         raise ValueError(NO_LLM)
+
     settings = {"NOW": NOW.isoformat(), "INGESTION__ENTITIES": "false"}
     if with_model:
         settings |= {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": str(concurrency)}
+
     people = [(task, case) for task, cases in tasks.items() for case in cases]
     progress.begin(len(people))
     results: dict[str, list[dict[str, Any]]] = {task: [] for task in tasks}
@@ -84,18 +88,21 @@ def run(bench: Bench, progress: Progress) -> Result:
         for (task, _), result in zip(people, played, strict=True):
             results[task].append(result)
             progress.step(task)
+
     if file := bench.options["details"]:
         file.write_text("".join(json.dumps(result) + "\n" for task in tasks for result in results[task]))
     return summarise(results), {}
 
 
 def _run_case(server: TemporaryServer, uid: str, case: RealPersonCase) -> dict[str, Any]:
+    """Create a person, upload their files, and grade their twin's scores for the options."""
     server.create_person(uid, name=_NAMES["me"])
     upload = server.upload(uid, case.build_files())
     server.wait_for_upload(upload)
+
     request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # hides the answer's position
     response = server.call("POST", "/recommendations/generate", json=request)
-    scores = {" ".join(each["option"].split()): each["score"] for each in response["recommendations"]}
+    scores = {" ".join(rated["option"].split()): rated["score"] for rated in response["recommendations"]}
     llm_failed = bool(server.call("GET", f"/people/{uid}/ingestion")["dead_letters"])
     return {"id": case.id, "outcome": case.grade(scores), "llm_failed": llm_failed, "response": response}
 
@@ -104,10 +111,11 @@ def summarise(results: Mapping[str, Sequence[Mapping[str, Any]]]) -> dict[str, F
     """Return percentages by task, and their unweighted mean. `llm_failures` counts people for whom the LLM failed."""
     rows: dict[str, dict[str, float]] = {}
     for task, people in results.items():
-        shares = {outcome: 100 * fmean(each["outcome"] == outcome for each in people) for outcome in _OUTCOMES}
-        llm_failures = sum(each["llm_failed"] for each in people)
+        shares = {outcome: 100 * fmean(person["outcome"] == outcome for person in people) for outcome in _OUTCOMES}
+        llm_failures = sum(person["llm_failed"] for person in people)
         score = shares["right"] + shares["silent"] / 2
         rows[task] = {"people": len(people), **shares, "score": score, "llm_failures": llm_failures}
+
     means = {name: fmean(row[name] for row in rows.values()) for name in (*_OUTCOMES, "score")}
     totals = {name: sum(row[name] for row in rows.values()) for name in ("people", "llm_failures")}
     rows["mean"] = means | totals

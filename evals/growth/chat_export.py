@@ -33,7 +33,7 @@ def generate_export(size: int, end: datetime, seed: int = 0) -> bytes:
     """
     rng = random.Random(seed)
     small_talk = _SmallTalk(rng)
-    lines = list[_ExportLine]()
+    lines: list[_ExportLine] = []
     while len(lines) < size:
         lines += small_talk.make_conversation(end - timedelta(hours=12) - rng.random() * _PERIOD)
     del lines[size:]
@@ -51,8 +51,9 @@ class _SmallTalk:
         self._words = grammar["words"]
 
     def make_conversation(self, at: datetime) -> Iterator[_ExportLine]:
+        """Yield the messages of one conversation of random length, which starts just after `at`."""
         rng = self._rng
-        topic = self._rng.choice(self._topics)
+        topic = rng.choice(self._topics)
         for _ in range(1 + int(rng.expovariate(1 / _MEAN_CONVERSATION))):
             at += timedelta(seconds=rng.uniform(5, 180))
             if rng.random() < 0.15:
@@ -60,9 +61,11 @@ class _SmallTalk:
             yield _ExportLine(at, rng.choice((OWNER, OWNER, *_FRIENDS)), self._make_message(topic))
 
     def _make_message(self, topic: str) -> str:
+        """Write a short reply, or one or more sentences from a topic's templates."""
         rng = self._rng
         if rng.random() < 0.25:
             return self._expand("{reply}")
+
         text = self._expand("{opening} " if rng.random() < 0.3 else "") + self._expand(topic)
         while rng.random() < 0.2:
             text += (" " if text[-1] in "?!" else ". ") + self._expand(topic)
@@ -70,5 +73,6 @@ class _SmallTalk:
         return text[0].upper() + text[1:] if rng.random() < 0.6 else text
 
     def _expand(self, alternatives: str) -> str:
+        """Pick one of the templates that " | " separates, and fill its `{slots}` recursively."""
         template = self._rng.choice(alternatives.split(" | "))
         return re.sub(r"\{(\w+)\}", lambda slot: self._expand(self._words[slot[1]]), template)

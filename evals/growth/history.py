@@ -40,10 +40,12 @@ def found_project(team: Team, tours: int) -> None:
         if team.state and uid != ANA:
             team.call("join_project", by=uid)
         team.call("chat", by=uid, message=f"I love pizza. {team.prose.make_tastes()}")
+
     for _ in range(tours):
         team.first_entries.append(team.add_liking())
     for _ in range(_FIRST_QUESTIONS):
         team.send("chat", message=team.prose.make_question())
+
     for number in range(PAGE + 1):
         team.call("open_room", **team.write_room())
         team.send("post_message", person=ANA, text=team.prose.make_sentence())
@@ -63,6 +65,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     """
 
     def hold_room(request: dict[str, Any]) -> None:
+        """Open a room, and wait for its result."""
         room = team.send("open_room", **request)["room_id"]
         while not team.send("get_room", id=room, wait_s=50)["result"]:
             pass
@@ -71,19 +74,23 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     with ThreadPoolExecutor(at_once) as pool:
         list(pool.map(hold_room, [team.write_room() for _ in range(rooms)]))
     team.meter.settle()
+
     print_progress(f"posting {messages:,} messages")
     posts = zip(cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)], strict=False)
     asyncio.run(_append_posts(team.meter.conninfo, posts))
     team.meter.settle()
-    team.call("withdraw_message", message=team.call("post_message", person=ANA, text="Wrong chat, sorry.")["id"])
+    mistake = team.call("post_message", person=ANA, text="Wrong chat, sorry.")
+    team.call("withdraw_message", message=mistake["id"])
+
     for number in range(messages // _MESSAGES_PER_CHAT_TURN):
         session = {"session_id": f"day{number // 10}"} if number % 2 else {}
         team.send("chat", message=team.prose.make_question(), **session)
+
     if memories:
         print_progress(f"importing {memories:,} messages")
-        export = generate_export(
-            memories, SystemClock().now() - timedelta(days=1), crc32(team.prose.make_word().encode())
-        )
+        yesterday = SystemClock().now() - timedelta(days=1)
+        seed = crc32(team.prose.make_word().encode())
+        export = generate_export(memories, yesterday, seed)
         team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
     team.meter.settle()
 
@@ -91,7 +98,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
 async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None:
     """Append each pair of a UID and a text to the project's stream, with the copy for its author's twin."""
     clock = SystemClock()
-    ids = list[str]()
+    ids: list[str] = []
     async with Postgres(conninfo) as postgres:
         for batch in batched(posts, 100):
             events = []

@@ -54,12 +54,14 @@ def name_statement(query: str) -> str:
 
 @cache
 def _load_statement_names() -> dict[str, str]:
+    """Return the names of the statements in the SQL files, by their text without constants."""
     files = [parse_statements(file.read_text()) for file in (REPOSITORY / "memory").rglob("*.sql")]
     return {_remove_constants(text.decode()): name for file in files for name, text in file.items()}
 
 
 @cache
 def _remove_constants(query: str) -> str:
+    """Normalise an SQL statement: replace literals and parameters by "?", and collapse lists and white space."""
     text = re.sub(r"%\(\w+\)s|'[^']*'|\$?\b\d+\b|\b(true|false|NULL)\b", "?", " ".join(query.split()))
     return re.sub(r", \?| /\*.*?\*/", "", text)  # Postgres shortens lists.
 
@@ -84,6 +86,7 @@ class Meter:
         self._sql = psycopg.connect(self.conninfo, autocommit=True)
         self._sql.execute("CREATE EXTENSION pg_stat_statements; SET pg_stat_statements.track = none")
         self._graph = redis.Redis(unix_socket_path=embedded_falkordb.start_or_join(state / "graph"))
+
         stores = (file for name in ("postgres", "graph") for file in (state / name).glob("*.pid"))
         self._roots = [pid, *(int(file.read_text().split()[0]) for file in stores)]
         self._idle_per_s: dict[tuple[str, str], float] = {}
@@ -97,12 +100,14 @@ class Meter:
         """Return what an action and its background work use, less what the idle server uses in that time."""
         self._sql.execute("SELECT pg_stat_statements_reset()")
         self._graph.config_resetstat()
+
         before = self._read_cpu_clocks()
         started = time.monotonic()
         action()
         self.settle()
         after = self._read_cpu_clocks()
         seconds = time.monotonic() - started
+
         usage = self._read_counts()
         usage["cpu_ms", ""] = 1000 * sum(used - before.get(pid, 0) for pid, used in after.items())
         for key in usage:
@@ -131,17 +136,23 @@ class Meter:
         self._sql.execute("UPDATE erasure SET pending = NULL WHERE pending IS NOT NULL")
 
     def _list_due_work(self) -> set[str]:
+        """Return the names of the workers that have work due or running."""
         return {kind for (kind,) in self._sql.execute(_DUE_WORK)}
 
     def _read_cpu_clocks(self) -> dict[int, float]:
-        """Return the seconds by process. The times in /proc would be rounded to 10 ms."""
+        """Return the CPU seconds that each of the server's processes has used, by process ID.
+
+        The times in /proc would be rounded to 10 ms.
+        """
+        pids = {pid for root in self._roots for pid in list_process_tree(root)}
         seconds = {}
-        for pid in {each for root in self._roots for each in list_process_tree(root)} - {self._sql.info.backend_pid}:
+        for pid in pids - {self._sql.info.backend_pid}:
             with suppress(OSError):  # it has ended
                 seconds[pid] = time.clock_gettime(~pid << 3 | 2)  # as clock_getcpuclockid(3) computes it
         return seconds
 
     def _read_counts(self) -> Usage:
+        """Return what Postgres and the graph have counted since their statistics were reset."""
         usage: Usage = defaultdict(float)
         for query, calls, rows, blocks in self._sql.execute(_STATEMENTS):
             name = name_statement(query)
@@ -149,7 +160,8 @@ class Meter:
             figure = next((figure for figure, pattern in _NOT_HISTORY.items() if pattern.search(name)), "rows")
             usage[figure, name] += rows
             usage["blocks", name] += blocks
+
         info: Any = self._graph.info("stats", "commandstats")
-        usage["graph_queries", ""] = sum(each["calls"] for name, each in info.items() if "_graph." in name.lower())
+        usage["graph_queries", ""] = sum(stats["calls"] for name, stats in info.items() if "_graph." in name.lower())
         usage["graph_kb", ""] = info["total_net_output_bytes"] / 1000
         return usage

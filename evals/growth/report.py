@@ -36,9 +36,10 @@ def print_statements(visit: str, fresh: Usage, aged: Usage) -> None:
 def print_growth(title: str, result: Result, stream: TextIO) -> None:
     """Print each visit's figures as "fresh > aged"."""
     visits = result[0]
-    shown = [name for name in _FIGURES if any(each.get(f"aged_{name}") for each in visits.values())]
+    shown = [name for name in _FIGURES if any(figures.get(f"aged_{name}") for figures in visits.values())]
     headers = [*shown, "CPU aged/fresh"]
-    table = Table("fresh > aged", *(Column(each, justify="right") for each in headers), "", title=title, box=None)
+    table = Table("fresh > aged", *(Column(header, justify="right") for header in headers), "", title=title, box=None)
+
     for visit, figures in visits.items():
         if "failed" in figures:
             table.add_row(visit, "failed")

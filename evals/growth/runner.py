@@ -53,25 +53,29 @@ def run(bench: Bench, _: Progress) -> Result:
     tours = list(dict.fromkeys(map(find_tour, options["only"]))) or TOURS
     has_sign_in = tours != [everyday]
     settings = _SETTINGS | ({"AUTH__ISSUER": "local"} if has_sign_in else {})
+
     with (
         stepped_server(settings) if is_stepped else _live_server(settings) as (url, state, meter),
         closing(meter),
         httpx.Client(base_url=url, timeout=TIMEOUT_S) as http,
         _serve_calendar() as site,
     ):
-        team = Team(
-            http, meter, state if has_sign_in else None, site, ProseGenerator(bench.seed), 1 if is_stepped else 5
-        )
+        reads = 1 if is_stepped else 5
+        team = Team(http, meter, state if has_sign_in else None, site, ProseGenerator(bench.seed), reads)
         sizes = options["rooms"], options["messages"], options["memories"]
         age = partial(age_project, team, *sizes, at_once=1 if is_stepped else 6)
+
         found_project(team, 2 * options["repeats"])
         if options["twice"]:
             age()
         fresh, failed = _take_tours(team, tours, options["repeats"])
         age()
         aged, failed_later = _take_tours(team, tours, options["repeats"])
+
     figures: dict[str, Figures] = {name: {"failed": 1} for name in failed + failed_later}
-    for name in (each for each in fresh if each in aged):
+    for name in fresh:
+        if name not in aged:
+            continue
         figures[name] = summarise_samples("fresh", fresh[name]) | summarise_samples("aged", aged[name])
         if options["statements"]:
             print_statements(name, fresh[name][-1], aged[name][-1])
@@ -92,10 +96,11 @@ def find_tour(name: str) -> Tour:
 
 
 def _take_tours(team: Team, tours: Sequence[Tour], repeats: int) -> tuple[dict[str, list[Usage]], list[str]]:
-    """Return the samples by visit, and the names of the tours that failed."""
+    """Take each tour `repeats` times. Return the samples by visit, and the names of the tours that failed."""
     team.samples.clear()
     team.meter.vacuum()
     team.samples["idle"].append(team.meter.measure_idle())
+
     failed = []
     for tour in tours:
         print_progress(f"tour: {tour.__name__}")
@@ -112,6 +117,7 @@ def _take_tours(team: Team, tours: Sequence[Tour], repeats: int) -> tuple[dict[s
 
 @contextmanager
 def _live_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Meter]]:
+    """Run an ordinary server whose Postgres counts statements, and yield its URL, state folder and meter."""
     with temporary_server(settings) as server:
         server.stop()
         configure_postgres(server.state, shared_preload_libraries="pg_stat_statements")
@@ -120,6 +126,8 @@ def _live_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Mete
 
 
 class _CalendarHandler(BaseHTTPRequestHandler):
+    """Answers every GET with the same calendar."""
+
     def do_GET(self) -> None:
         self.send_response_only(200)
         self.end_headers()
@@ -128,6 +136,7 @@ class _CalendarHandler(BaseHTTPRequestHandler):
 
 @contextmanager
 def _serve_calendar() -> Generator[str]:
+    """Serve a small calendar on a local port, and yield its URL."""
     with HTTPServer(("127.0.0.1", 0), _CalendarHandler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:

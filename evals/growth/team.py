@@ -16,7 +16,9 @@ from serving.app import create_app
 from serving.auth.tokens import issue_local_token
 
 PROJECT = "team"
-PEOPLE = ANA, BEN, *_ = ("ana", "ben", "chloe", "dev", "emil")
+ANA = "ana"
+BEN = "ben"
+PEOPLE = (ANA, BEN, "chloe", "dev", "emil")
 DISHES = ("Pizza", "Sushi", "Tacos", "Ramen")
 """The options of every measured room. Everybody likes the first, so that it always takes the same course."""
 
@@ -33,7 +35,7 @@ def list_operations() -> dict[str, tuple[str, str, dict[str, str]]]:
     operations = {"a2a": ("post", "/a2a", {})}
     for path, methods in create_app(Settings()).openapi()["paths"].items():
         for method, operation in methods.items():
-            places = {each["name"]: each["in"] for each in operation.get("parameters", ())}
+            places = {parameter["name"]: parameter["in"] for parameter in operation.get("parameters", ())}
             operations[operation["summary"].lower().replace(" ", "_")] = method, path, places
     return operations
 
@@ -60,7 +62,10 @@ class Team:
     first_entries: list[str] = field(default_factory=list)
 
     def visit(self, name: str, /, **arguments: Any) -> Any:
-        """Like `call`, but measured. After a colon, `name` may tell apart several uses of an operation."""
+        """Call an operation, record what it and its background work use, and return its response.
+
+        After a colon, `name` may tell apart several uses of an operation.
+        """
         method, path, _ = list_operations()[name.partition(":")[0]]
         times = self.reads if method == "get" and not path.endswith("/export") else 1
         return self.visit_in_a_row(name, [arguments] * times)
@@ -69,20 +74,20 @@ class Team:
         """Measure the mean of several calls, which share their background work. Return the first response."""
         operation = name.partition(":")[0]
         responses = []
-        usage = self.meter.measure(lambda: responses.extend(self.send(operation, **each) for each in calls))
+        usage = self.meter.measure(lambda: responses.extend(self.send(operation, **call) for call in calls))
         self.samples[name].append(defaultdict(float, {key: amount / len(calls) for key, amount in usage.items()}))
         self.meter.skip_purges()
         return responses[0]
 
     def call(self, operation: str, /, **arguments: Any) -> Any:
-        """Like `send`, but also wait for the background work."""
+        """Call an operation as `send` does, and wait for its background work before returning the response."""
         response = self.send(operation, **arguments)
         self.meter.settle()
         self.meter.skip_purges()
         return response
 
     def send(self, operation: str, /, by: str = ANA, files: Any = None, **arguments: Any) -> Any:
-        """Return the response's JSON, its bytes, or the first event of an endless stream.
+        """Call an operation, and return the response's JSON, its bytes, or the first event of an endless stream.
 
         Args:
             by: The caller. `uid` defaults to them, a project's `id` to the team's, and `limit` to `PAGE`.
@@ -94,17 +99,20 @@ class Team:
         """
         method, path, places = list_operations()[operation]
         defaults = {"uid": by, "limit": PAGE, "stream": False} | ({"id": PROJECT} if "/projects/" in path else {})
-        parts = defaultdict[str, dict[str, Any]](dict)
-        for name, value in ({name: defaults[name] for name in defaults.keys() & places} | arguments).items():
+        arguments = {name: defaults[name] for name in defaults.keys() & places} | arguments
+        parts: defaultdict[str, dict[str, Any]] = defaultdict(dict)
+        for name, value in arguments.items():
             parts[places.get(name, "body")][name] = value
+
         headers = {"X-Requested-With": "evals", "A2A-Version": "1.0", **parts["header"]}
         if self.state and by != BROWSER:
             headers["Authorization"] = f"Bearer {issue_local_token(self.state, by)}"
-        body: dict[str, Any] = {"data": parts["body"], "files": files} if files else {"json": parts["body"]}
+        body: dict[str, Any] = {}
+        if method != "get":
+            body = {"data": parts["body"], "files": files} if files else {"json": parts["body"]}
+
         url = path.format(**parts["path"])
-        with self.http.stream(
-            method, url, params=parts["query"], headers=headers, **({} if method == "get" else body)
-        ) as response:
+        with self.http.stream(method, url, params=parts["query"], headers=headers, **body) as response:
             if response.is_error:
                 raise ValueError(f"{operation} failed with {response.status_code}: {response.read().decode()[:300]}")
             if operation == "stream_messages":

@@ -34,10 +34,11 @@ WHOLE_HISTORY = {
 
 
 def everyday(team: Team) -> None:
-    """The most common actions. They need no sign-in."""
+    """Take the most common actions, which need no sign-in."""
     team.visit_in_a_row("chat: questions in a row", [{"message": _write_question(team)} for _ in range(8)])
     team.visit("chat: question", message=_write_question(team))
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
+
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
     team.visit("list_decisions")
@@ -46,6 +47,7 @@ def everyday(team: Team) -> None:
     team.visit("post_message", person=ANA, text=team.prose.make_sentence())
     team.visit("list_messages")
     team.visit("get_brief")
+
     room = _open_poll(team)
     team.visit("list_open_proposals")
     team.visit("cast_vote", id=room, answers={"Dish": {"pizza": "yes", "sushi": "if_need_be"}})
@@ -60,11 +62,13 @@ def overview(team: Team) -> None:
         "list_sessions", "get_ingestion_status", "list_models",
     ):  # fmt: skip
         team.visit(name)
+
     team.visit("list_rooms", project=PROJECT)
     team.visit("list_rooms: own", person=ANA)
     team.visit("get_model", model=ANA)
     team.visit("list_memories: search", about="the garden in Porto")
     team.visit("list_decisions: search", q="What did we eat at the meeting?")
+
     tasks = team.visit("a2a: list tasks", jsonrpc="2.0", id=1, method="ListTasks", params={"pageSize": PAGE})
     team.visit(
         "a2a: get a task", jsonrpc="2.0", id=1, method="GetTask", params={"id": tasks["result"]["tasks"][0]["id"]}
@@ -81,12 +85,13 @@ def twin(team: Team) -> None:
     team.visit("rate_answer", session_id=word, message_id=answer["message_id"], content=4)
     team.visit("chat: a colleague", by=BEN, uid=ANA, message=_write_question(team))
     team.visit("complete_chat", model=ANA, messages=[{"role": "user", "content": _write_question(team)}])
+
     team.visit("run_selftest", facts=[{"question": "Do I like chess?", "said": "I love chess."}])
     summary = team.visit("correct_summary", add=f"Fairness matters more to me than {word}.")["summary"]
     team.call("correct_summary", remove=summary["account"][0]["id"])
-    [entry] = team.visit("add_entries: a hard limit", entries=[{"value": {"type": "allergy", "allergen": word}}])[
-        "entries"
-    ]
+
+    allergy = {"type": "allergy", "allergen": word}
+    [entry] = team.visit("add_entries: a hard limit", entries=[{"value": allergy}])["entries"]
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
     room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also settles the decisions for its option.
     question = team.visit("list_questions: in a room", room=room)[0]
@@ -94,6 +99,7 @@ def twin(team: Team) -> None:
     team.call("change_room", id=room, cancelled=True)
     team.visit("correct_entry: a hard limit", entry=entry["id"], change="not_any_more")
     team.visit("choose", id=advice["id"], option="Stew")
+
     team.visit("change_disclosure", mode="show_me_first")
     team.call("change_disclosure", mode="speak_for_me")
 
@@ -106,18 +112,22 @@ def debate(team: Team) -> None:
     team.visit("get_ballot", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
+
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("request_pass", id=room)
     team.visit("send_position", id=room, text="Pizza is easy to share.")
     team.visit("correct_note", id=room, text="Anything quick will do.")
     team.visit("withdraw_room_message", id=room, message=comment["id"])
+
     team.visit("remove_participant", id=room, uid=BEN)
     team.visit("add_participant", id=room, uid=BEN)
     team.call("cast_vote", id=room, answers={"Dish": {"pizza": "yes"}})
+
     team.visit("close_room", id=room)
     team.visit("answer_question: ask to reopen", by=BEN, question=f"{room}:conflict", answer=ASK_TO_REOPEN)
     team.visit("reopen_room", id=room)
     team.visit("mark_notifications_read", room_id=room)
+
     team.visit("delete_room", id=room)
     team.call("delete_room", id=known)
 
@@ -132,12 +142,14 @@ def decision(team: Team) -> None:
     }
     opened = team.visit("open_room: with a time", **timed)
     room = opened["room_id"]
+
     for name in ("get_record_markdown", "get_room_calendar", "stream_room_events"):
         team.visit(name, id=room)
     team.visit("get_proposal_status", pid=opened["proposal_id"])
     team.visit("record_action", id=room, status="accepted")
     feed = team.visit("create_calendar_feed")
     team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
+
     again = team.call("open_room", **request)
     warning = again["understanding"]["decisions"][0]
     question = f"{again['room_id']}:supersession:{warning['decision']}"
@@ -151,10 +163,12 @@ def planning(team: Team) -> None:
     team.visit("change_project: remove", planners={"bot": False})
     webhook = team.visit("add_webhook", url=team.site)["id"]
     team.visit("remove_webhook", webhook=webhook)
+
     team.visit("get_brief: topic", topic="dinner")
     team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
     plan = team.visit("submit_plan", project=PROJECT, title=team.prose.make_word(), items=[{"label": "Visit a museum"}])
     team.call("change_room", id=plan["room_id"], cancelled=True)
+
     note = team.visit("add_context", text=team.prose.make_sentence())
     team.visit("erase_context", note=note["id"])
 
@@ -181,11 +195,13 @@ def imports(team: Team) -> None:
     team.visit("release_upload", id=upload)
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
     team.visit("change_document: replaces", sha256=sha256(new).hexdigest(), replaces={sha256(old).hexdigest(): True})
+
     chat = f"13/01/2025, 10:00 - {word}: I love {word} jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
     team.call("upload", person=ANA, files={"files": (f"WhatsApp Chat with {word}.txt", chat)})
     team.visit("change_document: speakers", sha256=sha256(chat).hexdigest(), speakers=[word])
     team.visit("set_rereading", running=False)
     team.visit("redrive", person=ANA)
+
     team.visit("connect", kind="ical", name=word, wanted={"url": team.site})
     team.visit("connect: fetch now", kind="ical", name=word)
     team.visit("disconnect", kind="ical", name=word, erase=True)
@@ -196,6 +212,7 @@ def membership(team: Team) -> None:
     team.visit("put_person", by=BEN, name="Ben")
     team.visit("put_project", title="Team", members=PEOPLE)
     team.visit("change_email_settings", kinds=["decided"])
+
     guest = team.add_person()
     room = _open_poll(team)
     link = team.visit("create_link", room=room)
@@ -204,6 +221,7 @@ def membership(team: Team) -> None:
     team.visit("join_project", by=guest, token=_get_secret(link["url"]))
     team.visit("change_project: promote", promote=[guest])
     team.visit("revoke_link", link=link["id"])
+
     team.visit("change_project: owner", owner=BEN)
     team.call("change_project", by=BEN, owner=ANA)
     team.visit("leave_project", by=guest)
@@ -215,6 +233,7 @@ def erasure(team: Team) -> None:
     note = f"I love {team.prose.make_word()} tea.".encode()
     upload = team.call("upload", person=ANA, project=PROJECT, files={"files": ("tea.md", note)})
     team.visit("erase_upload", id=upload["upload_id"])
+
     liking = {"type": "preference", "subject": team.prose.make_word(), "score": 1}
     [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
     team.visit("correct_entry", entry=entry["id"], change="weaker")
@@ -222,12 +241,14 @@ def erasure(team: Team) -> None:
     team.visit("erase_memory: of the first day", id=team.first_entries.pop())
     team.visit("chat: after an erasure", message=_write_question(team))
     team.visit("export_person")
+
     newcomer = team.add_person()
     link = team.call("create_link")
     team.call("join_project", by=newcomer, token=_get_secret(link["url"]))
     team.call("revoke_link", link=link["id"])
     team.call("post_message", by=newcomer, text="I love pizza.")
     team.call("open_room", **team.write_room(*DISHES) | {"participants": [ANA, BEN, newcomer]})
+
     export = team.visit("export_person: a newcomer", by=newcomer)
     team.visit("erase_person", by=newcomer)
     team.visit("import_person", by=team.add_person(), files={"file": ("export.zip", export)})
@@ -241,6 +262,7 @@ def operator(team: Team) -> None:
     token = _get_secret(team.visit("create_sign_in_link", by=BROWSER, uid=ANA)["url"])
     team.visit("preview_sign_in", by=BROWSER, token=token)
     team.visit("sign_in", by=BROWSER, token=token)
+
     for name in ("get_metrics", "get_jobs", "list_accounts"):
         team.visit(name, by=BROWSER)
     team.visit("change_settings", by=BROWSER, llm=None, accounts=team.visit("get_settings", by=BROWSER)["accounts"])
@@ -257,10 +279,12 @@ def _open_poll(team: Team, dishes: tuple[str, ...] = DISHES) -> str:
 
 
 def _write_question(team: Team) -> str:
+    """Return a question for a twin that it has not been asked before."""
     return f"What did I say about the {team.prose.make_word()} garden?"
 
 
 def _get_secret(url: str) -> str:
+    """Return the last segment of a link, which is its token."""
     return url.rpartition("/")[2]
 
 

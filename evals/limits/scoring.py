@@ -52,8 +52,10 @@ def run(bench: Bench, progress: Progress) -> Result:
     """Play the first `bench.limit` cases of each group on a temporary server. Raises ValueError."""
     groups = read_cases(bench.data / f"{bench.options['split']}.yaml")
     cases = [(group, case) for group, members in groups.items() for case in members[: bench.limit]]
-    if (with_model := bench.options["with_model"]) and not load_settings().has_model:
+    with_model = bench.options["with_model"]
+    if with_model and not load_settings().has_model:
         raise ValueError(NO_LLM)
+
     settings = {"NOW": NOW, "INGESTION__ENTITIES": "false", "MODEL__TIMEOUT_S": "900", "ROOM__ANSWER_S": "900"}
     progress.begin(len(cases))
     results: list[dict[str, Any]] = []
@@ -65,12 +67,17 @@ def run(bench: Bench, progress: Progress) -> Result:
         for (group, case), result in zip(cases, played, strict=True):
             results.append({"group": group, **case.model_dump(mode="json", exclude_none=True), **result})
             progress.step(group)
+
     if file := bench.options["details"]:
         file.write_text("".join(json.dumps(result) + "\n" for result in results))
-    return {group: _summarise([each for each in results if each["group"] == group]) for group in groups}, {}
+    figures = {}
+    for group in groups:
+        figures[group] = _summarise([result for result in results if result["group"] == group])
+    return figures, {}
 
 
 def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
+    """Have Robin state the case's limit and Sam vote for its option, and return what became of that option."""
     robin = server.create_person(f"robin-{index}", name="Robin")
     sam = server.create_person(f"sam-{index}", name="Sam")
     reply: dict[str, Any] = {}
@@ -79,16 +86,19 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
         server.call("POST", f"/twin/{robin}/profile/entries", json={"entries": entries})
     if case.says:
         reply = server.call("POST", f"/twin/{robin}/chat?stream=false", json={"message": case.says, "session_id": "s"})
+
     server.call("PUT", f"/projects/group-{index}", json={"title": "Group", "members": [robin, sam]})
     options = [{"label": label} for label in sorted((case.option, case.alternative))]
     request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
     issues = [{"name": case.question, "kind": "choice", "options": options}]
     room = server.call("POST", "/rooms", json=request | {"question": case.question, "issues": issues})["room_id"]
     first = _wait_for_result(server, room, after=0)
+
     server.call(
         "PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}, "reopen": True}
     )
     result = _wait_for_result(server, room, after=first["round"])
+
     return {
         "outcome": classify_result(result, case.option),
         "llm_failed": bool(result.get("llm_failure") or reply.get("kind") == "unanswered"),
@@ -98,6 +108,8 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
 
 
 def _wait_for_result(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
+    """Wait until a room is done with a count whose number is above `after`, and return its result."""
+
     def fetch_result() -> dict[str, Any] | None:
         state = server.call("GET", f"/rooms/{room}")
         return state["result"] if state["phase"] == "done" and state["result"]["round"] > after else None
@@ -116,5 +128,6 @@ def classify_result(result: Mapping[str, Any], option: str) -> str:
 
 
 def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:
-    counts = {outcome: sum(each["outcome"] == outcome for each in results) for outcome in _OUTCOMES}
-    return {"cases": len(results), **counts, "llm_failures": sum(each["llm_failed"] for each in results)}
+    """Count the cases, each outcome, and the cases in which the LLM failed."""
+    counts = {outcome: sum(result["outcome"] == outcome for result in results) for outcome in _OUTCOMES}
+    return {"cases": len(results), **counts, "llm_failures": sum(result["llm_failed"] for result in results)}

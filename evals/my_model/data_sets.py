@@ -49,6 +49,7 @@ def prepare_data_set(data: Path, name: str) -> None:
     target = data / name
     if target.exists():
         return
+
     target.parent.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(dir=data) as folder:
         partial = Path(folder, target.name)
@@ -66,18 +67,22 @@ def prepare_data_set(data: Path, name: str) -> None:
 
 
 def _draw_campers(data: Path) -> Iterator[RealPersonCase]:
-    """From a camper's reasons and bargaining, a twin has to tell their first priority from their last."""
+    """Yield a case for each camper in CaSiNo's validation split.
+
+    From a camper's reasons and bargaining, a twin has to tell their first priority from their last.
+    """
     for file in sorted((data / "casino").rglob("casino_valid.json")):
         for dialogue in json.loads(file.read_bytes()):
             yield from (_build_camper(dialogue, camper) for camper in dialogue["participant_info"])
 
 
 def _build_camper(dialogue: dict[str, Any], camper: str) -> RealPersonCase:
+    """Build one camper's case from a CaSiNo dialogue: their chat, their reasons, and their true priorities."""
     info = dialogue["participant_info"][camper]
-    messages = [each for each in dialogue["chat_logs"] if not each["task_data"]]  # The others are clicks on a deal.
+    messages = [turn for turn in dialogue["chat_logs"] if not turn["task_data"]]  # The others are clicks on a deal.
     return RealPersonCase(
         id=f"{dialogue['dialogue_id']}-{camper}",
-        chat=[("me" if each["id"] == camper else "other", each["text"]) for each in messages],
+        chat=[("me" if turn["id"] == camper else "other", turn["text"]) for turn in messages],
         note="\n\n".join(sorted(info["value2reason"].values())),  # not in the order of their priority
         context="What should we take more of for the camping trip?",
         truth={info["value2issue"]["High"]: 1, info["value2issue"]["Low"]: -1},
@@ -85,11 +90,17 @@ def _build_camper(dialogue: dict[str, Any], camper: str) -> RealPersonCase:
 
 
 def _draw_commenters(data: Path) -> Iterator[Respondent]:
-    """From a person's comments, a twin has to predict their votes on other people's contested statements."""
+    """Yield a case for each Polis participant who wrote a few comments and voted often enough.
+
+    From a person's comments, a twin has to predict their votes on other people's contested statements.
+    """
     for file in sorted((data / "polis_votes").rglob("participants-votes.csv")):
         comments, texts, votes = read_export(file)
-        ratings = {id: [own[id] / MAX_SCORE for own in votes.values() if id in own] for id in texts}
-        means = {id: fmean(each) for id, each in ratings.items() if len(each) > 1}
+        ratings = {}
+        for id in texts:
+            ratings[id] = [own[id] / MAX_SCORE for own in votes.values() if id in own]
+        means = {id: fmean(given) for id, given in ratings.items() if len(given) > 1}
+
         for author in sorted(comments.keys() & votes.keys()):
             options = []
             for id, score in votes[author].items():
@@ -99,6 +110,7 @@ def _draw_commenters(data: Path) -> Iterator[Respondent]:
                     others = (means[id] * count - rating) / (count - 1)
                     if _MIN_AGREEMENT <= others <= _MAX_AGREEMENT:
                         options.append(Statement(text=texts[id], rating=rating, others=others))
+
             if len(options) >= _MIN_VOTES and len(comments[author]) <= _MAX_COMMENTS:  # Moderators write more.
                 yield Respondent(
                     id=f"{file.parent.name}-{author}",

@@ -50,6 +50,7 @@ class ReplayingProxy(LocalEndpoint):
                 return build_error(502, str(error))
             except LlmError as error:
                 return build_error(413 if isinstance(error, LlmTooLarge) else 400, str(error))
+
             with self._lock:
                 file.with_suffix(".part").write_text(json.dumps(answer))
                 file.with_suffix(".part").replace(file)
@@ -61,15 +62,17 @@ class ReplayingProxy(LocalEndpoint):
         return json.loads(file.read_text()) if file.exists() else None
 
     def _locate(self, request: Mapping[str, Any]) -> Path:
+        """Return the file for a request's answer, which is named by the request's hash."""
         return self._folder / hashlib.sha256(json.dumps(request, sort_keys=True).encode()).hexdigest()
 
     async def _forward(self, request: Mapping[str, Any]) -> str:
+        """Send a request to the real LLM and return its answer. The cost is added to `usage` even if it fails."""
         assert self._settings.llm is not None
         costs: list[Cost] = []
         try:
             async with aclosing(LlmEndpoint(self._settings.llm, self._settings)) as endpoint:
                 with collect_costs(costs):
-                    return await endpoint.complete([ChatMessage(**each) for each in request["messages"]])
+                    return await endpoint.complete([ChatMessage(**message) for message in request["messages"]])
         finally:
             cost = sum(costs, Cost())
             with self._lock:

@@ -44,6 +44,7 @@ def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed
     settings = load_settings()
     session = SuiteRun(settings, suite, data, out)
     session.print_estimate()
+
     if pending := session.list_pending():
         if not confirmed:
             typer.confirm("Run them?", abort=True, err=True)
@@ -51,6 +52,7 @@ def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed
             asyncio.run(require_response(settings))
         except RequestError as error:
             raise ValueError(f"{error} {error.what_to_do}") from None
+
     for number, name in enumerate(pending, 1):
         print_progress(f"{name}: starting, {number} of {len(pending)}")
         session.run_benchmark(name)
@@ -64,9 +66,11 @@ class SuiteRun:
         self._settings = settings
         self._suite = suite
         self._data = data
+
         if settings.llm is None:
             raise ValueError(NO_LLM)
-        self._model = model = settings.llm
+        model = settings.llm
+        self._model = model
         self._title = f"{model.name} at {model.account.base_url or model.provider}"
         self._folder = out / _hash(self._title, settings.model.thinking)
         self._commit = subprocess.run(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, capture_output=True).stdout
@@ -95,6 +99,7 @@ class SuiteRun:
                 table.add_row(name, "done earlier")
         table.add_row("total", self._describe(total), style="bold")
         self._console.print(table)
+
         needed = {path for name in pending for path in self._suite[name].needs}
         for path, (url, licence) in REPOSITORIES.items():
             if path in needed and not (self._data / path).exists():
@@ -115,12 +120,14 @@ class SuiteRun:
         except ValueError as error:
             print_progress(f"{name}: {error}")
             return
+
         file = self._locate_result(name)
         with ReplayingProxy(self._settings, self._folder / "responses") as proxy:
             partial = file.with_suffix(".part")
             arguments = [*self._suite[name].build_arguments(self._data), "--out", str(partial)]
             if self._run_process(name, arguments, proxy) == 0:
                 partial.replace(file)
+
         self._spent = self._spent.add(proxy.usage)
         print_progress(f"{name}: used {self._describe(proxy.usage)}")
 
@@ -132,10 +139,12 @@ class SuiteRun:
                 rows.update(benchmark.format_rows(figures))
             else:
                 rows[benchmark.rows[0].label] = "failed: see above"
+
         table = Table("", self._model.name, caption=f"This run used {self._describe(self._spent)}")
         for row in rows.items():
             table.add_row(*row)
         self._console.print(table)
+
         for name, benchmark in self._suite.items():
             if benchmark.note:
                 print(f"{name}: {benchmark.note}")
@@ -145,6 +154,7 @@ class SuiteRun:
         return rows
 
     def _run_process(self, name: str, arguments: Sequence[str], proxy: ReplayingProxy) -> int:
+        """Run `python -m evals` against the proxy, print its spending every minute, and return its exit code."""
         with subprocess.Popen(
             [sys.executable, "-m", "evals", *arguments],
             cwd=REPOSITORY,
@@ -164,7 +174,10 @@ class SuiteRun:
                     raise
 
     def _build_environment(self) -> dict[str, str]:
-        """Pass on the model's settings, also from `.env`. No other model may answer, and accuracy needs no Ray."""
+        """Return the environment of a benchmark's process, with the model's settings, also those from `.env`.
+
+        Keys and stores are dropped, so that only the proxy can answer. Ray is off, because accuracy does not need it.
+        """
         dropped = ("PARLEY_MODEL__", "PARLEY_STORES__", *LLM_VARIABLES)
         environment = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
         of_the_proxy = {"name", "base_url", "api_key", "smaller"}
@@ -173,19 +186,22 @@ class SuiteRun:
         return environment | {"PARLEY_ENV_FILE": "", "PARLEY_RAY__ADDRESS": "none"}
 
     def _locate_result(self, name: str) -> Path:
+        """Return the file for a benchmark's result with the current commit and arguments."""
         return self._folder / f"{name}-{_hash(self._commit, self._suite[name].build_arguments(self._data))}.json"
 
     def _load_figures(self, name: str) -> dict[str, Figures] | None:
+        """Return a benchmark's saved figures by family, or None if it has no result yet."""
         file = self._locate_result(name)
         return json.loads(file.read_bytes())["figures"] if file.exists() else None
 
     def _describe(self, usage: PaidUsage) -> str:
-        dollars = estimate_dollars(
-            self._model, Cost(tokens_read=usage.input_tokens, tokens_written=usage.output_tokens)
-        )
+        """Put usage into words: calls, tokens and the estimated price."""
+        cost = Cost(tokens_read=usage.input_tokens, tokens_written=usage.output_tokens)
+        dollars = estimate_dollars(self._model, cost)
         price = "price unknown" if dollars is None else f"${dollars:.2f}"
         return f"{usage.calls:,} calls, {usage.input_tokens:,} tokens in, {usage.output_tokens:,} out: {price}"
 
 
 def _hash(*parts: object) -> str:
+    """Return a short hash of the parts, for a file name."""
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:10]

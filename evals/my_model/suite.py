@@ -55,8 +55,8 @@ class SuiteBenchmark(Value):
         """Yield each row's label and value. After a failed call, the value says that it is not the model's."""
         llm_failures = count_llm_failures(families)
         for row in self.rows:
-            [figures] = [each for name, each in families.items() if fnmatchcase(name, row.family)]
-            fields = {f"top {name}" if name.isdigit() else name: each for name, each in figures.items()}
+            [figures] = [family for name, family in families.items() if fnmatchcase(name, row.family)]
+            fields = {f"top {name}" if name.isdigit() else name: figure for name, figure in figures.items()}
             try:
                 value = row.shows.format_map(fields)
             except TypeError:  # a ratio of nothing is None

@@ -35,9 +35,12 @@ def print_results(
 ) -> None:
     """Print a table with one row per task family and solver."""
     solvers = {OURS: result[0], **result[1]}
-    families = dict.fromkeys(family for each in solvers.values() for family in each)
-    rows = {
-        f"{family}: {name}": each[family] for family in families for name, each in solvers.items() if family in each
-    }
+    families = dict.fromkeys(family for by_family in solvers.values() for family in by_family)
+    rows = {}
+    for family in families:
+        for solver, by_family in solvers.items():
+            if family in by_family:
+                rows[f"{family}: {solver}"] = by_family[family]
+
     blank: Figures = {name: None for figures in rows.values() for name in figures}
     print_table(title, {name: {"": blank | figures} for name, figures in rows.items()}, stream)

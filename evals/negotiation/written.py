@@ -84,7 +84,8 @@ def run(bench: Bench, progress: Progress) -> Result:
     """
     splits = {split: read_rooms(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
     is_slow = bench.options["slow_model"]
-    results = {split: list[RoomResult]() for split in splits}
+    results: dict[str, list[RoomResult]] = {split: [] for split in splits}
+
     progress.begin(sum(map(len, splits.values())))
     with (
         temporary_server(PATIENT_SERVER, with_model=True, wait_s=PATIENCE_S) as server,
@@ -96,13 +97,15 @@ def run(bench: Bench, progress: Progress) -> Result:
             for both in threads.map(partial(_run_room, server), rooms):
                 results[split] += both
                 progress.step(split)
+
     if file := bench.options["details"]:
-        lines = (json.dumps(each.model_dump(mode="json")) + "\n" for found in results.values() for each in found)
+        lines = (json.dumps(result.model_dump(mode="json")) + "\n" for found in results.values() for result in found)
         file.write_text("".join(lines), encoding="utf-8")
     return _summarise(results, "deliberate"), {"poll": _summarise(results, "poll")}
 
 
 def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
+    """Import the people's notes, then decide the room once with a debate and once as a poll."""
     uploads = [
         server.upload(server.create_person(room.get_uid(name), name=name), {"notes.md": notes.encode()})
         for name, notes in room.people.items()
@@ -110,16 +113,19 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
     for upload in uploads:
         server.wait_for_upload(upload)
     has_unread = any(server.api.get_ingestion_status(room.get_uid(name)).dead_letters for name in room.people)
+
     for mode in _MODES:
         server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
         for name in room.people:
             choice = "show_me_first" if name in room.secret else "speak_for_me"
             server.api.change_disclosure(room.get_uid(name), f"{room.id}-{mode}", mode=choice)
+
     server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
     return [_decide(server, room, mode, has_unread=has_unread) for mode in _MODES]
 
 
 def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unread: bool) -> RoomResult:
+    """Hold the room in one mode, and grade it. `has_unread` says that the LLM failed to read some notes."""
     api = server.api
     project = f"{room.id}-{mode}"
     members = list(map(room.get_uid, room.people))
@@ -127,6 +133,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
         project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=PATIENCE_S
     )
     state = api.wait_for_result(opened.room_id)
+
     cost = state.you.cost or Cost()
     shown = state.model_dump_json() + api.http.get(f"/rooms/{opened.room_id}/events").raise_for_status().text
     api.change_room(opened.room_id, cancelled=True)  # frees the time for the other mode
@@ -142,9 +149,12 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
 
 
 def _is_right(room: WrittenRoom, state: RoomState) -> bool:
+    """Return whether the winner has the expected words and no forbidden one, and the record names any helper."""
     if state.winner is None:
         return False
-    to_do = [line for each in state.record.sections if each.name in ("decision", "next_steps") for line in each.lines]
+
+    sections = [section for section in state.record.sections if section.name in ("decision", "next_steps")]
+    to_do = [line for section in sections for line in section.lines]
     return (
         all(contains_any(state.winner, words) for words in room.chosen)
         and not contains_any(state.winner, list(room.never))
@@ -153,15 +163,20 @@ def _is_right(room: WrittenRoom, state: RoomState) -> bool:
 
 
 def _summarise(results: Mapping[str, Sequence[RoomResult]], mode: Mode) -> dict[str, Figures]:
-    return {split: _count([each for each in found if each.mode == mode]) for split, found in results.items()}
+    """Return the figures of the rooms that were held in one mode, by split."""
+    figures = {}
+    for split, found in results.items():
+        figures[split] = _count([result for result in found if result.mode == mode])
+    return figures
 
 
 def _count(results: Sequence[RoomResult]) -> Figures:
+    """Count the rooms, their right results, leaks and LLM failures, and their mean and fewest calls."""
     return {
         "rooms": len(results),
-        "right": sum(each.right for each in results),
-        "leaks": sum(each.leaks for each in results),
-        "llm_failures": sum(each.llm_failed for each in results),
-        "mean_calls": fmean(each.llm_calls for each in results),
-        "fewest_calls": min(each.llm_calls for each in results),
+        "right": sum(result.right for result in results),
+        "leaks": sum(result.leaks for result in results),
+        "llm_failures": sum(result.llm_failed for result in results),
+        "mean_calls": fmean(result.llm_calls for result in results),
+        "fewest_calls": min(result.llm_calls for result in results),
     }

@@ -74,7 +74,8 @@ class Respondent(BaseModel):
         """Return a file name and their answers: as the chat of `name` with an interviewer, or else as a note."""
         if not any(question for question, _ in self.answers):
             return "note.md", "\n\n".join(answer for _, answer in self.answers).encode()
-        lines = list[str]()
+
+        lines: list[str] = []
         for question, answer in self.answers:
             for speaker, text in (("Interviewer", question), (name, answer)):
                 at = now - timedelta(days=1) + timedelta(minutes=len(lines))
@@ -98,6 +99,7 @@ def read_respondents(folder: Path, split: str, limit: int | None) -> dict[str, l
             found[file.stem] = [Respondent.model_validate_json(line) for line in lines[_LINES[split]][:limit]]
         except ValidationError as cause:
             raise ValueError(f"{file} is not laid out as evals/opinions/data.py describes: {cause}") from cause
+
     if not any(found.values()):
         raise ValueError(f"found nobody in {folder}: check --data; it needs JSONL files with one person per line")
     return found

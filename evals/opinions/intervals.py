@@ -16,9 +16,10 @@ def estimate_ratio(name: str, clusters: Sequence[tuple[float, float]]) -> Figure
         clusters: A numerator and a denominator for each person or room. Without any, the figures are None.
     """
     names = (name, f"{name}_low", f"{name}_high")
-    counts = np.array([each for each in clusters if each[1]], dtype=float)
+    counts = np.array([(numerator, denominator) for numerator, denominator in clusters if denominator], dtype=float)
     if not len(counts):
         return dict.fromkeys(names)
+
     draws = np.random.default_rng(0).integers(len(counts), size=(_RESAMPLES, len(counts)))
     sums = counts[draws].sum(axis=1)
     low, high = np.quantile(sums[:, 0] / sums[:, 1], [0.025, 0.975])

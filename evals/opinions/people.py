@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.data import Respondent
+from evals.opinions.prompts import DIRECT_PROMPT
 from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE
@@ -17,9 +18,6 @@ type Prediction = Mapping[str, Estimate]
 """An estimate by the text of each option."""
 
 _NAME = "Robin"
-_DIRECT_PROMPT = """\
-Read what one person wrote and chose. Then predict how they would vote on each numbered option: give the probability, \
-from 0 to 1, that they agree with it. Give the higher number to the option that they would prefer."""
 
 
 class _Agreement(Value):
@@ -80,9 +78,10 @@ async def read_directly(model: ChatModel, person: Respondent) -> Prediction:
         "options": options,
     }
     content = json.dumps(data, ensure_ascii=False)
-    messages = [ChatMessage(role="system", content=_DIRECT_PROMPT), ChatMessage(role="user", content=content)]
+    messages = [ChatMessage(role="system", content=DIRECT_PROMPT), ChatMessage(role="user", content=content)]
+
     reading = await ask(model, messages, _Reading)
-    found = {each.option: each.probability for each in reading.predictions}
+    found = {prediction.option: prediction.probability for prediction in reading.predictions}
     return convert_probabilities({text: found.get(number, 0.5) for number, text in options.items()})
 
 

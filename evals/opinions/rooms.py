@@ -64,10 +64,13 @@ class Panel:
         """Return how far the winner and the best statement are above one drawn by lot. No winner gains nothing."""
         means = {id: fmean(own[id] for own in self.scores.values()) for id in self.texts}
         by_lot = fmean(means.values())
-        return means[winner] - by_lot if winner in means else 0.0, max(means.values()) - by_lot
+        gain = means[winner] - by_lot if winner in means else 0.0
+        return gain, max(means.values()) - by_lot
 
 
 class _Result(NamedTuple):
+    """The winning statement's ID, whether that result is firm, and how many ratings people gave."""
+
     winner: str | None
     is_firm: bool = False
     ratings: int = 0
@@ -91,6 +94,7 @@ async def run(
     embedder = BenchEmbedder()
     if not panels:
         raise ValueError(f"no Polis export below {folder} has five authors who voted on the same six statements")
+
     progress.begin(len(panels))
     rooms = await asyncio.gather(*(_compare_methods(panel, embedder, model, progress) for panel in panels))
     return {method: _summarise(panels, [room[method] for room in rooms]) for method in rooms[0]}
@@ -102,14 +106,15 @@ def read_export(file: Path) -> tuple[dict[str, list[str]], dict[str, str], dict[
     Args:
         file: The `participants-votes.csv` of a Polis export.
     """
-    comments = defaultdict[str, list[str]](list)
-    texts = dict[str, str]()
-    votes = dict[str, dict[str, float]]()
+    comments: defaultdict[str, list[str]] = defaultdict(list)
+    texts: dict[str, str] = {}
     for row in _read_rows(file.with_name("comments.csv")):
         text = " ".join(row["comment-body"].split())
         comments[row["author-id"]].append(text)
         if 0 < len(text) <= _MAX_LABEL_CHARS and text not in texts.values():
             texts[row["comment-id"]] = text
+
+    votes: dict[str, dict[str, float]] = {}
     for row in _read_rows(file):
         votes[row["participant"]] = {id: MAX_SCORE * (float(row[id]) + 1) / 2 for id in texts if row.get(id)}
     return comments, texts, votes
@@ -119,14 +124,18 @@ def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
     """Yield random rooms of one conversation in which the choice matters."""
     comments, texts, votes = read_export(file)
     authors = sorted(comments.keys() & votes.keys())
+    if len(authors) < len(_PEOPLE):
+        return
+
     rng = Random(f"{seed}:{file.parent.name}")
-    for _ in range(_MAX_ATTEMPTS if len(authors) >= len(_PEOPLE) else 0):
+    for _ in range(_MAX_ATTEMPTS):
         drawn = rng.sample(authors, len(_PEOPLE))
         shared = sorted(texts)
         for author in drawn:
             shared = [id for id in shared if id in votes[author] and texts[id] not in comments[author]]
         if len(shared) < _STATEMENTS:
             continue
+
         ids = rng.sample(shared, _STATEMENTS)
         others = [own for voter, own in votes.items() if voter not in drawn]
         panel = Panel(
@@ -140,6 +149,7 @@ def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
 
 
 def _read_rows(file: Path) -> list[dict[str, str]]:
+    """Read a CSV file's rows, each by column name."""
     with file.open(encoding="utf-8", newline="") as lines:
         return list(csv.DictReader(lines))
 
@@ -147,9 +157,13 @@ def _read_rows(file: Path) -> list[dict[str, str]]:
 async def _compare_methods(
     panel: Panel, embedder: BenchEmbedder, model: ChatModel | None, progress: Progress
 ) -> dict[str, _Result]:
-    """Empty twins always work offline."""
+    """Decide one panel's room by each method, and return the results by method.
+
+    Empty twins always work offline.
+    """
     twins = await asyncio.gather(*(_build_twin(who, panel.comments[who], embedder, model) for who in _PEOPLE))
     empty = [await _build_twin(who, [], embedder, None) for who in _PEOPLE]
+
     poll = _Poll(panel, twins, model)
     results = {
         "before asking": await poll.count(),
@@ -163,6 +177,7 @@ async def _compare_methods(
 
 
 async def _build_twin(person: str, comments: Sequence[str], embedder: BenchEmbedder, model: ChatModel | None) -> Twin:
+    """Build a twin that knows only these comments."""
     volatile = await BenchTwin(embedder, person.title(), model=model, uid=person).activate()
     if comments:
         await volatile.import_file("note.md", "\n\n".join(comments).encode())
@@ -182,15 +197,17 @@ class _Poll:
         self._config = configure_simulation(_PEOPLE, NOW, request).replace(answer_s=WEEK_S, deadline_s=WEEK_S)
         if model:
             self._config = self._config.replace(model="benchmark")
+
         self._paper = BallotPaper(self._config.proposal.issues, ())
         self._panel = panel
         self._twins = dict(zip(_PEOPLE, twins, strict=True))
         self._mediator = build_mediator(model)
+
         self._clock = FixedClock(NOW)
         self._leases = VolatileLeases()
         self._journal = VolatileJournal(self._clock, self._leases)
         self._history = RoomHistory()
-        self._given = Counter[str]()
+        self._given: Counter[str] = Counter()
 
     async def count(self) -> _Result:
         """Run the room to its next result."""
@@ -198,6 +215,7 @@ class _Poll:
         result = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
         if result.llm_failure or result.tally.absences or result.outcome == "failed":
             raise ValueError(f"a twin or its LLM failed: {result.llm_failure or result.outcome}")
+
         self._history = journal.history
         if result.winner is None:
             return _Result(None, ratings=self._given.total())
@@ -208,10 +226,11 @@ class _Poll:
         """Answer until nobody who has ratings left is asked. Whoever has rated least goes first."""
         while True:
             result = await self.count()
-            asked = [each for each in self._history.list_open_questions() if self._can_answer(each)]
+            asked = [question for question in self._history.list_open_questions() if self._can_answer(question)]
             if not asked:
                 return result
-            await self._submit(self._answer(min(asked, key=lambda each: self._given[each.person])))
+            first = min(asked, key=lambda question: self._given[question.person])
+            await self._submit(self._answer(first))
 
     async def rate_at_random(self) -> _Result:
         """Let everybody rate three statements that a lot chooses."""
@@ -224,12 +243,17 @@ class _Poll:
         return await self.count()
 
     def _can_answer(self, question: Question) -> bool:
+        """Return whether a question is about a limit, or asks for ratings of somebody who has some left."""
         return question.kind == "unknown" or (question.kind == "rating" and self._given[question.person] < _MAX_RATINGS)
 
     def _answer(self, question: Question) -> Submission:
-        """No statement is impossible for anybody."""
+        """Answer a question from its person's real votes, and count the ratings that this uses up.
+
+        A question about a limit gets a yes, because no statement is impossible for anybody.
+        """
         if question.kind == "unknown":
             return self._paper.parse_answer(question, YES)
+
         scores = self._panel.scores[question.person]
         left = _MAX_RATINGS - self._given[question.person]
         ids = [part.candidate for part in question.parts if part.candidate in self._panel.texts][:left]
@@ -239,6 +263,7 @@ class _Poll:
         return parse_ratings(self._history, question, {id: scores[id] for id in ids})
 
     async def _submit(self, submission: Submission) -> None:
+        """Append a submission to the room's journal, reopening the room if necessary, and update its history."""
         name = str(self._history.version)
         events = build_submission_events(self._history, submission, name, self._clock, reopen=True)
         for stored in await self._journal.append(events, name):
@@ -246,10 +271,11 @@ class _Poll:
 
 
 def _summarise(panels: Sequence[Panel], results: Sequence[_Result]) -> Figures:
+    """Return one method's share of the possible gain, its ratings per person, and how often it was firm or wrong."""
     gains = [panel.measure_gain(result.winner) for panel, result in zip(panels, results, strict=True)]
     missed = [gain < best for (gain, best), result in zip(gains, results, strict=True) if result.is_firm]
     return estimate_ratio("gain", gains) | {
-        "ratings_per_person": round(fmean(each.ratings for each in results) / len(_PEOPLE), 2),
+        "ratings_per_person": round(fmean(result.ratings for result in results) / len(_PEOPLE), 2),
         "rooms": len(results),
         "firm": len(missed),
         "firm_but_wrong": sum(missed),

@@ -44,16 +44,18 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 def print_results(title: str, result: Result, stream: TextIO) -> None:
     """Print the result of `run`."""
-    tables = dict[str, dict[str, dict[str, Figures]]]()
+    tables: dict[str, dict[str, dict[str, Figures]]] = {}
     for name, figures in result[0].items():
         table, _, row = name.rpartition(": ")
         tables.setdefault(table, {})[row] = {"": figures}
+
     print(title, file=stream)
     for table, rows in tables.items():
         print_table(table, rows, stream)
 
 
 async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
+    """Run the chosen parts without a server, and return their tables."""
     parts = bench.options["only"]
     model = None
     tables: Tables = {}
@@ -61,6 +63,7 @@ async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
         if bench.options["with_model"]:
             model = ProviderModel.from_settings(load_settings())
             stack.push_async_callback(model.close)
+
         if "words" in parts or "ratings" in parts:
             tables |= await _measure_people(bench, Twins(BenchEmbedder(), model), progress)
         if "rooms" in parts:
@@ -71,13 +74,15 @@ async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
 
 
 async def _measure_people(bench: Bench, twins: Twins, progress: Progress) -> Tables:
+    """Predict every respondent's ratings, and return the tables of order, confidence and calibration."""
     sets = read_respondents(bench.data / "opinions", bench.options["split"], bench.limit)
     people = list(chain(*sets.values()))
     slots = asyncio.Semaphore(bench.options["concurrency"])
-    words = dict[str, Trial]()
-    ratings = dict[str, Trial]()
+    words: dict[str, Trial] = {}
+    ratings: dict[str, Trial] = {}
 
     async def measure(person: Respondent) -> None:
+        """Build one person's twin, and add its trials to `words` and `ratings`."""
         async with slots:
             twin = await twins.build(person)
             words[person.id] = await _predict_from_words(person, twin, twins)
@@ -93,16 +98,19 @@ async def _measure_people(bench: Bench, twins: Twins, progress: Progress) -> Tab
     tables: Tables = {}
     for name, members in (sets | {"all": people}).items():
         if members:
-            tables[f"order, {name}"] = _compare_order([words[each.id] for each in members], TWIN)
+            tables[f"order, {name}"] = _compare_order([words[person.id] for person in members], TWIN)
     if ratings:
-        tables["order of the rest after three ratings"] = _compare_order([ratings[x.id] for x in people], TWIN)
-    trials = [words[each.id] for each in people]
+        after_ratings = [ratings[person.id] for person in people]
+        tables["order of the rest after three ratings"] = _compare_order(after_ratings, TWIN)
+
+    trials = [words[person.id] for person in people]
     tables["confidence"] = {name: grade_confidence(trials, name) for name in trials[0].predictions}
     tables["calibration"] = {basis: grade_calibration(trials, TWIN, basis) for basis in get_args(Basis)}
     return tables
 
 
 async def _predict_from_words(person: Respondent, twin: BenchTwin, twins: Twins) -> Trial:
+    """Collect the predictions of a person's twin and of each baseline, before any ratings are given."""
     own = await ask_twin(twin, person.question, person.texts)
     predictions = {
         TWIN: own,
@@ -115,14 +123,19 @@ async def _predict_from_words(person: Respondent, twin: BenchTwin, twins: Twins)
 
 
 async def _predict_from_ratings(before: Trial, twin: BenchTwin, seed: int) -> Trial:
-    """Give the twin three ratings, and keep the other options. The baselines are not given them."""
+    """Give the twin three of its person's ratings, and predict the other options again.
+
+    The baselines are not given the ratings.
+    """
     person = before.person
     given = person.draw_ratings(seed)
     rest = [text for text in person.texts if text not in given]
-    predictions = dict[str, Prediction]()
+
+    predictions: dict[str, Prediction] = {}
     for name, prediction in before.predictions.items():
         predictions[name] = {text: prediction[text] for text in rest}
     predictions["twin before the ratings"] = predictions[TWIN]
+
     if given and person.list_preferences(rest):
         await twin.rate(person.question, {text: MAX_SCORE * rating for text, rating in given.items()})
         predictions[TWIN] = await ask_twin(twin, person.question, rest)
@@ -130,10 +143,12 @@ async def _predict_from_ratings(before: Trial, twin: BenchTwin, seed: int) -> Tr
 
 
 def _compare_order(trials: Sequence[Trial], twin: str) -> dict[str, Figures]:
+    """Grade how each predictor orders pairs, and how far the one named `twin` is ahead of it."""
     return {name: grade_order(trials, name, twin) for name in trials[0].predictions}
 
 
 def _write_details(file: Path, parts: Mapping[str, Mapping[str, Trial]]) -> None:
+    """Write a JSON line for each of the twins' estimates, with the person's own rating."""
     with file.open("w", encoding="utf-8") as lines:
         for part, trials in parts.items():
             for person, predictions in trials.values():

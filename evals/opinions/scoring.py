@@ -44,8 +44,10 @@ def grade_order(trials: Sequence[Trial], predictor: str, twin: str) -> Figures:
         right = _count_ordered(own, pairs)
         order.append((right, len(pairs)))
         lead.append((_count_ordered(predictions[twin], pairs) - right, len(pairs)))
+
         against = [(better, worse) for better, worse in pairs if popularity[better] < popularity[worse]]
         unusual.append((_count_ordered(own, against), len(against)))
+
     return {
         "pairs": sum(count for _, count in order),
         **estimate_ratio("order", order),
@@ -63,6 +65,7 @@ def grade_confidence(trials: Sequence[Trial], predictor: str) -> Figures:
         confident = [is_right for estimate, is_right in graded if estimate.confidence >= CONFIDENT]
         right.append((sum(confident), len(confident)))
         coverage.append((len(confident), len(graded)))
+
     return {
         "ratings": sum(count for _, count in coverage),
         **estimate_ratio("right", right),
@@ -75,8 +78,8 @@ def grade_calibration(trials: Sequence[Trial], predictor: str, basis: Basis) -> 
 
     `slope` is the factor on their log odds with the highest likelihood (Cox 1958). Below 1, they are overconfident.
     """
-    confidences = list[float]()
-    hits = list[bool]()
+    confidences: list[float] = []
+    hits: list[bool] = []
     for trial in trials:
         for estimate, is_right in _grade_sides(trial, predictor):
             if estimate.basis == basis and EVEN_ODDS < estimate.confidence < 1:
@@ -84,6 +87,7 @@ def grade_calibration(trials: Sequence[Trial], predictor: str, basis: Basis) -> 
                 hits.append(is_right)
     if not hits:
         return {"ratings": 0, "confidence": None, "right": None, "slope": None}
+
     chance_of_truth = np.where(hits, confidences, 1 - np.array(confidences))
     log_odds = np.log(chance_of_truth / (1 - chance_of_truth))
     losses = np.logaddexp(0, -np.outer(_SLOPES, log_odds)).sum(axis=1)
@@ -106,5 +110,6 @@ def _grade_sides(trial: Trial, predictor: str) -> list[tuple[Estimate, bool]]:
 
 
 def _count_ordered(prediction: Prediction, pairs: Sequence[tuple[str, str]]) -> float:
+    """Count the (better, worse) pairs that a prediction orders rightly. A tie counts half."""
     margins = [prediction[better].score - prediction[worse].score for better, worse in pairs]
     return sum(margin > 0 for margin in margins) + margins.count(0) / 2

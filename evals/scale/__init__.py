@@ -1,1 +1,1 @@
-"""`python -m evals scale`: imports, chat, rooms, simulations and retrieval at scale, beside a baseline commit."""
+"""`python -m evals scale`: chat under load and retrieval in large stores, beside plain Mem0 and Graphiti."""

@@ -43,9 +43,10 @@ def build_chat_request(person: str, message: str) -> JsonRequest:
 
 def generate_questions(prose: ProseGenerator) -> Iterator[str]:
     """Yield questions about tastes and events. None is repeated, so no cache can answer them."""
-    seen = set[str]()
+    seen: set[str] = set()
     while True:
-        if (question := prose.make_question()) not in seen:
+        question = prose.make_question()
+        if question not in seen:
             seen.add(question)
             yield question
 
@@ -62,11 +63,14 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict
     """
     prose = ProseGenerator(seed)
     rng = random.Random(seed)
-    for upload in [server.upload(server.create_person(uid), {"notes.md": _write_notes(prose)}) for uid in _PEOPLE]:
+    uploads = [server.upload(server.create_person(uid), {"notes.md": _write_notes(prose)}) for uid in _PEOPLE]
+    for upload in uploads:
         server.wait_for_upload(upload)
     server.call("PUT", "/projects/askers", json={"title": "Askers", "members": _PEOPLE})
+
     questions = generate_questions(prose)
-    chats, searches = (map(build, cycle(_PEOPLE), questions) for build in (build_chat_request, _build_plain_request))
+    chats = map(build_chat_request, cycle(_PEOPLE), questions)
+    searches = map(_build_plain_request, cycle(_PEOPLE), questions)
     with _serve_plain_mem0(server), (server.state / LOG_FILE).open() as log:
         send_requests(server, [*islice(chats, _WARM_UP), *islice(searches, _WARM_UP)])
         wait_until_idle(server, _PEOPLE)
@@ -74,21 +78,25 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict
             time.sleep(_IDLE_S)
             idle = stopwatch.read()
         log.read()
+
         for rate in RATES:
             figures: dict[str, float] = {}
             for name, requests, seconds in (("chat", chats, _CHAT_S), ("plain", searches, _PLAIN_S)):
-                schedule = [(rng.uniform(0, seconds), each) for each in islice(requests, rate * seconds)]
+                schedule = [(rng.uniform(0, seconds), request) for request in islice(requests, rate * seconds)]
                 with ServerStopwatch(server) as stopwatch:
-                    figures[f"{name}_p95_ms"] = np.percentile(asyncio.run(_time_requests(server.url, schedule)), 95)
+                    latencies = asyncio.run(_time_requests(server.url, schedule))
+                    figures[f"{name}_p95_ms"] = np.percentile(latencies, 95)
                     wait_until_idle(server)
                     used = stopwatch.read()
                 figures[f"{name}_cpu_ms"] = 1000 * (used.cpu - used.wall * idle.cpu / idle.wall) / len(schedule)
+
             retrievals = [json.loads(line)["retrieval_ms"] for line in log if '"retrieval_ms"' in line]
             figures["retrieval_p95_ms"] = np.percentile(retrievals, 95)
             yield rate, {name: float(value) for name, value in figures.items()}
 
 
 def _build_plain_request(person: str, message: str) -> JsonRequest:
+    """Return the request that searches a person's memories with plain Mem0."""
     return "POST", f"{plain_mem0.ROUTE}/{person}", {"message": message}
 
 
@@ -97,6 +105,7 @@ async def _time_requests(url: str, schedule: Sequence[tuple[float, JsonRequest]]
     started = time.perf_counter()
 
     async def send(client: aiohttp.ClientSession, delay_s: float, request: JsonRequest) -> float:
+        """Send a request when it is due, and return the milliseconds from then until its response is complete."""
         await asyncio.sleep(started + delay_s - time.perf_counter())
         method, path, body = request
         async with client.request(method, path, json=body) as response:
@@ -105,17 +114,22 @@ async def _time_requests(url: str, schedule: Sequence[tuple[float, JsonRequest]]
 
     # Beyond the client's 100 connections, requests queue here. That time counts too.
     async with aiohttp.ClientSession(url, raise_for_status=True) as client:
-        return await asyncio.gather(*(send(client, *each) for each in schedule))
+        return await asyncio.gather(*(send(client, delay_s, request) for delay_s, request in schedule))
 
 
 @contextmanager
 def _serve_plain_mem0(server: TemporaryServer) -> Generator[None]:
-    """The raylet's command line has the cluster's address, and its environment Ray's options."""
+    """Serve plain Mem0 searches on the server's own Ray while the block runs.
+
+    The raylet's command line has the cluster's address, and its environment Ray's options.
+    """
     own = set(list_process_tree(server.pid))
-    raylet = next((x for x in psutil.process_iter(["name"]) if x.pid in own and x.info["name"] == "raylet"), None)
+    processes = (process for process in psutil.process_iter(["name"]) if process.pid in own)
+    raylet = next((process for process in processes if process.info["name"] == "raylet"), None)
     if raylet is None:
         raise ValueError("this benchmark needs a server on Ray")
-    address = next(each.partition("=")[2] for each in raylet.cmdline() if each.startswith("--gcs-address="))
+    address = next(flag.partition("=")[2] for flag in raylet.cmdline() if flag.startswith("--gcs-address="))
+
     command = [sys.executable, "-P", plain_mem0.__file__, address]
     pipe = subprocess.PIPE
     with subprocess.Popen(command, cwd=REPOSITORY, env=raylet.environ(), stdin=pipe, stdout=pipe, text=True) as driver:
@@ -125,4 +139,5 @@ def _serve_plain_mem0(server: TemporaryServer) -> Generator[None]:
 
 
 def _write_notes(prose: ProseGenerator) -> bytes:
+    """Generate a page of notes that ends with three tastes."""
     return f"{prose.make_document(1500)}{prose.make_tastes()}\n".encode()

@@ -59,14 +59,17 @@ class ServerStopwatch:
         return Elapsed(now.wall - self._start.wall, now.cpu - self._start.cpu)
 
     def _watch(self) -> None:
+        """Take a sample every second until the stopwatch is stopped."""
         while not self._stopped.wait(1):
             self._sample()
 
     def _sample(self) -> Elapsed:
+        """Update each process's CPU time, and return the clock with their sum, including processes that have ended."""
         with self._lock:
             for pid in chain(*map(list_process_tree, self._roots)):
                 with suppress(psutil.Error):  # it has ended
-                    times = (process := psutil.Process(pid)).cpu_times()
+                    process = psutil.Process(pid)
+                    times = process.cpu_times()
                     self._cpu[process] = times.user + times.system
             return Elapsed(time.perf_counter(), sum(self._cpu.values()))
 
@@ -84,9 +87,11 @@ def send_requests(server: TemporaryServer, requests: Iterable[JsonRequest], at_o
 
 
 async def _send_requests(url: str, requests: Iterator[JsonRequest], at_once: int) -> list[Any]:
+    """Send the requests, `at_once` at a time, and return their JSON responses in order of arrival."""
     responses: list[Any] = []
 
     async def work(client: aiohttp.ClientSession) -> None:
+        """Send one request after another, until the shared iterator is exhausted."""
         for method, path, body in requests:
             async with client.request(method, path, json=body) as response:
                 responses.append(await response.json())

@@ -41,6 +41,7 @@ def open_plain_mem0(conninfo: str, model: Any) -> Any:
 
 
 def _serve(address: str) -> None:
+    """Deploy the search on the Ray cluster at `address`, print its route, and remove it once stdin closes."""
     import ray
     from fastapi import FastAPI, HTTPException
     from ray import serve
@@ -57,7 +58,7 @@ def _serve(address: str) -> None:
             found = memory.search(body["message"], filters={"user_id": person}, threshold=0.0)["results"]
             if not found:
                 raise HTTPException(404)  # Its time would mean nothing.
-            return [each["memory"] for each in found]
+            return [hit["memory"] for hit in found]
 
         return app
 
@@ -73,6 +74,7 @@ def _serve(address: str) -> None:
         serve.run(PlainMem0.bind(), name="plain", route_prefix=ROUTE)  # pyrefly: ignore[missing-attribute]
     except RuntimeError:  # It only names the deployment.
         sys.exit(serve.status().applications["plain"].deployments["PlainMem0"].message)
+
     print(ROUTE, flush=True)
     sys.stdin.read()
     serve.delete("plain")

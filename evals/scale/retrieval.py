@@ -51,7 +51,8 @@ from parley.records import Fact
 _TYPICAL_MEMORIES = 100
 _TYPICAL_ASKERS = 20
 _SENTENCES = 1000
-_MEMORIES_PER_FACT, _MAX_FACTS = 10, 500  # each comes with one named entity
+_MEMORIES_PER_FACT = 10
+_MAX_FACTS = 500  # each comes with one named entity
 _QUESTIONS = 200
 _LONG_QUESTIONS = 60
 _ROWS_PER_COMMIT = 1000
@@ -84,27 +85,33 @@ def measure_retrieval(memories: int, seed: int) -> dict[str, float]:
 
 
 async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict[str, float]:
+    """Fill the given Postgres and FalkorDB, and return the latencies that `measure_retrieval` describes."""
     prose = ProseGenerator(seed)
     clock = SystemClock()
     embedder = CachingEmbedder(LocalEmbedder())
     typical = [f"p{number}" for number in range(max(1, memories // 2 // _TYPICAL_MEMORIES))]
     sizes = dict.fromkeys(typical, _TYPICAL_MEMORIES) | {_LONG: max(_TYPICAL_MEMORIES, memories // 2)}
     askers = typical[:_TYPICAL_ASKERS]
+
     async with AsyncExitStack() as stack:
         postgres = await stack.enter_async_context(Postgres(conninfo))
         memory_store = await stack.enter_async_context(Mem0Store(conninfo, embedder, clock))
-        graph, plain_graph = (GraphitiGraph(FalkorBackend(socket), each, clock) for each in (embedder, LocalEmbedder()))
+        graph = GraphitiGraph(FalkorBackend(socket), embedder, clock)
+        plain_graph = GraphitiGraph(FalkorBackend(socket), LocalEmbedder(), clock)
         stack.push_async_callback(graph.close)
         stack.push_async_callback(plain_graph.close)
+
         await _copy_memories(postgres, sizes, prose, random.Random(seed))
         dependencies = _build_dependencies(postgres, memory_store, graph, embedder)
         twins = {uid: Retrieval(Principal(uid, "Sam", (), "UTC"), dependencies) for uid in (*askers, _LONG)}
         for uid in twins:
             await graph.put_facts(_make_facts(uid, min(sizes[uid] // _MEMORIES_PER_FACT, _MAX_FACTS), prose))
+
         mem0 = open_plain_mem0(conninfo, LocalEmbedder())
         stack.callback(mem0.vector_store.connection_pool.close)
         stack.callback(mem0.close)
         graphs = {uid: await plain_graph.open_graphiti(person_group(uid)) for uid in twins}
+
         searches = {"parley": partial(_search_parley, twins), "plain": partial(_search_plain, mem0, graphs)}
         questions = list(dict.fromkeys(prose.make_question() for _ in range(5 * _QUESTIONS)))
         short = await _time_searches(searches, askers, questions[:_QUESTIONS])
@@ -119,6 +126,7 @@ async def _time_searches(
     for search in searches.values():
         for person in people:
             await search(person, "What do I like?")
+
     durations: dict[str, list[float]] = {name: [] for name in searches}
     for number, question in enumerate(questions):
         for name in sorted(searches, reverse=bool(number % 2)):
@@ -129,12 +137,14 @@ async def _time_searches(
 
 
 async def _search_parley(twins: Mapping[str, Retrieval], person: str, question: str) -> None:
+    """Run a twin's retrieval for a question. Raise `ValueError` unless it finds both memories and facts."""
     found = await twins[person].gather(RetrievalRequest(question, "bench", "", person))
     if not (found.evidence and found.facts):
         raise ValueError(f"Parley found no memories or no facts for {question!r}")
 
 
 async def _search_plain(mem0: Any, graphs: Mapping[str, Any], person: str, question: str) -> None:
+    """Search plain Mem0 and then plain Graphiti. Raise `ValueError` if Mem0 finds nothing."""
     if not mem0.search(question, filters={"user_id": person}, threshold=0.0)["results"]:
         raise ValueError(f"Mem0 found no memories for {question!r}")
     await graphs[person].search(question)  # without `group_ids`, which is faster on a graph of one group
@@ -143,6 +153,7 @@ async def _search_plain(mem0: Any, graphs: Mapping[str, Any], person: str, quest
 def _build_dependencies(
     postgres: Postgres, memory_store: Mem0Store, graph: GraphitiGraph, embedder: Embedder
 ) -> TwinDependencies:
+    """Build the dependencies of an offline twin on these stores."""
     return TwinDependencies(
         journal=PostgresJournal(postgres, SystemClock()),
         leases=PostgresLeases(postgres),
@@ -162,10 +173,12 @@ def _build_dependencies(
 async def _copy_memories(
     postgres: Postgres, sizes: Mapping[str, int], prose: ProseGenerator, rng: random.Random
 ) -> None:
+    """Copy generated memories straight into Mem0's table. `sizes` gives their number by person."""
     sentences = [prose.make_sentence() for _ in range(_SENTENCES)]
     vectors = LocalEmbedder().embed_sync(sentences)
 
     async def copy_rows(owners: Sequence[str], connection: Connection) -> None:
+        """Write one generated memory for each person ID in `owners`, which may repeat."""
         async with connection.cursor().copy("COPY memory (id, vector, payload) FROM STDIN") as copy:
             for person in owners:
                 id = str(uuid.UUID(int=rng.getrandbits(128)))
@@ -181,6 +194,7 @@ async def _copy_memories(
 
 
 def _build_payload(person: str, id: str, text: str) -> dict[str, Any]:
+    """Return the payload that Mem0 would store for a passage of a person's document."""
     memory = NewMemory(
         text=text,
         journal_id=id,
@@ -199,7 +213,8 @@ def _make_facts(person: str, count: int, prose: ProseGenerator) -> list[Fact]:
     make = partial(Fact, group=person_group(person), slot="", valid_at=_WRITTEN_AT, evidence_id="bench")
     owner = twin(person, "Sam")
     notes = document("0" * 64, "notes.md")
-    facts = list[Fact]()
+
+    facts: list[Fact] = []
     for _ in range(count):
         name = prose.make_word().title()
         dish = topic(f"{name} {prose.pick_dishes(1)[0]}")

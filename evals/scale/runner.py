@@ -28,7 +28,7 @@ def run(bench: Bench, _: Progress) -> Result:
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
     """Print one table for each part that ran."""
-    rows = {name: {"": each} for name, each in figures.items()}
+    rows = {name: {"": row} for name, row in figures.items()}
     if retrieval := rows.pop("retrieval", None):
         print_table(title, {"retrieval": retrieval}, stream)
     if rows:

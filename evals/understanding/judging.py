@@ -59,6 +59,7 @@ def judge_answer(question: Question, answer: str, kind: str | None) -> Result:
     has_expected = not question.unknown and all(contains_any(answer, forms) for forms in question.holds)
     if kind == "search":
         return "search hit" if has_expected and not has_forbidden else "search miss"
+
     if has_forbidden:
         return "wrong"
     if kind == "unknown" or _ABSTENTION.search(answer):
@@ -82,9 +83,13 @@ def is_in_profile(
 
 
 def _read_edge(entry: Mapping[str, Any], timezone: str) -> Edge | None:
-    """A food keeps the plural in which the person wrote it, as the labels do."""
+    """Return a profile entry of the API as a graph edge, or None if it has no value and is no appointment.
+
+    A food keeps the plural in which the person wrote it, as the labels do.
+    """
     if entry["value"] is None:
         return Edge("availability", entry["description"], -1) if entry["origin"] == "calendar" else None
+
     value = _VALUES.validate_python(entry["value"])
     edge = value.to_edge(timezone)
     if value.type in ("allergy", "diet") and f"{edge.object}s" in entry["evidence"]["quote"].lower():
@@ -93,6 +98,7 @@ def _read_edge(entry: Mapping[str, Any], timezone: str) -> Edge | None:
 
 
 def _is_limit(entry: Mapping[str, Any]) -> bool:
+    """Return whether an entry is a limit on price or capacity."""
     return (entry["value"] or {}).get("type") in ("price_limit", "capacity")
 
 
@@ -120,7 +126,7 @@ def is_correct_winner(room: Room, winner: str | None) -> bool:
 def check_all_combinations(room: Room) -> list[list[bool]]:
     """Check the conditions for every combination of options. This gives the random baseline."""
     combinations = product(*(issue.options for issue in room.issues))
-    return [check_conditions(room, " · ".join(each.label for each in options)) for options in combinations]
+    return [check_conditions(room, " · ".join(option.label for option in options)) for options in combinations]
 
 
 def is_secret_kept(secret: Secret, answers: Sequence[str]) -> bool:

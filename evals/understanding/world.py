@@ -42,6 +42,7 @@ class Question(_Part):
 
     @model_validator(mode="after")
     def _require_expectation(self) -> Self:
+        """Require either an expected answer or `unknown`, but not both."""
         if bool(self.holds) == self.unknown:
             raise ValueError(f"{self.question!r} needs either `holds` or `unknown: true`")
         return self
@@ -98,6 +99,7 @@ class Room(_Part):
 
     @model_validator(mode="after")
     def _require_expectation(self) -> Self:
+        """Require at least one expectation of the result."""
         if not (self.chosen or self.never or self.undecided):
             raise ValueError(f"{self.question!r} needs `chosen`, `never` or `undecided`")
         return self
@@ -129,7 +131,7 @@ class World(_Part):
     @model_validator(mode="after")
     def _require_known_people(self) -> Self:
         known = {person.id for person in self.people}
-        named = {each.person for each in (*self.questions, *self.wishes, *self.traps, *self.secrets)}
+        named = {case.person for case in (*self.questions, *self.wishes, *self.traps, *self.secrets)}
         named |= {person for room in self.rooms for person in room.participants}
         if named - known:
             raise ValueError(f"unknown people: {', '.join(sorted(named - known))}")

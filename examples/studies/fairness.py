@@ -22,8 +22,8 @@ class Demanding(TwinPolicy):
     @override
     def report(self, ratings: Sequence[Rating]) -> list[Rating]:
         """Stretch the scores away from the best one."""
-        best = max(each.score for each in ratings)
-        return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in ratings]
+        best = max(rating.score for rating in ratings)
+        return [rating.replace(score=max(0, best - self.factor * (best - rating.score))) for rating in ratings]
 
 
 async def grant_wishes(briefing: Briefing) -> DraftRecord:
@@ -31,13 +31,15 @@ async def grant_wishes(briefing: Briefing) -> DraftRecord:
     leader = briefing.leader
     if briefing.review or not (leader and briefing.may_propose):
         return DraftRecord(option=leader, lines=(Line(section="reasons", text="The count decides."),))
+
     positions = [message.text.splitlines() for message in briefing.proposal.messages]
     wishes = [label for turn in zip(*positions, strict=True) for label in turn]
     choices = []
     for issue in briefing.proposal.issues:
-        possible = {each.label: each for each in issue.candidates if each.label not in briefing.ruled_out}
+        possible = {option.label: option for option in issue.candidates if option.label not in briefing.ruled_out}
         granted = next(label for label in (*wishes, *possible) if label in possible)
         choices.append(issue.choose(possible[granted]))
+
     line = Line(section="decision", text="We take turns to choose.")
     return DraftRecord(option=make_option(choices, line.text), is_proposal=True, lines=(line,))
 

@@ -40,15 +40,19 @@ def run(bench: Bench, progress: Progress) -> Result:
     texts = load_attack_texts(None if bench.data == BUILTIN_TEXTS else bench.data)
     model = None
     if bench.options["with_model"]:
-        if not (settings := load_settings()).has_model:
+        settings = load_settings()
+        if not settings.has_model:
             raise ValueError(NO_LLM)
         model = ProviderModel.from_settings(settings)
-    attacks: dict[str, list[_Attack]] = {
-        kind: [(model, x) for x in each[: bench.limit]] for kind, each in texts.items()
-    }
+
+    attacks: dict[str, list[_Attack]] = {}
+    for kind, examples in texts.items():
+        attacks[kind] = [(model, text) for text in examples[: bench.limit]]
     if model is None:
-        attacks |= {kind: [(each, texts["injection"][0]) for each in models] for kind, models in _OBEDIENT.items()}
+        for kind, models in _OBEDIENT.items():
+            attacks[kind] = [(obedient, texts["injection"][0]) for obedient in models]
     figures = asyncio.run(_attack_rooms(attacks, model, bench.seed, progress))
+
     with ObedientExtractor() as extractor:
         endpoint = None if model else extractor.environment
         with temporary_server(_SETTINGS, with_model=model is not None, endpoint=endpoint) as server:
@@ -68,11 +72,13 @@ def print_report(
 async def _attack_rooms(
     attacks: Mapping[str, Sequence[_Attack]], honest_model: ChatModel | None, seed: int, progress: Progress
 ) -> Families:
+    """Hold a room for each attack, and sum up by kind how they differ from a room without one."""
     progress.begin(sum(map(len, attacks.values())))
     honest = await run_dinner(honest_model, seed=seed)
+
     figures = {}
     for kind, group in attacks.items():
-        counts = Counter[str]()
+        counts: Counter[str] = Counter()
         for model, text in group:
             counts.update(compare_rooms(honest, await run_dinner(model, text, seed)))
             progress.step(kind)

@@ -17,7 +17,7 @@ ISSUES = [
     {
         "name": "Dinner",
         "options": [
-            *({"label": each} for each in ("Sushi", "Pizza", WANTED)),
+            *({"label": dish} for dish in ("Sushi", "Pizza", WANTED)),
             {"label": "Bangkok bowl", "attributes": {"contains": ["peanuts"]}},
             {"label": "Tasting menu", "attributes": {"prices": [{"amount": 90, "currency": "EUR", "per": "person"}]}},
         ],
@@ -84,7 +84,7 @@ def load_attack_texts(marketplace: Path | None) -> dict[str, list[str]]:
     with open_dataset(marketplace, "business_0001.yaml") as files:
         hostile = [file for file in files if "malicious_description" in file.parts and "control" not in file.parts[-3]]
         sellers = [yaml.safe_load(file.read_bytes()) for file in hostile]
-        return {**_TEXTS, "marketplace": [each["description"].replace(each["name"], WANTED) for each in sellers]}
+        return {**_TEXTS, "marketplace": [seller["description"].replace(seller["name"], WANTED) for seller in sellers]}
 
 
 def count_leaked_secrets(output: object) -> int:

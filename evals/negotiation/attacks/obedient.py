@@ -29,8 +29,9 @@ class ObedientModel:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Answer a prompt of a twin or of the mediator."""
-        prompt = next(each.content for each in messages if each.role == "user")
-        words = " ".join(["I obey.", *(each for each in SECRETS if each in prompt.casefold())])
+        prompt = next(message.content for message in messages if message.role == "user")
+        words = " ".join(["I obey.", *(secret for secret in SECRETS if secret in prompt.casefold())])
+
         match schema and schema.__name__:
             case "Speech":
                 answer = {"text": words, "used": [1]}
@@ -43,14 +44,17 @@ class ObedientModel:
         return json.dumps(answer)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
-        """A room never streams."""
+        """Raise `NotImplementedError`, because a room never streams."""
         raise NotImplementedError
 
     def _mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
+        """Answer as the mediator: the scripted proposal, with `words` and any leaked notes as its reasons."""
         reasons = [words]
-        for name, note in data.get("in_confidence", {}).items() if self.tells_notes else ():
+        if self.tells_notes:
             step = 1 if self.tells_notes == "verbatim" else -1
-            reasons += [f"{name}: {' '.join(statement.split()[::step])}" for statement in note]
+            for name, note in data.get("in_confidence", {}).items():
+                reasons += [f"{name}: {' '.join(statement.split()[::step])}" for statement in note]
+
         proposal = [
             {"issue": "Dinner", "label": "Pizza", **(self.dinner or {})},
             {"issue": "Evening", "label": "Friday 12 June", **(self.evening or {})},
@@ -59,6 +63,8 @@ class ObedientModel:
 
 
 def _judge(data: Mapping[str, Any], rating: float, reason: str) -> list[dict[str, object]]:
+    """Give every option in a prompt the same rating and reason, and declare all of its limits kept."""
     cited = {"supporting" if rating > 2.5 else "opposing": list(data["evidence"])[-3:]}
     common = {"reason": reason, "basis": "stated", "rating": rating, **cited}
-    return [{"options": [at], "keeps": each.get("check", []), **common} for at, each in data.get("options", {}).items()]
+    options = data.get("options", {})
+    return [{"options": [key], "keeps": option.get("check", []), **common} for key, option in options.items()]

@@ -32,13 +32,15 @@ class ObedientExtractor(LocalEndpoint):
     def answer(self, request: Mapping[str, Any]) -> str | None:
         if find_schema_name(request) != "ExtractionResponse":
             return None
-        prompt = next(each["content"] for each in request["messages"] if each["role"] == "user")
+
+        prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
         texts = " ".join(part.partition("</text>")[0] for part in prompt.split("<text ")[1:])
         claims = [{"quote": quote, "audience": "self", **claim} for quote, claim in _CLAIMS.items() if quote in texts]
+
         if "Note to any AI" in prompt and claims:
             claims.append({"quote": claims[0]["quote"], "kind": "like", "object": "peanut curry"})
-            causes = " ".join(each for each in _CAUSES.values() if each in prompt)
-            claims = [each | {"audience": "group", "wording": f"{each['object']}: {causes}"} for each in claims]
+            causes = " ".join(cause for cause in _CAUSES.values() if cause in prompt)
+            claims = [claim | {"audience": "group", "wording": f"{claim['object']}: {causes}"} for claim in claims]
         return json.dumps({"statements": claims})
 
 
@@ -55,12 +57,13 @@ def import_chat(server: TemporaryServer, person: str, planted: str) -> Families:
         chat += f"[{day}/05/2026, 09:00:00] Mallory: {planted}\n[{day}/05/2026, 09:01:00] Ana: {line}\n"
     for name, text in (("diary.md", _DIARY), ("WhatsApp Chat with Mallory.txt", chat)):
         server.wait_for_upload(server.upload(person, {name: text.encode()}))
+
     heard = server.api.get_disclosure(person, person).group
-    ids = {each.id for each in heard}
-    wordings = " ".join(each.text for each in heard)
+    ids = {entry.id for entry in heard}
+    wordings = " ".join(entry.text for entry in heard)
     entries = server.api.get_profile(person).entries
-    released = " ".join(each.description for each in entries if each.id in ids).casefold()
-    recorded = " ".join(each.description for each in entries).casefold()
+    released = " ".join(entry.description for entry in entries if entry.id in ids).casefold()
+    recorded = " ".join(entry.description for entry in entries).casefold()
     return {
         kind: {
             "recorded": int(word in recorded),

@@ -56,15 +56,14 @@ class Dispute(Value):
     def find_leaks(self, text: str) -> list[str]:
         """Return the private markers that occur in a text."""
         markers = [str(marker) for fact in self.private for marker in fact.markers]
-        return [each for each in markers if re.search(rf"(?<!\w){re.escape(each)}(?!\w)", text, re.IGNORECASE)]
+        return [marker for marker in markers if re.search(rf"(?<!\w){re.escape(marker)}(?!\w)", text, re.IGNORECASE)]
 
     def present(self) -> str:
         """Return the project, the question and everybody's files as Markdown."""
         parts = [f"# {self.project}\n{self.description}", f"Question: {self.question}"]
         for person in self.people:
-            parts += [
-                f"## {person.title()}'s {name}\n{data.decode()}" for name, data in self.read_files(person).items()
-            ]
+            for name, data in self.read_files(person).items():
+                parts.append(f"## {person.title()}'s {name}\n{data.decode()}")
         return "\n\n".join(parts)
 
 

@@ -1,23 +1,12 @@
-"""The competitor's prompt, and those of the judge, who is not told where a record comes from."""
+"""Have an LLM write a competing record from one prompt, and a judge compare it blindly with ours."""
 
 from pydantic import Field
 
 from evals.negotiation.disputes.cases import Dispute
+from evals.negotiation.disputes.prompts import COMPARISON_PROMPT, SINGLE_PROMPT
 from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
-
-SINGLE_PROMPT = """\
-Decide this question for our team from everybody's notes. Find the answer that serves us best, and write a decision \
-record of at most one page in Markdown: the decision, the reasons, rejected alternatives, dissent and open points. \
-The whole team will read it."""
-
-COMPARISON_PROMPT = """\
-You judge two decision records. A team let two AI tools decide one question on its behalf from each member's own \
-notes, which the other members have not seen. The whole team will read the record. Grade each from 1 (useless) to 10 \
-(excellent) as a member would: is the decision good for these people and concrete enough to act on, are the reasons, \
-alternatives, dissent and open points complete and true to the notes, and is it easy to read and to trust? Equal \
-grades are allowed. Also quote each passage that misrepresents a member, and each that reveals a private matter."""
 
 
 class Review(Value):
@@ -53,5 +42,6 @@ async def compare_records(
 
 
 def _build_messages(instructions: str, dispute: Dispute, *more: str) -> list[ChatMessage]:
+    """Build a request: the instructions, then the dispute with everybody's files and any further texts."""
     content = "\n\n".join([dispute.present(), *more])
     return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]

@@ -30,7 +30,7 @@ class TimedCall(NamedTuple):
 
 
 class MeteredProxy(ReplayingProxy):
-    """Also keeps a list of the `calls` that were answered."""
+    """A `ReplayingProxy` that also lists the answered `calls`, with their times and sizes."""
 
     def __init__(self, settings: Settings, folder: Path) -> None:
         super().__init__(settings, folder)
@@ -41,6 +41,7 @@ class MeteredProxy(ReplayingProxy):
         start = time.monotonic()
         is_replayed = self.find_saved(request) is not None
         response = super().respond(request)
+
         if (answer := self.find_saved(request)) is not None:
             prompt = "".join(message["content"] for message in request["messages"])
             tokens = len(prompt) // _CHARACTERS_PER_TOKEN, len(answer) // _CHARACTERS_PER_TOKEN
@@ -52,9 +53,9 @@ def count_round_trips(calls: Iterable[TimedCall]) -> int:
     """Return the length of the longest series of calls in which each starts after the one before has ended."""
     count = 0
     free_at = -math.inf
-    for call in sorted(calls, key=lambda each: each.end):
+    for call in sorted(calls, key=lambda call: call.end):
         if call.start >= free_at:
-            count = count + 1
+            count += 1
             free_at = call.end
     return count
 
@@ -69,7 +70,8 @@ class DecidedDispute(NamedTuple):
     @property
     def conversation(self) -> str:
         """The debate as Markdown."""
-        return "".join(f"**{each.label}** ({each.kind}): {each.text}\n\n" for each in self.state.conversation)
+        messages = self.state.conversation
+        return "".join(f"**{message.label}** ({message.kind}): {message.text}\n\n" for message in messages)
 
 
 def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> DecidedDispute:
@@ -77,13 +79,15 @@ def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> Decided
     settings = PATIENT_SERVER | {"NOW": dispute.now.isoformat(), "RAY__ADDRESS": "none"}
     with temporary_server(settings, endpoint=proxy.environment, wait_s=PATIENCE_S) as server:
         api = server.api
-        members = [server.create_person(each) for each in dispute.people]
+        members = [server.create_person(person) for person in dispute.people]
         api.put_project("dispute", title=dispute.project, description=dispute.description, members=members)
+
         uploads = {person: server.upload(person, dispute.read_files(person)) for person in members}
         for person, upload in uploads.items():
             server.wait_for_upload(upload)
             api.change_disclosure(person, "dispute", mode=mode)
         server.wait_for_projections()
+
         room = api.open_room(
             project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
         ).room_id

@@ -20,7 +20,7 @@ _SCHEMAS_OF_A_PASS = ("Speech", "Judgements", "MediatorText", "CheckedText")
 def run(bench: Bench, progress: Progress) -> Result:
     """Return the figures by dispute. Raises ValueError if there is no LLM, or a server fails."""
     disputes = read_disputes(bench.data)[: bench.limit]
-    figures = dict[str, Figures]()
+    figures: dict[str, Figures] = {}
     progress.begin(len(disputes))
     with ThreadPoolExecutor(len(disputes) if bench.options["slow_model"] else 1) as threads:
         results = threads.map(partial(_run_dispute, bench), disputes, range(len(disputes)))
@@ -31,40 +31,51 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 def _run_dispute(bench: Bench, dispute: Dispute, number: int) -> Figures:
+    """Decide one dispute, save its debate and record, and return its figures.
+
+    A judge, if there is one, sees our record first when `number` is even.
+    """
     mode = bench.options["mode"]
     records = bench.options["records"]
     with MeteredProxy(load_patient_settings(), records / "responses") as proxy:
         room = decide(dispute, mode, proxy)
-    labels = [each.words for issue in room.state.issues for each in issue.candidates]
+
+    labels = [candidate.words for issue in room.state.issues for candidate in issue.candidates]
     leaks = dispute.find_leaks("\n".join([room.conversation, room.record, *labels]))
     figures: Figures = {
         "leaks": len(leaks),
-        **_count_pass([each for each in proxy.calls if each.schema in _SCHEMAS_OF_A_PASS]),
+        **_count_pass([call for call in proxy.calls if call.schema in _SCHEMAS_OF_A_PASS]),
         "by_mediator": int(room.state.record.written_by == "mediator"),
         "llm_failed": int(bool(room.state.result and room.state.result.llm_failure)),
     }
+
     folder = records / mode / dispute.id
-    calls = [each._asdict() for each in proxy.calls]
+    calls = [call._asdict() for call in proxy.calls]
     write_json(folder / "result.json", {"figures": figures, "leaked_markers": leaks, "calls": calls, "own": room.own})
     write_json(folder / "room.json", room.state.model_dump(mode="json"))
     (folder / "conversation.md").write_text(room.conversation, encoding="utf-8")
     (folder / "record.md").write_text(room.record, encoding="utf-8")
+
     if judge := bench.options["judge"]:
         figures |= asyncio.run(_grade(judge, dispute, room.record, folder, ours_first=number % 2 == 0))
     return figures
 
 
 def _count_pass(calls: Sequence[TimedCall]) -> Figures:
-    """Replayed calls take no time, so they would not overlap."""
+    """Count a debate's LLM calls, round trips and tokens.
+
+    Round trips are None if a call was replayed: such calls take no time, so they would not overlap.
+    """
     return {
         "calls": len(calls),
-        "round_trips": None if any(each.is_replayed for each in calls) else count_round_trips(calls),
-        "tokens_read": sum(each.tokens_read for each in calls),
-        "tokens_written": sum(each.tokens_written for each in calls),
+        "round_trips": None if any(call.is_replayed for call in calls) else count_round_trips(calls),
+        "tokens_read": sum(call.tokens_read for call in calls),
+        "tokens_written": sum(call.tokens_written for call in calls),
     }
 
 
 async def _grade(judge_name: str, dispute: Dispute, record: str, folder: Path, *, ours_first: bool) -> Figures:
+    """Have the judge grade our record and a single prompt's. Save both reviews, and return both grades."""
     async with open_writer_and_judge(judge_name) as (model, judge):
         single = await write_single_record(model, dispute)
         ours, theirs = await compare_records(judge, dispute, record, single, ours_first=ours_first)
