@@ -206,11 +206,11 @@ def _mutate_zip_member(changes: list[Mutation]) -> Mutation:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             members = {member: archive.read(member) for member in archive.namelist()}
         chosen = rng.choice(sorted(members))
-        for each in changes:
-            members[chosen] = each(rng, members[chosen])[:3_000_000]
+        for change in changes:
+            members[chosen] = change(rng, members[chosen])[:3_000_000]
         return pack_zip(members)
 
-    change.__name__ = f"inside ({', '.join(each.__name__ for each in changes)})"
+    change.__name__ = f"inside ({', '.join(change.__name__ for change in changes)})"
     return change
 
 

@@ -48,7 +48,7 @@ class MailServer:
     def wait_for(self, to: str, subject: str = "") -> EmailMessage:
         """Return the latest message to an address whose subject contains `subject`."""
         return wait_for(
-            lambda: [each for each in self.messages if each["To"] == to and subject in each["Subject"]],
+            lambda: [message for message in self.messages if message["To"] == to and subject in message["Subject"]],
             f"{to} gets a message about {subject!r}",
         )[-1]
 

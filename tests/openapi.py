@@ -58,7 +58,11 @@ def list_operations(document: Document) -> Iterator[Operation]:
 
 
 def _build_query(parameters: list[dict[str, Any]]) -> dict[str, str]:
-    return {each["name"]: "described" for each in parameters if each["in"] == "query" and each.get("required")}
+    return {
+        parameter["name"]: "described"
+        for parameter in parameters
+        if parameter["in"] == "query" and parameter.get("required")
+    }
 
 
 def _build_body(content: dict[str, Any], document: Document) -> dict[str, Any]:

@@ -24,7 +24,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         config.hook.pytest_deselected(items=deselected)
         items[:] = [item for item in items if not _find_missing(item)]
         config.stash[_DESELECTED] = Counter(map(_find_missing, deselected))
-        for reason, item in {_find_missing(each): each for each in deselected}.items():  # xdist relays only warnings
+        for reason, item in {_find_missing(test): test for test in deselected}.items():  # xdist relays only warnings
             item.warn(pytest.PytestWarning(f"NOT RUN: {reason}"))
 
 

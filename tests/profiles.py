@@ -16,5 +16,5 @@ def make_entry(value: ProfileValue, **fields: object) -> ProfileEntry:
 
 
 def make_profile(*values: ProfileValue | ProfileEntry, **fields: object) -> Profile:
-    entries = [each if isinstance(each, ProfileEntry) else make_entry(each) for each in values]
+    entries = [value if isinstance(value, ProfileEntry) else make_entry(value) for value in values]
     return Profile.model_validate({"person": "ana", "name": "Ana", "entries": entries} | fields)

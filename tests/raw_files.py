@@ -10,6 +10,6 @@ def search_files(folder: Path, *words: str) -> dict[str, set[str]]:
     for path in filter(Path.is_file, folder.rglob("*")):
         with suppress(FileNotFoundError):
             data = path.read_bytes().lower()
-            for word in (each for each in words if each.lower().encode() in data):
+            for word in (sought for sought in words if sought.lower().encode() in data):
                 found.setdefault(word, set()).add(str(path.relative_to(folder)))
     return found

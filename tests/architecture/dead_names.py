@@ -24,7 +24,7 @@ class DeadNames(Vulture):
     def visit_FunctionDef(self, node: ast.FunctionDef) -> None:
         """The parameters of an override are its base's."""
         if "override" in map(ast.unparse, node.decorator_list):
-            self.used_names.update(each.arg for each in node.args.args)
+            self.used_names.update(arg.arg for arg in node.args.args)
         super().visit_FunctionDef(node)
 
 

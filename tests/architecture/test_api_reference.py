@@ -14,17 +14,17 @@ REFERENCE = (REPOSITORY / "docs/reference/api.md").read_text()
 @pytest.fixture(scope="module")
 def operations() -> dict[str, Any]:
     paths = create_app(Settings()).openapi()["paths"]
-    return {f"{method.upper()} {path}": each for path in paths for method, each in paths[path].items()}
+    return {f"{method.upper()} {path}": operation for path in paths for method, operation in paths[path].items()}
 
 
 def test_the_reference_teaches_exactly_the_core(operations: dict[str, Any]) -> None:
-    core = {address for address, each in operations.items() if "core" in each["tags"]}
+    core = {address for address, operation in operations.items() if "core" in operation["tags"]}
     assert set(re.findall(r"^\| `([A-Z]+ /\S+)`", REFERENCE, re.MULTILINE)) == core
 
 
 def test_lists_are_paged_by_limit_and_offset(operations: dict[str, Any]) -> None:
-    for address, each in operations.items():
-        names = {parameter["name"] for parameter in each.get("parameters", ())}
+    for address, operation in operations.items():
+        names = {parameter["name"] for parameter in operation.get("parameters", ())}
         paging = names & {"limit", "offset", "before", "after", "last", "cursor", "page"}
         assert paging in (set(), {"limit", "offset"}), address
 
@@ -32,7 +32,7 @@ def test_lists_are_paged_by_limit_and_offset(operations: dict[str, Any]) -> None
 def test_pages_and_descriptions_name_only_operations_that_exist(operations: dict[str, Any]) -> None:
     known = re.compile("|".join(re.sub(r"\{\w+\}", "[^/]+", address) for address in operations))
     texts = [page.read_text() for page in (REPOSITORY / "docs").rglob("*.md")]
-    texts += [each["description"] for each in operations.values()]
+    texts += [operation["description"] for operation in operations.values()]
     named = re.findall(r"\b(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}.-]*[\w}]", "\n".join(texts))
     assert {address for address in named if not known.fullmatch(address)} == set()
 

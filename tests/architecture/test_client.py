@@ -11,7 +11,7 @@ def test_the_client_has_every_route_and_shape_of_the_document() -> None:
     document = create_app(Settings()).openapi()
     stale = [file.name for file, text in generate_client(document).items() if file.read_text() != text]
     assert stale == [], "run `make client`"
-    methods = {name: each.route for name, each in vars(Operations).items() if not name.startswith("_")}
+    methods = {name: method.route for name, method in vars(Operations).items() if not name.startswith("_")}
     described = {(verb.upper(), path) for path, verbs in document["paths"].items() for verb in verbs}
     assert {(route.method, route.path) for route in methods.values()} == described
     for client in (Client, AsyncClient):

@@ -63,7 +63,7 @@ def test_word_lists_are_only_in_locale_files() -> None:
 
 
 def test_word_patterns_are_not_duplicated() -> None:
-    again = re.compile("|".join(f"r[\"']{re.escape(each.pattern)}[\"']" for each in (WORD, COMPOUND, PIECE, LETTERS)))
+    again = re.compile("|".join(f"r[\"']{re.escape(regex.pattern)}[\"']" for regex in (WORD, COMPOUND, PIECE, LETTERS)))
     assert [name for name, text in read_product_sources().items() if again.search(text)] == ["parley/text/words.py"]
 
 
@@ -72,7 +72,7 @@ def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
     named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/)|deploy/[\w/.-]+)`", (REPOSITORY / page).read_text()))
     tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in list_tracked_files())
     assert named
-    assert {each for each in named if f"/{each}" not in tree} == set()
+    assert {path for path in named if f"/{path}" not in tree} == set()
 
 
 def test_the_tests_that_the_requirements_name_exist() -> None:
@@ -90,7 +90,7 @@ def test_the_study_that_the_docs_show_is_the_one_that_they_run() -> None:
 def test_unused_names_exclude_attributes_of_other_objects() -> None:
     finder = DeadNames()
     finder.scan("class Box:\n  lid: int\n  def shut(self, box, ort):\n    self.key = box.lid = ort.threads = 1")
-    assert {each.name for each in finder.get_unused_code()} == {"Box", "lid", "shut", "key"}
+    assert {unused.name for unused in finder.get_unused_code()} == {"Box", "lid", "shut", "key"}
 
 
 def test_the_architecture_names_every_folder_of_the_product() -> None:

@@ -44,9 +44,9 @@ def find_values(node: Any, keyword: str) -> Iterator[str]:
 
 
 def test_all_schemas_are_plain_and_described() -> None:
-    schemas = {each for each in find_schemas() if each.__name__ not in NEVER_SENT}
+    schemas = {model for model in find_schemas() if model.__name__ not in NEVER_SENT}
     assert {"ExtractionResponse", "Speech", "Judgements", "MediatorText", "DetectedCommand"} <= {
-        each.__name__ for each in schemas
+        model.__name__ for model in schemas
     }
     for schema in schemas:
         sent = json.dumps(get_json_schema(schema))

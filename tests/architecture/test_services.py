@@ -36,8 +36,8 @@ def find_bypasses(source: str) -> Iterator[str]:
             and node.module.startswith("serving.api")
             and node.module != "serving.api.schema"
         ):
-            for each in node.names:
-                used[each.asname or each.name] = getattr(import_module(node.module), each.name)
+            for alias in node.names:
+                used[alias.asname or alias.name] = getattr(import_module(node.module), alias.name)
     for node in nodes:
         if isinstance(node, ast.Attribute):
             owner = ast.unparse(node.value)

@@ -18,5 +18,9 @@ def list_serious_findings(page: Page) -> list[str]:
     if not page.evaluate("'axe' in window"):
         page.evaluate(_SCRIPT.read_text())
     violations = page.evaluate("axe.run({resultTypes: ['violations'], preload: false}).then((run) => run.violations)")
-    serious = (each for each in violations if each["impact"] in ("serious", "critical"))
-    return [f"{each['id']}: {node['html']} {node['failureSummary']}" for each in serious for node in each["nodes"]]
+    serious = (violation for violation in violations if violation["impact"] in ("serious", "critical"))
+    return [
+        f"{violation['id']}: {node['html']} {node['failureSummary']}"
+        for violation in serious
+        for node in violation["nodes"]
+    ]

@@ -66,7 +66,7 @@ async def run_sample_room() -> list[StoredEvent]:
 async def list_room_events() -> list[JournalEvent]:
     played = await run_sample_room()
     return [
-        *(each.event for each in played),
+        *(stored.event for stored in played),
         room.ContextRead(context={"unread": [{"source": ID, "quote": "No late nights."}]}),
         room.DaysProposed(person="ana", candidates={"film": [{"id": "c", "label": "c"}]}),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),

@@ -67,15 +67,15 @@ def make_entry(id: str, question: str, on: int, replaces: str = "", **fields: ob
 
 async def test_decisions_and_supersessions_are_temporal_facts(trip: Trip, graph: GraphitiGraph) -> None:
     async def list_facts(on: int) -> set[str]:
-        return {f"{each.relation} {each.target.key}" for each in await graph.list_facts("project-trip", day(on))}
+        return {f"{fact.relation} {fact.target.key}" for fact in await graph.list_facts("project-trip", day(on))}
 
     log = await trip.decide(make_entry("a", "Require a photo?", 1))
     for end in (None, day(3)):
         await trip.decide(make_entry("b", "Keep pictures optional?", 2, "a", invalid_at=end))
     assert await list_facts(1) == await list_facts(3) == {"DECIDED a"}
     assert await list_facts(2) == {"DECIDED b", "SUPERSEDES a"}
-    assert [each.id for each in await log.search("photo", day(2), 1)] == ["b"]
-    assert [each.id for on in (1, 2, 3) for each in await log.list_held(day(on), 9)] == ["a", "b", "a"]
+    assert [hit.id for hit in await log.search("photo", day(2), 1)] == ["b"]
+    assert [decision.id for on in (1, 2, 3) for decision in await log.list_held(day(on), 9)] == ["a", "b", "a"]
 
     await trip.decide(make_entry("b", "Keep pictures optional?", 2))
     assert await list_facts(2) == {"DECIDED a", "DECIDED b"}
@@ -87,9 +87,9 @@ async def test_a_closing_changes_only_what_it_replaces_and_is_found_at_once(trip
     await trip.decide(make_entry("other", "Who pays?", 1), *lunches[:30])
     await trip.change("30", lunches[30])
     log = await trip.log.open("trip")
-    assert [each.id for each in log.unprojected] == ["29", "30"]
-    assert [each.id for each in await log.search("canteen", END_OF_TIME, 1)] == ["30"]
-    assert [each.id for each in await log.search("lunch", END_OF_TIME, 2)] == ["30", "other"]
+    assert [stored.id for stored in log.unprojected] == ["29", "30"]
+    assert [hit.id for hit in await log.search("canteen", END_OF_TIME, 1)] == ["30"]
+    assert [hit.id for hit in await log.search("lunch", END_OF_TIME, 2)] == ["30", "other"]
 
 
 @ON_FALKORDB
@@ -97,7 +97,7 @@ async def test_the_latest_remaining_version_of_a_plan_stands(trip: Trip) -> None
     await trip.decide(*(make_entry(f"v{n}", "Launch", n).replace(first_version="v1") for n in range(1, 5)))
     for deleted, standing in (("v2", "v4"), ("v3", "v4"), ("v4", "v1")):
         await trip.change(deleted)
-        assert [each.id for each in await (await trip.decide()).list_held(END_OF_TIME, 9)] == [standing]
+        assert [decision.id for decision in await (await trip.decide()).list_held(END_OF_TIME, 9)] == [standing]
 
 
 @ON_FALKORDB
@@ -108,7 +108,7 @@ async def test_an_overturned_item_leads_to_its_amendment(trip: Trip) -> None:
         amendment,
         make_entry("x", "Drain the pond next door?", 1),
     )
-    assert [each.id for each in await log.search("pond", day(3), 2)] == ["garden", "safe"]
+    assert [hit.id for hit in await log.search("pond", day(3), 2)] == ["garden", "safe"]
 
 
 @ON_FALKORDB
@@ -118,7 +118,7 @@ async def test_each_item_of_a_plan_meets_its_decision(trip: Trip) -> None:
     )
     wanted = [str(n) for n in range(0, 192, 12)]
     sources = await select_sources(log, DecisionQuery([f"Build feature{n}x" for n in wanted]))
-    assert {each.source for each in sources} >= set(wanted)
+    assert {source.source for source in sources} >= set(wanted)
     assert len(sources) < 200
 
 
@@ -127,10 +127,10 @@ async def test_a_room_searches_again_only_after_a_change(trip: Trip, graph: Grap
     await trip.decide(make_entry("a", "Who pays?", 1), make_entry("b", "Require a photo?", 1))
     with patch.object(graph, "search", wraps=graph.search) as search:
         for _ in range(2):
-            assert [each.id for each in await (await trip.decide()).search_standing("photo", 2)] == ["b", "a"]
+            assert [hit.id for hit in await (await trip.decide()).search_standing("photo", 2)] == ["b", "a"]
         assert search.call_count == 1
     log = await trip.decide(make_entry("c", "Keep pictures optional?", 2, "b"))
-    assert [each.id for each in await log.search_standing("photo", 2)] == ["c", "a"]
+    assert [hit.id for hit in await log.search_standing("photo", 2)] == ["c", "a"]
 
 
 @ON_FALKORDB
@@ -138,4 +138,4 @@ async def test_only_the_latest_related_decisions_are_listed(trip: Trip) -> None:
     later = [make_entry(str(n), f"Pizza in week {n}?", n).replace(related=["1"]) for n in range(2, 7)]
     log = await trip.decide(make_entry("1", "Pizza?", 1), *later)
     related = await log.find_related(["1", "2"])
-    assert {id: [x.decision.id for x in each] for id, each in related.items()} == {"1": ["4", "5", "6"], "2": ["1"]}
+    assert {id: [x.decision.id for x in hits] for id, hits in related.items()} == {"1": ["4", "5", "6"], "2": ["1"]}

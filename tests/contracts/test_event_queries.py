@@ -23,15 +23,15 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 ) -> None:
     questions = [Question(id=uid, person=uid, kind="opinion", text=f"Advice for {uid}") for uid in ("ana", "ben")]
     samples = await list_room_events()
-    result = next(each.result for each in samples if isinstance(each, ResultReached))
+    result = next(sample.result for sample in samples if isinstance(sample, ResultReached))
     asking = ResultReached(result=result.replace(questions=questions))
     stream = new_stream("room")
     events = [*samples, asking, Submitted(submission=Left(person="ana"))]
-    await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
+    await journal.append([event_of(stream, str(n), event) for n, event in enumerate(events)], "t")
 
     exported = [x for uid in ("ana", "ben") for x in (await postgres.run(partial(export_shared_events, uid)))[0]]
 
-    kinds = {each.event.kind for each in exported if each.stream == stream}
+    kinds = {stored.event.kind for stored in exported if stored.stream == stream}
     assert kinds == {"days", "position", "ballot", "absence", "reply", "submission", "action"}
 
 
@@ -43,4 +43,4 @@ async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, po
 
     feedback = await FeedbackStore(postgres).list_feedback(parse_owner(stream))
 
-    assert [each.version for each in feedback] == list(range(6, 206))
+    assert [stored.version for stored in feedback] == list(range(6, 206))

@@ -296,4 +296,4 @@ async def test_a_retraction_leaves_no_node_for_the_next_to_check(graph: Graphiti
     nodes = await graph.cypher(
         "person-ana", "MATCH (n:Entity {group_id: $group}) RETURN n.key AS key, n.loose_in AS mark"
     )
-    assert {each["key"]: each["mark"] for each in nodes} == {"ana": None, "jazz": None}
+    assert {node["key"]: node["mark"] for node in nodes} == {"ana": None, "jazz": None}

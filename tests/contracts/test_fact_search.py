@@ -88,8 +88,6 @@ async def test_ranking_does_not_depend_on_write_order(graph: GraphitiGraph) -> N
     for ordered in (facts, facts[::-1]):
         await graph.clear("person-ana")
         await graph.put_facts(ordered)
-        rankings.append(
-            [(each.text, each.score) for each in await graph.search("person-ana", "tea", anchor=ANA, at=NOW)]
-        )
+        rankings.append([(hit.text, hit.score) for hit in await graph.search("person-ana", "tea", anchor=ANA, at=NOW)])
     assert len(rankings[0]) == 5
     assert rankings[0] == rankings[1]

@@ -81,7 +81,7 @@ async def test_a_batch_may_hold_old_new_and_repeated_keys(journal: Journal) -> N
     stream = new_stream()
     await journal.append([event(stream, "a", n=1)], "t1")
     written = await journal.append([event(stream, key, n=2) for key in ("b", "a", "b", "c")], "t2")
-    assert [(each.key, each.version, each.event.number) for each in written] == [
+    assert [(stored.key, stored.version, stored.event.number) for stored in written] == [
         ("b", 2, 2),
         ("a", 1, 1),
         ("b", 2, 2),
@@ -100,8 +100,8 @@ async def test_concurrent_appends_leave_no_gaps_or_duplicates(journal: Journal) 
     await asyncio.gather(*(write(writer) for writer in range(8)))
     for address in (stream, other):
         events = await journal.read(address)
-        assert [each.version for each in events] == list(range(1, 81))
-        assert len({each.key for each in events}) == 80
+        assert [event.version for event in events] == list(range(1, 81))
+        assert len({event.key for event in events}) == 80
         assert await journal.head(address) == 80
 
 
@@ -118,7 +118,7 @@ async def test_a_reader_sees_a_stream_grow_only_at_its_end(journal: Journal) -> 
 
     async def follow() -> None:
         while len(seen) < 60:
-            seen.extend(each.version for each in await journal.read(stream, after=len(seen)))
+            seen.extend(stored.version for stored in await journal.read(stream, after=len(seen)))
             await asyncio.sleep(0)
 
     async def write(writer: int) -> None:
@@ -132,7 +132,7 @@ async def test_a_reader_sees_a_stream_grow_only_at_its_end(journal: Journal) -> 
 async def test_reading_starts_after_a_version_and_stops_at_a_limit(journal: Journal) -> None:
     stream = new_stream()
     await journal.append([event(stream, f"k{n}") for n in range(10)], "t")
-    assert [each.version for each in await journal.read(stream, after=3, limit=4)] == [4, 5, 6, 7]
+    assert [stored.version for stored in await journal.read(stream, after=3, limit=4)] == [4, 5, 6, 7]
     assert await journal.read(stream, after=10) == []
 
 
@@ -151,7 +151,7 @@ async def test_stale_epoch_is_fenced(journal: Journal, leases: Leases) -> None:
     with pytest.raises(Fenced):
         await journal.append([event(stream, "b")], "t", fence=Fence(address=stream, epoch=old))
     await journal.append([event(stream, "c")], "t", fence=Fence(address=stream, epoch=new))
-    assert [each.key for each in await journal.read(stream)] == ["a", "c"]
+    assert [stored.key for stored in await journal.read(stream)] == ["a", "c"]
 
 
 async def test_fence_without_lease_is_rejected(journal: Journal) -> None:
@@ -181,17 +181,17 @@ async def test_timestamps_keep_microseconds(journal: Journal) -> None:
         NewEvent(stream=stream, key=f"chunk:{n}", occurred_at=at, event=make_chunk()) for n, at in enumerate(times)
     ]
     await journal.append(events, "t")
-    assert [each.occurred_at for each in await journal.read(stream)] == times
+    assert [stored.occurred_at for stored in await journal.read(stream)] == times
 
 
 async def test_of_a_vote_and_a_closing_that_cross_only_one_is_stored(adapter: Adapter) -> None:
-    result = next(each.result for each in await list_room_events() if isinstance(each, ResultReached))
+    result = next(event.result for event in await list_room_events() if isinstance(event, ResultReached))
     vote = Submitted(submission=Vote(person="ana"), checked_version=0)
     closing = ResultReached(result=result, closed_by="deadline", checked_version=0)
     for events in [(vote, closing), (closing, vote)] * 5:
         stream = new_stream("room")
         await adapter.journal.append([event_of(stream, "standing", ResultReached(result=result))], "t")
-        appends = (adapter.journal.append([event_of(stream, each.kind, each)], "t") for each in events)
+        appends = (adapter.journal.append([event_of(stream, event.kind, event)], "t") for event in events)
         results = await asyncio.gather(*appends, return_exceptions=True)
-        assert {type(each) for each in results} == {list, ClosingConflict}
+        assert {type(outcome) for outcome in results} == {list, ClosingConflict}
         assert await adapter.journal.head(stream) == 2

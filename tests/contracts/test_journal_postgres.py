@@ -99,7 +99,7 @@ async def test_the_last_turns_of_a_session_come_oldest_first(journal: PostgresJo
     for n in range(4):
         await journal.append([turn(stream, f"m{n}", f"question {n}")], "t")
         await journal.append([turn(stream, f"m{n}", f"answer {n}", role="twin")], "t")
-    contents = [each.event.content for each in await journal.read_turns(person, "s1", last=3)]
+    contents = [stored.event.content for stored in await journal.read_turns(person, "s1", last=3)]
     assert contents == ["answer 2", "question 3", "answer 3"]
     assert await journal.read_turns(person, "another session") == []
 
@@ -120,7 +120,7 @@ async def test_a_thousand_events_are_one_append(journal: PostgresJournal, outbox
     stream = new_stream()
     events = [event(stream, f"k{n}", text="word " * 100, n=n) for n in range(1000)]
     written = await journal.append(events, "t")
-    assert [each.event.number for each in written] == list(range(1000))
+    assert [record.event.number for record in written] == list(range(1000))
     assert await outbox.count_pending(stream, 1000) == 1000
 
 
@@ -211,15 +211,15 @@ async def test_an_event_is_found_by_its_journal_id(journal: PostgresJournal) -> 
 
 async def test_one_bad_call_does_not_fail_its_batch(journal: PostgresJournal, leases: PostgresLeases) -> None:
     streams = [f"twin/{uuid4().hex}" for _ in range(3)]
-    claims = await asyncio.gather(*(leases.claim(each, "host") for each in (*streams, streams[0])))
+    claims = await asyncio.gather(*(leases.claim(address, "host") for address in (*streams, streams[0])))
     assert [epoch for epoch, _ in claims] == [1, 1, 1, 2]
     events = [event(x, "a") for x in streams]
-    appends = (journal.append_batched(each, Fence(address=each.stream, epoch=1)) for each in events)
+    appends = (journal.append_batched(event, Fence(address=event.stream, epoch=1)) for event in events)
     assert [isinstance(x, Fenced) for x in await asyncio.gather(*appends, return_exceptions=True)] == [
         True,
         False,
         False,
     ]
     *read, refused = await asyncio.gather(*map(journal.read, [*streams, "twin/\x00"]), return_exceptions=True)
-    assert read == [[], *[[await journal.find(each, "a")] for each in streams[1:]]]
+    assert read == [[], *[[await journal.find(stream, "a")] for stream in streams[1:]]]
     assert isinstance(refused, RequestError)

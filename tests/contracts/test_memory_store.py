@@ -86,7 +86,7 @@ async def test_writing_twice_leaves_one_row(memory_store: Mem0Store) -> None:
 async def test_same_text_from_two_events_is_two_memories(memory_store: Mem0Store) -> None:
     await memory_store.write("ana", [make_memory("j1", "Yes."), make_memory("j2", "Yes.")])
 
-    assert sorted(each.metadata["journal_id"] for each in await memory_store.list_memories("ana")) == ["j1", "j2"]
+    assert sorted(memory.metadata["journal_id"] for memory in await memory_store.list_memories("ana")) == ["j1", "j2"]
 
 
 async def test_concurrent_writes_leave_no_duplicates(memory_store: Mem0Store) -> None:

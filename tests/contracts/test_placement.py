@@ -24,11 +24,11 @@ async def create_people(postgres: Postgres, count: int) -> list[str]:
 async def test_concurrent_placement_is_even_and_consistent(postgres: Postgres) -> None:
     leases = PostgresLeases(postgres)
     hosts = make_names(3)
-    for each in (1, 3):
-        uids = [uid for uid in await create_people(postgres, 3 * each) for _ in range(2)]
+    for per_host in (1, 3):
+        uids = [uid for uid in await create_people(postgres, 3 * per_host) for _ in range(2)]
         placements = await asyncio.gather(*(leases.assign_host(uid, hosts) for uid in uids))
         assert placements[::2] == placements[1::2]
-        assert Counter(placements[::2]) == dict.fromkeys(hosts, each)
+        assert Counter(placements[::2]) == dict.fromkeys(hosts, per_host)
 
 
 async def test_twin_moves_after_release_or_host_removal(postgres: Postgres) -> None:

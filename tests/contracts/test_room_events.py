@@ -43,7 +43,7 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
             assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()
         assert RoomHistory(brief).closings == RoomHistory(whole).closings
 
-    assert [each.ballot.person for each in select_events(brief, BallotCounted)].count("ana") == 2
+    assert [event.ballot.person for event in select_events(brief, BallotCounted)].count("ana") == 2
     full, cut = ([x for x in select_events(events, ResultReached) if not x.closed_by] for events in (whole, brief))
-    assert any(question.kind == "rating" for each in full for question in each.result.questions) != is_secret
-    assert not any(each.summary or each.result.questions for each in cut)
+    assert any(question.kind == "rating" for count in full for question in count.result.questions) != is_secret
+    assert not any(count.summary or count.result.questions for count in cut)

@@ -25,12 +25,12 @@ async def test_every_kind_is_read_as_it_was_written(journal: PostgresJournal, po
         stream = new_stream(place)
         events = samples[place]
         assert set(map(type, events)) == set(get_args(kinds)), "add the new kind to sample_events.py"
-        written = await journal.append([event_of(stream, str(n), each) for n, each in enumerate(events)], "t")
-        assert [each.event for each in written] == events
+        written = await journal.append([event_of(stream, str(n), event) for n, event in enumerate(events)], "t")
+        assert [record.event for record in written] == events
         assert await journal.read(stream) == written
-        assert [StoredEvent.model_validate_json(each.model_dump_json()) for each in written] == written
-        [batch] = [each for each in await Outbox(postgres).fetch_pending(10_000) if each.stream == stream]
-        assert list(batch.events) == [each for each in written if each.event.kind in PROJECTED_KINDS]
+        assert [StoredEvent.model_validate_json(stored.model_dump_json()) for stored in written] == written
+        [batch] = [pending for pending in await Outbox(postgres).fetch_pending(10_000) if pending.stream == stream]
+        assert list(batch.events) == [record for record in written if record.event.kind in PROJECTED_KINDS]
 
 
 async def damage_second_event(journal: PostgresJournal, postgres: Postgres, kind: str, **fields: str) -> str:
@@ -57,5 +57,5 @@ async def test_an_invalid_event_holds_back_only_its_own_stream(journal: Postgres
     healthy = new_stream()
     await journal.append([event(healthy, "z")], "t")
     batches = await Outbox(postgres).fetch_pending(10_000)
-    keys = {batch.stream: [each.key for each in batch.events] for batch in batches}
+    keys = {batch.stream: [event.key for event in batch.events] for batch in batches}
     assert (keys[damaged], keys[healthy]) == (["a"], ["z"])

@@ -62,7 +62,7 @@ class Team:
 
     async def vote(self, room: RoomHarness, scores: dict[str, int]) -> RoomState:
         ideas = {"hotel": make_candidates(*scores)}
-        await room.room(*(ScriptedTwin(each, scores, proposes=ideas) for each in PEOPLE), project=self).run()
+        await room.room(*(ScriptedTwin(person, scores, proposes=ideas) for person in PEOPLE), project=self).run()
         await self.load_log()
         return RoomView(await room.events()).build_state()
 
@@ -80,11 +80,15 @@ class Team:
         return await log.open(self.rooms[0].config.proposal.project)
 
     async def list_decisions(self, at: datetime) -> list[LoggedDecision]:
-        return [each.resolve(at) for each in reversed(await (await self.load_log()).list_held(at, 99))]
+        return [decision.resolve(at) for decision in reversed(await (await self.load_log()).list_held(at, 99))]
 
     async def list_binding(self) -> list[str]:
         standing = await self.list_decisions(END_OF_TIME)
-        return [f"{each.room_id} {', '.join(each.items) or each.result}" for each in standing if each.binding]
+        return [
+            f"{decision.room_id} {', '.join(decision.items) or decision.result}"
+            for decision in standing
+            if decision.binding
+        ]
 
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
         if self.is_down:
@@ -135,7 +139,7 @@ async def test_only_the_contradicting_answer_supersedes(
 async def test_offline_only_a_repeated_question_supersedes(team: Team, question: str, replaces: list[object]) -> None:
     await team.decide(CITY, LISBON)
     room = await team.decide(question, PORTO)
-    assert [each.replaces for each in room.understanding.decisions] == replaces
+    assert [decision.replaces for decision in room.understanding.decisions] == replaces
     assert ("r0 Lisbon" in await team.list_binding()) == (replaces != [True])
 
 
@@ -163,18 +167,20 @@ async def test_a_draw_rules_nothing_out_and_gives_way_to_any_later_result(team: 
     team.script({})
     room = await team.decide("Destination: Faro or Braga?", {"faro": 5, "braga": 1})
     assert f"revisits an earlier result: “{CITY} Not binding" in room.understanding.text
-    assert [each.result for each in await team.list_decisions(END_OF_TIME)] == ["ribeira", "Faro"]
+    assert [decision.result for decision in await team.list_decisions(END_OF_TIME)] == ["ribeira", "Faro"]
 
 
 async def test_offline_a_refused_subject_blocks_the_item_that_repeats_it(team: Team) -> None:
     await team.decide("Should profiles show income?", NO)
     review = (await team.vote(team.open("Shall we launch?", ["Voice intros", "Show income"]), YES)).review
-    assert [(each.label, each.causes) for each in review.findings if each.blocks] == [("Show income", ("decision",))]
+    assert [(finding.label, finding.causes) for finding in review.findings if finding.blocks] == [
+        ("Show income", ("decision",))
+    ]
 
 
 async def test_a_question_that_was_repeated_without_the_log_has_one_answer(team: Team) -> None:
     for scores in (LISBON, PORTO):
-        await team.open(CITY).room(*(ScriptedTwin(each, scores) for each in PEOPLE)).run()
+        await team.open(CITY).room(*(ScriptedTwin(person, scores) for person in PEOPLE)).run()
     assert await team.list_binding() == ["r1 Porto"]
 
 
@@ -194,7 +200,7 @@ async def test_a_decision_holds_again_if_its_successor_is_reversed(team: Team) -
     assert await team.list_binding() == ["r1 yes"]
     await team.vote(room, NO)
     assert await team.list_binding() == ["r0 yes", "r1 no"]
-    assert [each.question for each in await team.list_decisions(between)] == [OPTIONAL]
+    assert [decision.question for decision in await team.list_decisions(between)] == [OPTIONAL]
 
 
 async def test_deleting_the_middle_of_a_succession_revives_nothing(team: Team) -> None:

@@ -39,7 +39,7 @@ class Project:
         return await self.journal.search_texts(TextQuery(self.id, scope, limit, text, reader, **more))
 
     async def read(self, *arguments: Any, **more: Any) -> list[str]:
-        return [each.stored.event.text for each in await self.find(*arguments, **more)]
+        return [hit.stored.event.text for hit in await self.find(*arguments, **more)]
 
 
 @pytest.fixture(params=["postgres", "volatile"])

@@ -66,12 +66,14 @@ class Choir:
         return self[name].http.get(path).raise_for_status()
 
     def list_inbox(self, name: str) -> list[str]:
-        return [each["kind"] for each in self.get_own(name, "notifications").json()["notifications"]]
+        return [notification["kind"] for notification in self.get_own(name, "notifications").json()["notifications"]]
 
     def read_notice(self, name: str, kind: str) -> str:
         wait_for(lambda: kind in self.list_inbox(name), f"{name} is told")
         [notice] = (
-            each for each in self.get_own(name, "notifications").json()["notifications"] if each["kind"] == kind
+            notification
+            for notification in self.get_own(name, "notifications").json()["notifications"]
+            if notification["kind"] == kind
         )
         return notice["text"]
 

@@ -32,7 +32,7 @@ def make_whatsapp_export(messages: Iterable[tuple[str, str]], start: datetime = 
 def make_telegram_export(messages: Iterable[ExportedMessage], chat: int = 77, name: str = "Club") -> str:
     """Telegram Desktop's result.json of one group."""
     return json.dumps(
-        {"name": name, "type": "private_group", "id": chat, "messages": [_telegram(each) for each in messages]}
+        {"name": name, "type": "private_group", "id": chat, "messages": [_telegram(message) for message in messages]}
     )
 
 

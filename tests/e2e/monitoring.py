@@ -23,5 +23,7 @@ def wait_for_outage(client: ApiClient, *stores: str) -> None:
 
 
 def read_metric(client: ApiClient, name: str, **labels: str) -> float:
-    samples = [each for family in text_string_to_metric_families(client.api.get_metrics()) for each in family.samples]
-    return sum(each.value for each in samples if each.name == f"parley_{name}" and each.labels == labels)
+    samples = [
+        sample for family in text_string_to_metric_families(client.api.get_metrics()) for sample in family.samples
+    ]
+    return sum(sample.value for sample in samples if sample.name == f"parley_{name}" and sample.labels == labels)

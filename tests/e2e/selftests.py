@@ -14,7 +14,7 @@ def run_night(client: ApiClient, person: str) -> dict[str, float | None]:
 
 
 def enter_likings(client: ApiClient, person: str, *subjects: str) -> None:
-    entries = [{"value": {"type": "preference", "subject": each, "score": 1}} for each in subjects]
+    entries = [{"value": {"type": "preference", "subject": subject, "score": 1}} for subject in subjects]
     client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
 
 

@@ -209,7 +209,7 @@ class ApiClient:
     def list_preferences(self, person: str) -> list[str]:
         """Return the current profile entries as sorted strings, such as "like tea"."""
         entries = self.profile(person)["entries"]
-        return sorted(summarise_entry(each) for each in entries if not each["superseded"])
+        return sorted(summarise_entry(entry) for entry in entries if not entry["superseded"])
 
     def wait_until_healthy(self) -> None:
         def is_healthy() -> bool:
@@ -276,7 +276,7 @@ def get_winner(state: Mapping[str, Any]) -> str | None:
     """The label of what a room decided; None when it decided nothing."""
     won = state["result"]["winner"]
     return (
-        " · ".join(", ".join(each["label"] for each in choice["candidates"]) for choice in won["choices"])
+        " · ".join(", ".join(candidate["label"] for candidate in choice["candidates"]) for choice in won["choices"])
         if won
         else None
     )

@@ -42,7 +42,7 @@ def events(server: RunningServer, stream: str) -> list[tuple[Any, ...]]:
 
 def read_events[E: Event](server: RunningServer, person: str, *types: type[E]) -> list[E]:
     """A person's events of these classes, in their order."""
-    by_kind = {each.get_kind(): each for each in types}
+    by_kind = {event_type.get_kind(): event_type for event_type in types}
     rows = events(server, f"twin/{person}")
     return [by_kind[kind].model_validate(payload) for _, _, _, kind, _, payload in rows if kind in by_kind]
 
@@ -52,14 +52,14 @@ def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:
     rows = (Memory(id="", person=person, text=row["data"], metadata=row) for (row,) in _query(server, MEMORIES, person))
     found = [
         (
-            ":".join(str(each.metadata[name]) for name in ("journal_id", "part") if name in each.metadata),
-            each.text,
-            *map(each.metadata.get, ("source", "domain", "journal_id")),
+            ":".join(str(memory.metadata[name]) for name in ("journal_id", "part") if name in memory.metadata),
+            memory.text,
+            *map(memory.metadata.get, ("source", "domain", "journal_id")),
         )
         for row in rows
-        for each in unpack_row(row)
+        for memory in unpack_row(row)
     ]
-    return sorted(found, key=lambda each: each[0])
+    return sorted(found, key=lambda row: row[0])
 
 
 def count_activations(server: RunningServer, person: str) -> int:

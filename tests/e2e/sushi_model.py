@@ -32,7 +32,7 @@ def draft_question(request: Request) -> dict[str, Any]:
 def read_context(request: Request) -> dict[str, Any]:
     sources = json.loads(next(x for x in request.body["messages"] if x["role"] == "user")["content"]).get("context", ())
     rule = {"type": "requirement", "quote": NO_RAW_FISH, "issues": [1], "violated": ["Sushi"], "met": ["Kare-kare"]}
-    rules = [rule | {"source": each["number"]} for each in sources if NO_RAW_FISH in each["text"]]
+    rules = [rule | {"source": source["number"]} for source in sources if NO_RAW_FISH in source["text"]]
     return {"context": rules} if sources else {}
 
 

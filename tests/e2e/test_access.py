@@ -81,7 +81,7 @@ def test_membership_requires_consent(signed_in: SignedIn, club: dict[str, str]) 
     assert_problem(eve.http.put(f"/projects/{CLUB}", json={"title": "Mine", "members": [EVE]}), 403)
     assert_problem(eve.http.put(f"/projects/{CLUB}/members/{EVE}"), 403)
     assert_problem(signed_in(BEN).http.put(f"/projects/{CLUB}", json={"title": "Mine", "members": [BEN]}), 403)
-    assert [each["id"] for each in ana.http.get("/me").json()["invitations"]] == ["trap"]
+    assert [invitation["id"] for invitation in ana.http.get("/me").json()["invitations"]] == ["trap"]
     ana.http.delete(f"/projects/trap/members/{ANA}").raise_for_status()
     assert ana.http.get("/me").json()["invitations"] == []
 
@@ -90,7 +90,7 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
     path = f"/people/{ANA}/ingestion"
     [own] = signed_in(ANA).http.get(path).json()["dead_letters"]
     letters = signed_in("ops", operator=True).http.get("/ingestion").json()["dead_letters"]
-    [seen] = [each for each in letters if each["person"] == ANA]
+    [seen] = [letter for letter in letters if letter["person"] == ANA]
     assert own["name"] == "my-divorce.pdf"
     assert seen["code"] == own["code"]
     assert "divorce" not in str(seen)
@@ -115,20 +115,22 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
     document = stranger.get("/openapi.json").json()
     ids = {"rooms": club["room_id"], "uploads": club["upload_id"], "projects": CLUB}
     named = {"person": ANA, "project": CLUB}
-    for each in list_operations(document):
-        who = document["paths"][each.path][each.method.lower()]["x-who-may"]
-        id = next((id for kind, id in ids.items() if f"/{kind}/" in each.path), "1")
+    for operation in list_operations(document):
+        who = document["paths"][operation.path][operation.method.lower()]["x-who-may"]
+        id = next((id for kind, id in ids.items() if f"/{kind}/" in operation.path), "1")
         if who in FOR_EVERY_TOKEN or who == "a person" or (roles.get("operator") and "an operator" in who):
-            response = stranger.get(each.format_path(uid=ANA, id=id, model=ANA)) if each.method == "GET" else None
+            response = (
+                stranger.get(operation.format_path(uid=ANA, id=id, model=ANA)) if operation.method == "GET" else None
+            )
             secrets = ("liquorice", "divorce", club["room_id"], *([] if roles.get("operator") else [BEN]))
-            assert response is None or not any(secret in response.text for secret in secrets), each.path
+            assert response is None or not any(secret in response.text for secret in secrets), operation.path
             continue
-        real = {kind: {name: named.get(name, body[name]) for name in body} for kind, body in each.body.items()}
-        path = each.format_path(uid=ANA, id=id, pid=club["proposal_id"], project=CLUB)
-        existing = stranger.request(each.method, path, **real)
+        real = {kind: {name: named.get(name, body[name]) for name in body} for kind, body in operation.body.items()}
+        path = operation.format_path(uid=ANA, id=id, pid=club["proposal_id"], project=CLUB)
+        existing = stranger.request(operation.method, path, **real)
         assert assert_problem(existing, 403) == assert_problem(
-            stranger.request(each.method, each.format_path(), **each.body), 403
-        ), each.path
+            stranger.request(operation.method, operation.format_path(), **operation.body), 403
+        ), operation.path
 
 
 @pytest.mark.usefixtures("club")
@@ -177,8 +179,8 @@ def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
     limit = RATES["rooms"].limit
     alone = {"project": CLUB, "question": "Tea or coffee?", "participants": [ANA]}
     answers = [eager.post("/rooms", json=alone) for _ in range(limit + 10)]
-    assert {each.status_code for each in answers[:limit]} == {422}
-    assert any(each.status_code == 429 and each.headers["retry-after"] for each in answers)
+    assert {answer.status_code for answer in answers[:limit]} == {422}
+    assert any(answer.status_code == 429 and answer.headers["retry-after"] for answer in answers)
 
 
 @pytest.mark.usefixtures("club")
@@ -217,6 +219,8 @@ def test_an_inquiry_is_logged_until_its_asker_is_erased(signed_in: SignedIn, cli
     path = f"/projects/{client.create_project('inquiry', asker, asked)}/inquiries"
     assert_problem(signed_in(asker).http.post(path, json={"question": "Tea?", "people": [stranger]}), 403)
     signed_in(asker).http.post(path, json={"question": "Tea?", "people": [asked]}).raise_for_status()
-    assert [(each.question, each.audience) for each in client.api.list_disclosures(asked)] == [("Tea?", [asker])]
+    assert [(disclosure.question, disclosure.audience) for disclosure in client.api.list_disclosures(asked)] == [
+        ("Tea?", [asker])
+    ]
     client.http.delete(f"/people/{asker}").raise_for_status()
-    assert {each.question for each in client.api.list_disclosures(asked)} == {None}
+    assert {disclosure.question for disclosure in client.api.list_disclosures(asked)} == {None}

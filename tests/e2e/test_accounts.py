@@ -61,7 +61,7 @@ def test_deleted_account_cannot_return_with_its_token(client: ApiClient, sign_in
     mal = sign_in(uid)
     monitor = sign_in("monitor", operator=True)
     assert_problem(monitor.http.delete(f"/people/{uid}"), 403)
-    assert [each["uid"] for each in client.http.get("/accounts?search=MAL-DEL").json()] == [uid]
+    assert [account["uid"] for account in client.http.get("/accounts?search=MAL-DEL").json()] == [uid]
     change(client, uid, suspended=True)
     for _ in range(2):
         client.api.erase_person(uid)
@@ -87,7 +87,7 @@ def test_unreadable_files_and_imports_count_against_the_storage_limit(client: Ap
     change(client, uid, storage_mb=1)
     first, second = ({"broken.pdf": b"%PDF-1.7\n" + filler * 600_000} for filler in (b"1", b"2"))
     upload = client.post_upload(uid, first).json()["upload_id"]
-    assert [each["state"] for each in client.wait_for_upload(upload)] == ["failed"]
+    assert [file["state"] for file in client.wait_for_upload(upload)] == ["failed"]
     assert "Erase" in assert_problem(client.post_upload(uid, second), 413)["what_to_do"]
 
     change(client, other, storage_mb=0)

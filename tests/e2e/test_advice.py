@@ -40,7 +40,7 @@ class Team:
 
     def list_choices(self, server: RunningServer, group: str = "") -> list[dict[str, Any]]:
         self.client.wait_for_projections()
-        return [each for each in stores.facts(server, group or f"person-{self.ana}") if "CHOSE" in str(each)]
+        return [fact for fact in stores.facts(server, group or f"person-{self.ana}") if "CHOSE" in str(fact)]
 
 
 def create_team(client: ApiClient) -> Team:
@@ -64,12 +64,12 @@ def create_team(client: ApiClient) -> Team:
 
 def test_offline_it_proposes_from_likes_and_free_days_or_says_what_it_lacks(client: ApiClient) -> None:
     team = create_team(client)
-    assert [each.option for each in team.ask(FIELDS).recommendations] == ["Pronouns"]
-    barbecue, trip = (team.ask(each).recommendations[0] for each in (BARBECUE, VACATION))
+    assert [advice.option for advice in team.ask(FIELDS).recommendations] == ["Pronouns"]
+    barbecue, trip = (team.ask(question).recommendations[0] for question in (BARBECUE, VACATION))
     assert (barbecue.option, barbecue.proposal) == ("Monday 8 June 2026", "Menu: Halloumi.")
     assert (trip.option, trip.proposal) == ("Beaches", "Dates: Saturday 11 July 2026 to Friday 17 July 2026.")
     assert trip.explanation
-    assert "calendar" in {each.source for each in trip.evidence}
+    assert "calendar" in {evidence.source for evidence in trip.evidence}
     tasks = team.ask(TASKS)
     unknown = team.ask(BARBECUE, team.ben)
     assert not tasks.recommendations
@@ -122,7 +122,7 @@ def make_idea(label: str, start: str, end: str, **fields: object) -> dict[str, o
 
 
 IDEAS = {
-    FIELDS: [{"label": each, "text": f"Show {each}.", "builds_on": [1]} for each in ("Pronouns", "Hobbies")],
+    FIELDS: [{"label": label, "text": f"Show {label}.", "builds_on": [1]} for label in ("Pronouns", "Hobbies")],
     BARBECUE: [
         make_idea("Corn", "06-06", "06-06"),
         make_idea("Peanut skewers", "06-13", "06-13"),
@@ -135,7 +135,7 @@ IDEAS = {
 
 def play_model(request: Request) -> ChatReply:
     """It finds every limit kept, so whatever is left out was left out by code."""
-    asked = [each["content"] for each in request.body["messages"] if each["role"] == "user"]
+    asked = [message["content"] for message in request.body["messages"] if message["role"] == "user"]
     if request.schema_name == "Ideas" and "at most 12 hours" in asked[-1]:
         return ChatReply({"ideas": [make_idea("Ben does the logo", "06-08", "06-19", own_hours=12)]})
     if request.schema_name == "Ideas":
@@ -163,11 +163,11 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
         client.http.patch(
             "/settings", json={"llm": {"base_url": model.base_url, "name": "scripted"}}
         ).raise_for_status()
-        advice = [team.ask(each) for each in IDEAS]
-        proposed = [[each.option for each in one.recommendations] for one in advice]
+        advice = [team.ask(idea) for idea in IDEAS]
+        proposed = [[advised.option for advised in one.recommendations] for one in advice]
         assert proposed == [["Pronouns", "Hobbies"], ["Halloumi"], ["Algarve"], ["Ben does the logo"]]
-        prompts = " ".join(each.prompt for each in model.requests if each.schema_name == "Ideas")
-        assert all(each in prompts for each in (NOTE, "lettering", '11 July 2026 to Friday 17 July 2026":"free"'))
+        prompts = " ".join(request.prompt for request in model.requests if request.schema_name == "Ideas")
+        assert all(words in prompts for words in (NOTE, "lettering", '11 July 2026 to Friday 17 July 2026":"free"'))
         assert "kiwi" not in prompts
 
         assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
@@ -175,7 +175,9 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: 
         assert team.ask(FIELDS).recommended == "Hobbies"
         assert team.list_choices(server)
 
-        skill = next(each["id"] for each in client.profile(team.ben)["entries"] if "lettering" in each["description"])
+        skill = next(
+            entry["id"] for entry in client.profile(team.ben)["entries"] if "lettering" in entry["description"]
+        )
         client.http.delete(f"/twin/{team.ben}/memories/{skill}").raise_for_status()
         assert client.http.post(f"/recommendations/{advice[-1].id}/choice", json={"words": "Tea"}).status_code == 404
         assert "Show Pronouns" not in client.http.get(f"/twin/{team.ana}/sessions/s").text

@@ -21,22 +21,26 @@ def test_every_route_is_described(document: dict[str, Any]) -> None:
 
 
 def test_responses_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:
-    for each in list_operations(document):
-        is_stream = "text/event-stream" in each.responses.get("200", {}).get("content", {})
-        path = each.format_path(id="missing") if is_stream else each.format_path()  # A project's stream never ends.
-        if each.path != "/dead-letters/redrive":  # It would redrive other tests' jobs.
-            each.check(client.http.request(each.method, path, **each.body))
+    for operation in list_operations(document):
+        is_stream = "text/event-stream" in operation.responses.get("200", {}).get("content", {})
+        path = (
+            operation.format_path(id="missing") if is_stream else operation.format_path()
+        )  # A project's stream never ends.
+        if operation.path != "/dead-letters/redrive":  # It would redrive other tests' jobs.
+            operation.check(client.http.request(operation.method, path, **operation.body))
 
 
 def test_streams_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:
     people = client.create_group("streamed", {"ana": {"a.md": "I love tea."}, "ben": {"b.md": "I love coffee."}})
     room = client.decide("streamed", "Tea or coffee?", people)["room_id"]
-    operations = {each.path: each for each in list_operations(document)}
+    operations = {operation.path: operation for operation in list_operations(document)}
     for path, last in (("/twin/{uid}/chat", "done"), ("/rooms/{id}/events", "result")):
-        each = operations[path]
-        response = client.http.request(each.method, each.format_path(uid=people[0], id=room), **each.body)
+        operation = operations[path]
+        response = client.http.request(
+            operation.method, operation.format_path(uid=people[0], id=room), **operation.body
+        )
         assert f"event: {last}" in response.text
-        each.check(response)
+        operation.check(response)
 
 
 def test_every_json_body_has_a_valid_example(document: dict[str, Any]) -> None:
@@ -135,8 +139,8 @@ def test_open_proposals_can_be_limited_to_a_project(client: ApiClient) -> None:
     people = [client.create_person(uid) for uid in ("ana-open", "ben-open")]
     for project in ("open-here", "open-there"):
         client.open_room(client.create_project(project, *people), "Tea or coffee?", people, wait_for_people=True)
-    assert {"open-here", "open-there"} <= {each.project for each in client.api.list_open_proposals()}
-    assert [each.project for each in client.api.list_open_proposals(project="open-here")] == ["open-here"]
+    assert {"open-here", "open-there"} <= {proposal.project for proposal in client.api.list_open_proposals()}
+    assert [proposal.project for proposal in client.api.list_open_proposals(project="open-here")] == ["open-here"]
     assert client.api.get_project("open-here").members == people
 
 

@@ -37,7 +37,7 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
     )
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
     result = client.http.get(f"/people/{uid}/ingestion").json()
-    assert sum(each["failed"] for each in result["sources"].values()) == 1
+    assert sum(source["failed"] for source in result["sources"].values()) == 1
 
 
 def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv, client: ApiClient) -> None:
@@ -81,7 +81,7 @@ def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: Inge
     ingestion_env.pages["/zeno"] = Answer(503, b"Out of order", "text/html")
     client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status()
     letters = wait_for(lambda: client.http.get(f"/people/{uid}/ingestion").json()["dead_letters"], "it is given up")
-    assert [(each["task"], each["source"], each["name"], each["attempts"]) for each in letters] == [
+    assert [(letter["task"], letter["source"], letter["name"], letter["attempts"]) for letter in letters] == [
         ("poll", "website", home, 3)
     ]
     assert "503" in letters[0]["reason"]
@@ -166,7 +166,7 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
         ),
         "what has expired is trimmed",
     )
-    kept = [each.session_id for each in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
+    kept = [event.session_id for event in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
     assert kept == ["winter", "winter", "today", "today"]
     assert client.profile(uid)["stats"]["chat_turns"] == 4
     assert client.list_preferences(uid) == ["like rain"]

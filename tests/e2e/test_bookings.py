@@ -44,7 +44,7 @@ def test_time_is_released_by_moving_leaving_and_deleting(team: Team) -> None:
     assert (team.is_busy(team.cleo), team.is_busy(team.cleo, LATE)) == (False, True)
     team.send(room, "DELETE", f"participants/{team.cleo}")
     team.client.create_project(team.project, team.ana, team.cleo)
-    assert [team.is_busy(each, LATE) for each in (team.ana, team.ben, team.cleo)] == [True, False, False]
+    assert [team.is_busy(person, LATE) for person in (team.ana, team.ben, team.cleo)] == [True, False, False]
     team.client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
     assert not team.is_busy(team.ana, LATE)
 
@@ -82,7 +82,7 @@ def test_own_vote_overlaps_a_booking_only_after_a_question(team: Team) -> None:
     second = team.decide(what="rehearsal", participants=[team.ana, team.cleo])
     assert team.vote(second, team.ana, EARLY)["winner"] == LATE
     assert team.answer(second, team.ana, "yes")["winner"] == EARLY
-    assert [team.send(each, "POST", "reopen")["winner"] for each in (first, second)] == [EARLY, EARLY]
+    assert [team.send(room, "POST", "reopen")["winner"] for room in (first, second)] == [EARLY, EARLY]
 
 
 def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> None:
@@ -166,7 +166,7 @@ def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_
     overruled = team.cleo if room["winner"] == EARLY else team.ben
     for person in (team.ana, team.ben, team.cleo):
         notices = team.client.http.get(f"/people/{person}/notices").json()
-        assert [each["kind"] for each in notices] == ["overruled"] * (person == overruled)
+        assert [notice["kind"] for notice in notices] == ["overruled"] * (person == overruled)
         answer = team.client.ask(person, f"Am I free on {room['winner']}?")["answer"]
         assert ("budget meeting" in answer.lower()) == (person != overruled)
     inbox = f"/people/{overruled}/notifications"

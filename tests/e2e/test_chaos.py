@@ -22,7 +22,7 @@ type Aftermath = tuple[Client, AcceptedRequests]
 def aftermath() -> Iterator[Aftermath]:
     with chaos_server(ROOM__ANSWER_S="300") as server:  # how fast a host restarts depends on the machine
         workload = ChaosWorkload(server.api, seed=1)
-        assert {each.kind for each in inject_faults(server, workload, KINDS, minutes=0, seed=1)} == set(KINDS)
+        assert {kill.kind for kill in inject_faults(server, workload, KINDS, minutes=0, seed=1)} == set(KINDS)
         yield server.api, workload.accepted
 
 

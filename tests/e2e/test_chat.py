@@ -37,7 +37,7 @@ def test_an_answer_streams_as_tokens_and_ends_with_one_done(client: ApiClient, n
 def test_the_answer_is_committed_with_evidence_that_can_be_looked_up(client: ApiClient, nadia: str) -> None:
     answer = client.ask(nadia, "Is there anything you can't eat?")
     assert "peanuts" in answer["answer"]
-    assert {each["quote"] for each in answer["evidence"]} == {"I can't eat peanuts, I am allergic to them."}
+    assert {cited["quote"] for cited in answer["evidence"]} == {"I can't eat peanuts, I am allergic to them."}
     evidence = answer["evidence"][0]
     assert evidence["source_file"] == "notes.md"
     assert evidence["valid_from"].startswith("2026-05-20")

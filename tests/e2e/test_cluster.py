@@ -97,7 +97,8 @@ def cluster(installation: Path, env_file: Path, fresh_database: str, tmp_path: P
         try:
             output = subprocess.check_output([*launcher, "bin/parley", "serve", "--json"], env=environment)
             url = json.loads(output)["url"]
-            head, worker = RunningServer(state, url, nodes.head), RunningServer(state, url, nodes.worker)
+            head = RunningServer(state, url, nodes.head)
+            worker = RunningServer(state, url, nodes.worker)
             with (client := ApiClient.at(url)).http:
                 yield TwoNodeServer(client, database, head, worker)
         finally:
@@ -168,5 +169,5 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
         assert_recalls(client, person)
     client.upload(people[0], {"later.md": "I love tea."})
     assert not any(
-        (cluster.head.state / each).exists() for each in ("originals", "postgres", "graph", "../proxy/arriving")
+        (cluster.head.state / folder).exists() for folder in ("originals", "postgres", "graph", "../proxy/arriving")
     )

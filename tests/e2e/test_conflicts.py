@@ -23,7 +23,7 @@ def vote(client: ApiClient, room: str, person: str, **scores: int) -> dict[str, 
 
 def list_notices(client: ApiClient, person: str, kind: str = "conflict") -> list[dict[str, Any]]:
     inbox = client.http.get(f"/people/{person}/notifications").json()
-    return [each for each in inbox["notifications"] if each["kind"] == kind]
+    return [notification for notification in inbox["notifications"] if notification["kind"] == kind]
 
 
 def confirm_address(client: ApiClient, mail: MailServer, person: str) -> None:
@@ -47,8 +47,8 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
     server: RunningServer, client: ApiClient, mail: MailServer
 ) -> None:
     def list_invitations() -> list[tuple[str, str]]:
-        calendars = filter(None, (read_calendar(each) for each in mail.messages if each["To"].startswith(ben)))
-        return [(each.events[0].status, each.events[0]["description"]) for each in calendars]
+        calendars = filter(None, (read_calendar(message) for message in mail.messages if message["To"].startswith(ben)))
+        return [(calendar.events[0].status, calendar.events[0]["description"]) for calendar in calendars]
 
     dan, ben, cy, ana = people = [client.create_person(f"{name}-mails") for name in ("dan", "ben", "cy", "ana")]
     confirm_address(client, mail, ben)
@@ -103,7 +103,9 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
     form = {"entries": [{"value": {"type": "allergy", "allergen": "peanut"}}]}
     saved = client.http.post(f"/twin/{ben}/profile/entries", json=form).json()
-    assert [(each["room"], each["answers"]) for each in saved["conflicts"]] == [(room, ["reopen the decision"])]
+    assert [(conflict["room"], conflict["answers"]) for conflict in saved["conflicts"]] == [
+        (room, ["reopen the decision"])
+    ]
     tool = {"name": "list_waiting", "arguments": {}}
     assert "Allergic" in client.ask(ben, "What waits?", session_id="s", tool=tool)["answer"]
     client.http.delete(f"/twin/{ben}/memories/{saved['entries'][0]['id']}").raise_for_status()

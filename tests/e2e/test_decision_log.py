@@ -21,7 +21,7 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     room = client.decide("log", LUNCH, people)
     assert "Does this replace it?" in str(room["record"])
     assert len(client.api.list_decisions("log")) == 2
-    related = [each.related for each in client.api.list_decisions("log")]
+    related = [decision.related for decision in client.api.list_decisions("log")]
     assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
     asked = f"{room['room_id']}:supersession"
     assert_problem(
@@ -38,13 +38,13 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
 
     client.wait_for_projections()
     stored = facts(server, "project-log")
-    assert {"DECIDED", "SUPERSEDES"} <= {each["relation"] for each in stored}
+    assert {"DECIDED", "SUPERSEDES"} <= {fact["relation"] for fact in stored}
     assert client.api.list_decisions("log", superseded=True)[-1].reasons == first.reasons != ()
     for person in people:
         client.api.change_disclosure(person, "log", mode="only_vote")
     assert "I love pizza" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
-    assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
+    assert [decision.id for decision in client.api.list_decisions("log", q="lunch")] == [first.id]
     assert not client.room(first.room_id)["follow_up"]["superseded"]
 
 
@@ -64,7 +64,7 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
         value = {"type": "decision", "topic": "county", "choice": choice}
         client.http.post("/projects/log-plan/context", json={"value": value}).raise_for_status()
     log = client.api.list_decisions("log-plan", superseded=True)
-    stands = {"".join(each.items) or each.result: each.superseded_by is None for each in log}
+    stands = {"".join(decision.items) or decision.result: decision.superseded_by is None for decision in log}
     assert stands == {"Chess: Ana": False, "Hiking: Ana": True, "Kent": False, "Devon": True}
 
 

@@ -119,7 +119,7 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
         votes = owner.http.get(f"/proposals/{was['config']['proposal']['id']}/status", params={"person": ben}).json()[
             "votes"
         ]
-        assert [each["person"] for each in votes] == [ben]
+        assert [vote["person"] for vote in votes] == [ben]
     assert owner.room(rooms[0]["room_id"])["winner"] == "Pizza"
     assert "Pizza" in owner.ask(ben, "What did we decide for dinner?")["answer"]
     assert owner.list_preferences(ben) == ["dislike soup", "like pizza"]
@@ -181,7 +181,7 @@ def test_erasure_removes_planner_roles_and_admissions(owner: ApiClient, isolated
 
     assert assert_erases(owner, isolated, f"/people/{her}", "ysolde", "her-bot")["removed"]["project_planner"] == 2
 
-    assert [each.id for id in ("choir", "band") for each in owner.api.get_project(id).planners] == ["our-bot"]
+    assert [planner.id for id in ("choir", "band") for planner in owner.api.get_project(id).planners] == ["our-bot"]
 
 
 def test_erased_upload_loses_derived_data_and_can_be_uploaded_again(owner: ApiClient, isolated: RunningServer) -> None:
@@ -211,7 +211,7 @@ def test_messages_also_in_a_later_export_are_kept(owner: ApiClient, isolated: Ru
 def test_memory_is_erased_everywhere_but_neighbouring_text_stays(owner: ApiClient, isolated: RunningServer) -> None:
     owner.upload(owner.create_person("eva"), {"notes.md": "I love marzipan. The shed key is under the blue pot."})
     owner.ask("eva", "I love marzipan. I hate opera.")
-    entry = next(each for each in owner.profile("eva")["entries"] if summarise_entry(each).endswith("marzipan"))
+    entry = next(known for known in owner.profile("eva")["entries"] if summarise_entry(known).endswith("marzipan"))
     assert_problem(owner.http.delete(f"/twin/{owner.create_person('fay')}/memories/{entry['evidence']['id']}"), 404)
 
     assert_erases(owner, isolated, f"/twin/eva/memories/{entry['evidence']['id']}", "marzipan")
@@ -257,7 +257,7 @@ def test_forgotten_text_is_erased_after_the_next_message_unless_undone(
     owner.ask("kai", "Thanks.", session_id="talk")
     wait_for(lambda: not search_files(isolated.state, "sauerkraut"), "what was forgotten leaves the files")
     assert owner.list_preferences("kai") == ["dislike opera", "like olives"]
-    assert "I love olives." in [each["quote"] for each in owner.http.get("/twin/kai/memories").json()]
+    assert "I love olives." in [memory["quote"] for memory in owner.http.get("/twin/kai/memories").json()]
 
 
 def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
@@ -289,7 +289,7 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
 
     healthy = owner.decide(project, "Which sport next?", [ana, cleo], issues=issues)
     assert healthy["winner"] == "Golf"
-    assert {each.room_id for each in owner.api.list_rooms(project=project)} == {healthy["room_id"], damaged}
+    assert {room.room_id for room in owner.api.list_rooms(project=project)} == {healthy["room_id"], damaged}
     owner.upload(ana, {"b.md": "I am allergic to peanuts."})  # Her rooms are checked for recounts.
     owner.wait_for_projections()
     assert owner.http.delete(f"/people/{cleo}").json()["removed"]["rooms_redacted"] == 1
@@ -357,6 +357,6 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         choir.read_notice("ottoline", "removed")
 
         exported = str(choir.read_export("ottoline"))
-        assert [each for each in (reopened, removed, "sackbuts") if each not in exported] == []
+        assert [text for text in (reopened, removed, "sackbuts") if text not in exported] == []
         assert_erases(owner, isolated, f"/people/{uid}", "ottoline", "sackbuts")
         assert choir.read(removed)["status"] == "closed"

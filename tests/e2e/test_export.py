@@ -20,7 +20,7 @@ def export(client: ApiClient) -> dict[str, str]:
     body = {"person": mia, "context": "A drink", "options": ["Tea", "Cola"]}
     ranking = client.http.post("/recommendations/generate", json=body).json()
     client.http.post(f"/recommendations/{ranking['id']}/choice", json={"option": "Tea"}).raise_for_status()
-    wrong = next(each for each in client.profile(mia)["entries"] if summarise_entry(each).endswith("liquorice"))
+    wrong = next(entry for entry in client.profile(mia)["entries"] if summarise_entry(entry).endswith("liquorice"))
     client.http.patch(f"/twin/{mia}/profile/{wrong['id']}", json={"change": "not_me"}).raise_for_status()
     return fetch_export(client, mia)
 
@@ -43,7 +43,7 @@ def test_import_under_another_uid_restores_the_twin_and_shares_nothing(
     assert "blue pot" in client.ask("mia-moved", "Where is the spare key?")["answer"]
     client.create_project("moving", "mia-moved", "ned-moving")
     answer = client.ask("mia-moved", "What do you love?", asker="ned-moving")
-    assert [each for each in answer["evidence"] if each["whose"] == "own"] == []
+    assert [evidence for evidence in answer["evidence"] if evidence["whose"] == "own"] == []
 
 
 def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: dict[str, str]) -> None:
@@ -88,7 +88,7 @@ def test_an_export_of_0_2_0_keeps_its_files_and_chats(client: ApiClient, veteran
 
 
 def test_an_export_of_0_2_0_keeps_its_entries_and_corrections(client: ApiClient, veteran: str) -> None:
-    entries = {each["description"]: each for each in client.profile(veteran)["entries"]}
+    entries = {entry["description"]: entry for entry in client.profile(veteran)["entries"]}
     from_form = {"Allergic to sesame", "Pays at most 40 EUR per person", "No night flights"}
     from_text = {"Loves hiking", "Loves Thai food", "Hates opera", "Likes pottery", "Loves chess", "Loves honey"}
     assert {*from_form, *from_text, 'I chose "Tea" for "A drink".'} <= entries.keys()

@@ -23,7 +23,7 @@ def count_probes(checks: int, api: Client, cloud: Mem0Platform) -> int:
     """Call /healthz `checks` times, and return the total number of probes that the cloud received."""
     for _ in range(checks):
         api.get_health()
-    return sum(b"healthz?" in each.body for each in cloud.server.requests)
+    return sum(b"healthz?" in request.body for request in cloud.server.requests)
 
 
 def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
@@ -48,7 +48,8 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
         ana, ben = client.create_group("trip", {"ana": {}, "ben": {}})
         api.connect(ana, "website", site.base_url)
         wait_for(
-            lambda: any(each.ingested for each in api.get_ingestion_status(ana).sources.values()), "the profile is read"
+            lambda: any(source.ingested for source in api.get_ingestion_status(ana).sources.values()),
+            "the profile is read",
         )
         assert any("Gaivota" in row["memory"] and row["user_id"] == ana for row in list(cloud.rows.values()))
         answer = api.chat(ana, message="What is your boat called?", session_id="s")
@@ -59,7 +60,7 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
             "trip", "What?", [ana, ben], issues=[{"name": "do", "options": make_options("Golf", "Sailing")}]
         )
         [listed] = wait_for(
-            lambda: [each for each in api.get_project("trip").webhooks if each.delivered], "it is posted"
+            lambda: [webhook for webhook in api.get_project("trip").webhooks if webhook.delivered], "it is posted"
         )
         decision = Webhook(hook.secret).verify(planner.requests[0].body, planner.requests[0].headers)["data"]
         assert (decision["room_id"], decision["winner"]) == (room["room_id"], "Sailing")

@@ -53,7 +53,7 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
     seen += [gus.ask(uid, "Why no Orff, and how is the next piece paid?"), use(gus, uid, "explain_decision", room=room)]
     seen += choir.read_export("gus")
     for secret in ("lawsuit", "inheritance", "Nightingales", choir.uid("ben"), other):
-        assert [each for each in seen if secret in str(each)] == [], secret
+        assert [response for response in seen if secret in str(response)] == [], secret
 
 
 async def test_guests_and_members_cannot_question_each_others_twins_until_promoted(choir: Choir) -> None:
@@ -101,7 +101,9 @@ def test_of_many_who_come_at_once_only_the_expected_get_a_seat(choir: Choir) -> 
     assert choir.uid(approved) in choir[approved].room(room)["people"]["voted"]
     assert choir.read(room)["status"] == "open", "the extra seat does not replace Ana's answer"
     assert_problem(choir.join(declined, link), 409)
-    assert [each.kind for each in choir["ana"].api.list_questions(choir.uid("ana"), room=room)].count("seat") == 1
+    assert [question.kind for question in choir["ana"].api.list_questions(choir.uid("ana"), room=room)].count(
+        "seat"
+    ) == 1
 
     ana.delete(f"{choir.path}/links/{link['id']}?remove_people=true").raise_for_status()
     assert choir.read(room)["people"]["participants"] == [choir.uid("ana")]
@@ -174,7 +176,7 @@ def test_a_member_tidies_up_only_their_own_notes_and_links(choir: Choir) -> None
     her_link = choir.make_link(choir.ask())
     his_link = choir.make_link(choir.ask("ben"), by="ben")
     assert ben.get(f"{choir.path}/links").json() == [his_link]
-    revoked = [ben.delete(f"{choir.path}/links/{each['id']}").status_code for each in (choir.link, her_link, his_link)]
+    revoked = [ben.delete(f"{choir.path}/links/{link['id']}").status_code for link in (choir.link, her_link, his_link)]
     assert revoked == [403, 403, 204]
 
 
@@ -219,7 +221,7 @@ def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
     gus.wait_for_projections()
     seen: list[object] = [*choir.read_export("gus"), gus.ask(uid, "What did we decide is next?")]
     seen += [choir.get_own("gus", what).text for what in ("rooms", "notifications", "disclosures", "questions")]
-    assert [each for each in seen if "zelenka" in str(each).lower()] == []
+    assert [response for response in seen if "zelenka" in str(response).lower()] == []
 
 
 def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
@@ -237,7 +239,7 @@ def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> 
     choir["gus"].ask(choir.uid("gus"), "I am allergic to mussels.")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["result"]["ruled_out"] == ["Mussels"]
-    assert "unknown" in [each.kind for each in choir["gus"].api.list_questions(choir.uid("gus"), room=room)]
+    assert "unknown" in [question.kind for question in choir["gus"].api.list_questions(choir.uid("gus"), room=room)]
 
 
 def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:
@@ -267,7 +269,7 @@ def test_the_reason_of_a_vote_by_link_is_posted_once_and_only_on_request(choir: 
         body = {"token": token, "vote": {"option": "Orff", "why": f"It suits {name}.", "post_why": post_why}}
         choir[name].http.put(f"{choir.path}/members/{choir.uid(name)}", json=body).raise_for_status()
     state = choir.read(room)
-    assert [each["text"] for each in state["conversation"] if each["voice"] == "person"] == ["It suits gus."]
+    assert [message["text"] for message in state["conversation"] if message["voice"] == "person"] == ["It suits gus."]
     assert "suits hal" not in str(state)
 
 
@@ -318,7 +320,7 @@ def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -
 
     assert choir["ana"].http.post("/rooms/preview", json=asked).json()["keeps_link"]
     third = choir["ana"].http.post("/rooms", json=asked).json()["room_id"]  # The link has moved on meanwhile.
-    assert [each.room for each in choir["ana"].api.list_links(choir.id) if each.id == link["id"]] == [third]
+    assert [listed.room for listed in choir["ana"].api.list_links(choir.id) if listed.id == link["id"]] == [third]
 
     choir["ana"].http.delete(f"{choir.path}/links/{link['id']}", params={"remove_people": True}).raise_for_status()
     assert [choir.read(room)["people"]["participants"] for room in (first, second)] == [[choir.uid("ana")]] * 2

@@ -116,11 +116,11 @@ def test_progress_is_reported_by_source(client: ApiClient) -> None:
     output = client.http.get(f"/people/{uid}/ingestion").json()
     assert output["person"] == uid
     assert len(output["dead_letters"]) == 1
-    done = {name: (each["ingested"], each["items"], each["done"]) for name, each in output["sources"].items()}
+    done = {name: (source["ingested"], source["items"], source["done"]) for name, source in output["sources"].items()}
     assert done["whatsapp"] == (1, 12, 12)
     assert done["telegram"] == (1, 5, 5)
-    assert sum(each["failed"] for each in output["sources"].values()) == 1
-    assert sum(each["files"] for each in output["sources"].values()) == 4
+    assert sum(source["failed"] for source in output["sources"].values()) == 1
+    assert sum(source["files"] for source in output["sources"].values()) == 4
     assert_problem(client.http.get("/people/nobody-here/ingestion"), 404)
     queue = client.http.get("/ingestion").json()
     assert set(queue) == {"waiting", "later", "running", "dead_letters", "reconciliations"}
@@ -172,7 +172,7 @@ def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: Ingesti
     assert client.list_preferences(uid) == ["like rowing at the lake"]
     answer = client.ask(uid, "When does the boat house open?")
     assert 'Ben wrote: "The boat house opens at nine on Sundays.' in answer["answer"]
-    assert [each["speaker"] for each in answer["evidence"]] == ["Ben"]
+    assert [evidence["speaker"] for evidence in answer["evidence"]] == ["Ben"]
     assert "I love rowing at the lake" in client.ask(uid, "What do you think about rowing?")["answer"]
     allergies = client.ask(uid, "Is there anything you can't eat?")["answer"]
     assert "walnut" not in allergies or "Ben wrote" in allergies
@@ -207,7 +207,7 @@ def test_a_tweet_from_the_archive_and_from_the_api_is_one_item(ingestion_env: In
     before = stores.memories(ingestion_env.server, uid)
     client.upload(uid, {"x.com-ana_c.json": make_twitter_pages(texts)})
     assert (
-        len({each.revision.item for each in stores.read_events(ingestion_env.server, uid, ItemImported)})
+        len({event.revision.item for event in stores.read_events(ingestion_env.server, uid, ItemImported)})
         == len(stores.read_events(ingestion_env.server, uid, ItemImported))
         == 3
     )
@@ -228,7 +228,7 @@ def test_edited_message_supersedes_its_earlier_version(ingestion_env: IngestionE
         assert client.list_preferences(uid) == ["dislike karaoke", "like tea"]
         assert [row[1] for row in stores.memories(ingestion_env.server, uid) if "love karaoke" in row[1]] == []
         standing = [
-            each["text"] for each in stores.facts(ingestion_env.server, f"person-{uid}") if each["relation"] == "LIKES"
+            fact["text"] for fact in stores.facts(ingestion_env.server, f"person-{uid}") if fact["relation"] == "LIKES"
         ]
         assert [text.split(" (")[0] for text in standing] == ["Ugo likes tea"]
         client.upload(
@@ -257,7 +257,7 @@ def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None
     )
     client.api.change_document(uid, newer, replaces={earlier: True})
     review = client.api.get_upload(client.api.get_ingestion_status(uid).uploads[0].upload_id, review=True).review
-    assert [(each.state, len(each.removed)) for each in review.replacements] == [("replaced", 2)]
+    assert [(replacement.state, len(replacement.removed)) for replacement in review.replacements] == [("replaced", 2)]
     free = {
         day: client.ask(uid, f"Are you free on {day}?")["answer"] for day in ("10 June at 10:30", "11 June at 12:30")
     }

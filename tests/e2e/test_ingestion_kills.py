@@ -94,7 +94,7 @@ def count_journaled(client: ApiClient) -> int:
         progress = client.http.get(f"/people/{PERSON}/ingestion?limit=0").raise_for_status().json()
     except httpx.HTTPError:
         return -1
-    return sum(each["done"] for each in progress["sources"].values())
+    return sum(source["done"] for source in progress["sources"].values())
 
 
 def wait_for_import(client: ApiClient, upload: str) -> None:
@@ -103,7 +103,7 @@ def wait_for_import(client: ApiClient, upload: str) -> None:
         return status["files"] if status["done"] else None
 
     files = wait_for(look, "everything is ingested", TIMEOUT_S)
-    assert [each for each in files if each["state"] != "ingested"] == []
+    assert [file for file in files if file["state"] != "ingested"] == []
     client.wait_for_entities(PERSON)
 
 
@@ -118,10 +118,10 @@ def read_journal(server: RunningServer) -> dict[str, tuple[Any, ...]]:
 def read_projections(server: RunningServer) -> tuple[list[tuple[Any, ...]], list[dict[str, Any]]]:
     memories = stores.memories(server, PERSON)
     facts = stores.facts(server, f"person-{PERSON}")
-    for ids in ([each[0] for each in memories], [each["id"] for each in facts]):
+    for ids in ([memory[0] for memory in memories], [fact["id"] for fact in facts]):
         assert len(ids) == len(set(ids)), "nothing twice"
     fields = ("id", "relation", "text", "valid_at", "invalid_at")
-    return memories, [{name: each[name] for name in fields} for each in facts]
+    return memories, [{name: fact[name] for name in fields} for fact in facts]
 
 
 def get_idle_queue(http: httpx.Client) -> dict[str, int] | None:
@@ -185,7 +185,7 @@ def test_projections_match_an_undisturbed_import(killed: RunningServer, undistur
     (expected_memories, expected_facts) = read_projections(undisturbed)
     assert memories == expected_memories
     assert facts == expected_facts
-    assert len([each for each in facts if each["invalid_at"] is not None]) > 5
+    assert len([fact for fact in facts if fact["invalid_at"] is not None]) > 5
 
 
 def test_all_files_are_ingested_without_dead_letters(killed: RunningServer, earlier_dead_letters: int) -> None:

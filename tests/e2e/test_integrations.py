@@ -59,7 +59,7 @@ def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: 
         *chunks, usage = ana.chat.completions.create(**body, stream=True, stream_options={"include_usage": True})
         whole = ana.chat.completions.create(**body).choices[0].message.content
         assert "peanuts" in whole
-        assert "".join(each.choices[0].delta.content or "" for each in chunks) == whole
+        assert "".join(chunk.choices[0].delta.content or "" for chunk in chunks) == whole
         assert (chunks[-1].choices[0].finish_reason, usage.usage.total_tokens) == ("stop", 0)
         assert "peanuts" in chunks[-1].evidence[0]["quote"]
         saved_chat = {"extra_headers": {"X-OpenWebUI-Chat-Id": "c1"}}
@@ -176,7 +176,7 @@ def test_websocket_matches_sse_and_survives_bad_frames(
         assert [exchange(ana, bad)[0]["status"] for bad in (b"\xff{", [], {"message": ""})] == [422] * 3
         *token_frames, done = exchange(ana, {"message": ALLERGY, **ids})
     assert "peanuts" in done["answer"]
-    assert done["answer"].startswith("".join(each["text"] for each in token_frames).strip())
+    assert done["answer"].startswith("".join(frame["text"] for frame in token_frames).strip())
     assert done == client.stream_chat(ANA, ALLERGY, **ids)[-1].json | {"type": "done"}
 
 
@@ -219,7 +219,9 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
 
         def read_feed() -> tuple[date, str, int]:
             [event] = [
-                each for each in Calendar.from_ical(client.http.get(feed).text).events if each.uid == from_file.uid
+                stored
+                for stored in Calendar.from_ical(client.http.get(feed).text).events
+                if stored.uid == from_file.uid
             ]
             return event.start, event.status, event.sequence
 

@@ -33,13 +33,15 @@ def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_serve
     with ThreadPoolExecutor(len(messages)) as pool:
         request = []
         for start in range(0, len(messages), 4):
-            request += [pool.submit(ray_client.ask, uid, QUESTION, **each) for each in messages[start : start + 4]]
+            request += [
+                pool.submit(ray_client.ask, uid, QUESTION, **message) for message in messages[start : start + 4]
+            ]
             kill(*wait_for(lambda: ray_server.descendants("ray::TwinHost"), "a twin is running"))
-        answers = [each.result() for each in request]
-    assert [answer["message_id"] for answer in answers] == [each["message_id"] for each in messages]
+        answers = [future.result() for future in request]
+    assert [answer["message_id"] for answer in answers] == [message["message_id"] for message in messages]
     assert {answer["answer"] for answer in answers} == {expected}
     assert ray_client.profile(uid)["stats"]["chat_turns"] == before + 2 * len(messages)
-    again = [ray_client.ask(uid, QUESTION, **each) for each in messages]
+    again = [ray_client.ask(uid, QUESTION, **message) for message in messages]
     assert again == answers
     assert ray_client.profile(uid)["stats"]["chat_turns"] == before + 2 * len(messages)
 
@@ -86,7 +88,7 @@ def test_unread_streams_do_not_block_requests(ray_client: ApiClient, ray_server:
     many = httpx.Client(base_url=ray_server.url, timeout=90, trust_env=False, limits=httpx.Limits())
     with many, ExitStack() as streams:
         opened = [streams.enter_context(many.stream("GET", f"/rooms/{room}/events")) for _ in range(250)]
-        assert {each.status_code for each in opened} == {200}
+        assert {response.status_code for response in opened} == {200}
         assert ray_client.ask(people[0], QUESTION)["answer"]
         assert ray_client.room(room)["result"] is None
 
@@ -135,7 +137,7 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     room, events = wait_for(kill_before_result, "a room's process is killed before its result")
     state = ray_client.wait_for_result(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
-    assert sorted(each["author"] for each in state["conversation"]) == sorted(people)
+    assert sorted(message["author"] for message in state["conversation"]) == sorted(people)
     assert state["result"]["tally"]["present"] == len(people)
     assert state["result"] == undisturbed["result"]
 

@@ -18,7 +18,7 @@ def recommend(client: ApiClient, uid: str, *labels: str, context: str = "Dinner 
 
 
 def scores(ranking: dict[str, Any]) -> dict[str, float]:
-    return {each["option"]: each["score"] for each in ranking["recommendations"]}
+    return {advice["option"]: advice["score"] for advice in ranking["recommendations"]}
 
 
 def choose(client: ApiClient, ranking: dict[str, Any], **body: str) -> dict[str, Any]:
@@ -26,7 +26,7 @@ def choose(client: ApiClient, ranking: dict[str, Any], **body: str) -> dict[str,
 
 
 def correct(client: ApiClient, uid: str, subject: str, change: str) -> dict[str, Any]:
-    *_, entry = (each for each in client.profile(uid)["entries"] if summarise_entry(each).endswith(subject))
+    *_, entry = (known for known in client.profile(uid)["entries"] if summarise_entry(known).endswith(subject))
     return client.http.patch(f"/twin/{uid}/profile/{entry['id']}", json={"change": change}).raise_for_status().json()
 
 
@@ -43,13 +43,13 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     assert client.profile(ana)["faithfulness"]["decisions"] == 1
     choose(client, recommend(client, ana), words="pizza")
     profile = client.profile(ana)
-    assert [each["top1"] for each in profile["faithfulness"]["history"]] == [0, 0.5]
+    assert [point["top1"] for point in profile["faithfulness"]["history"]] == [0, 0.5]
     assert "Stayed with an earlier choice" not in " ".join(profile["tendencies"])  # once is no habit
     assert f'parley_twin_top1_agreement{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
     client.wait_for_projections()
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]
     client.api.erase_memory(ana, choice["id"])
-    assert 0 not in [each["top1"] for each in client.profile(ana)["faithfulness"]["history"]]
+    assert 0 not in [point["top1"] for point in client.profile(ana)["faithfulness"]["history"]]
 
 
 def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:
@@ -60,7 +60,7 @@ def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:
     body = {"person": ana, "context": "Which do I give up?", "options": DINNERS, "goal": "give_up"}
     assert_problem(client.http.post("/recommendations/generate", json=body | {"options": None}), 422)
     ranking = client.http.post("/recommendations/generate", json=body).raise_for_status().json()
-    assert [(each["option"], each["status"]) for each in ranking["recommendations"]] == [
+    assert [(advice["option"], advice["status"]) for advice in ranking["recommendations"]] == [
         (f'dropping "{label}"', "met") for label in reversed(DINNERS)
     ]
     assert choose(client, ranking, option="Pizza")["chosen"] == 'dropping "Pizza"'
@@ -104,8 +104,8 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
             client.ask(ana, "What do you like?", asker=ben),
             client.ask(ben, "Who loves sushi and hiking?"),
         ]
-        assert all("hiking" in each["answer"] for each in answers[:2])
-        return ["sushi" in str(each) for each in answers]
+        assert all("hiking" in answer["answer"] for answer in answers[:2])
+        return ["sushi" in str(answer) for answer in answers]
 
     assert mentions_sushi() == [True, True, True]
     correct(client, ana, "sushi", change)
@@ -156,7 +156,7 @@ def test_selftest_detects_missing_facts_and_stores_no_turns(client: ApiClient, t
     ana = client.create_person("ana-is-tested")
     client.upload(ana, {"old.md": "Date: 2020-01-01\n\nI love camping.\n", "new.md": "I hate camping.\n"})
     then = client.http.get(f"/twin/{ana}/profile", params={"as_of": "2021-01-01T00:00:00Z"}).json()["entries"]
-    assert [summarise_entry(each) for each in then] == ["like camping"]
+    assert [summarise_entry(entry) for entry in then] == ["like camping"]
     command = ["selftest", ana, "--url", str(client.http.base_url)]
     assert run_cli(command) == 2
     correct(client, ana, "camping", "confirm")
@@ -207,7 +207,7 @@ def test_feedback_through_the_python_client(client: ApiClient) -> None:
         api.correct_entry(ana, choice.id, change="not_me")
         assert api.rate_answer(ana, session_id="s", message_id="m", voice=1, style_change="shorter").manner.length == -1
         client.ask(ana, "I am allergic to sesame.")
-        assert {each.description for each in api.get_profile(ana).entries} == {"Likes pizza", "Allergic to sesame"}
+        assert {entry.description for entry in api.get_profile(ana).entries} == {"Likes pizza", "Allergic to sesame"}
 
 
 def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: ApiClient) -> None:

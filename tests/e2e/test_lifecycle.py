@@ -85,8 +85,14 @@ def test_every_listening_socket_is_on_loopback(ray_server: RunningServer) -> Non
     listeners: list[tuple[str, str]] = []
     for pid in ray_server.list_processes():
         with suppress(psutil.NoSuchProcess):
-            sockets = [each for each in psutil.Process(pid).net_connections() if each.status == psutil.CONN_LISTEN]
-            listeners += [(each.laddr.ip.removeprefix("::ffff:"), read_command_line(pid)) for each in sockets]
+            sockets = [
+                connection
+                for connection in psutil.Process(pid).net_connections()
+                if connection.status == psutil.CONN_LISTEN
+            ]
+            listeners += [
+                (connection.laddr.ip.removeprefix("::ffff:"), read_command_line(pid)) for connection in sockets
+            ]
     for expected in ("gcs_server", "raylet", "ProxyActor", "TwinHost"):
         assert any(expected in command for _, command in listeners), expected
     assert [(host, command) for host, command in listeners if not ip_address(host).is_loopback] == []

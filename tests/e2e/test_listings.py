@@ -25,14 +25,14 @@ def test_sessions_are_listed_newest_first_without_guests(client: ApiClient) -> N
     client.ask(host, "Second?", session_id="c")
     for session in ("a/b", "theirs"):
         client.ask(host, "A surprise party?", session_id=session, asker=guest)
-    assert [each.opening for each in client.api.list_sessions(host)] == ["Second?", "First?"]
-    assert [each.session_id for each in client.api.list_sessions(host, limit=1, offset=1)] == ["a/b"]
+    assert [listed.opening for listed in client.api.list_sessions(host)] == ["Second?", "First?"]
+    assert [listed.session_id for listed in client.api.list_sessions(host, limit=1, offset=1)] == ["a/b"]
     assert [turn.content for turn in client.api.list_turns(host, "a/b")] == ["First?", answer]
     client.ask(host, "The kayak leaks.", session_id="a/b")
-    assert [each.opening for each in client.api.list_sessions(host)] == ["First?", "Second?"]
+    assert [listed.opening for listed in client.api.list_sessions(host)] == ["First?", "Second?"]
     [latest] = wait_until(lambda: [x for x in client.api.list_memories(host) if "kayak" in x.quote], "projected", 0.2)
     client.api.erase_memory(host, latest.id)
-    assert [each.opening for each in client.api.list_sessions(host)] == ["Second?", "First?"]
+    assert [listed.opening for listed in client.api.list_sessions(host)] == ["Second?", "First?"]
 
 
 def test_page_sets_a_content_policy_and_rejects_path_traversal(client: ApiClient) -> None:

@@ -56,7 +56,7 @@ def wait_for_status(client: ApiClient, person: str, time: str, status: str) -> N
 def assert_fails_discreetly(env: IngestionEnv, person: str, code: str) -> None:
     endpoint = f"/people/{person}/ingestion"
     wait_for(lambda: code in env.client.http.get(endpoint).text, code, 40)
-    texts = [env.client.http.get(each).text for each in (endpoint, "/ingestion")]
+    texts = [env.client.http.get(path).text for path in (endpoint, "/ingestion")]
     texts += [path.read_text(errors="replace") for path in env.server.state.glob("*.log*")]
     assert not any(SECRET in text for text in texts)
 
@@ -116,7 +116,7 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
         client.http.put(f"/people/{team.ana}/sources/caldav/Home", json={"wanted": wanted}).raise_for_status()
 
     def read(http: httpx.Client = radicale, path: str = "/ana/home/") -> dict[str, object]:
-        return {str(each["UID"]): each["DTSTART"] for each in Calendar.from_ical(http.get(path).text).walk("VEVENT")}
+        return {str(event["UID"]): event["DTSTART"] for event in Calendar.from_ical(http.get(path).text).walk("VEVENT")}
 
     own = read()
     export = f"/rooms/{room['room_id']}.ics"

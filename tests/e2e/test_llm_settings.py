@@ -20,7 +20,7 @@ def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
 def test_every_process_follows_the_connection(client: ApiClient, endpoint: ModelEndpoint) -> None:
     notes = {"ada": {"a.md": f"{OPERA}\n\nI love liquorice."}, "bo": {"b.md": "I love pizza."}}
     ada, bo = client.create_group("connected", notes)
-    [erased] = [each for each in client.profile(ada)["entries"] if "liquorice" in str(each["value"])]
+    [erased] = [entry for entry in client.profile(ada)["entries"] if "liquorice" in str(entry["value"])]
     client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
     assert_problem(client.http.put(f"/people/{ada}/rereading", json={"running": True}), 409)
 
@@ -31,10 +31,10 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     assert (estimate["files"], estimate["cost"]) == (1, pytest.approx(dollars))
     client.api.set_rereading(ada, running=True)
     wait_for(lambda: client.api.get_ingestion_status(ada).rereading.files == 0, "the file is read again")
-    [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
+    [prompt] = [request.prompt for request in endpoint.requests if OPERA in request.prompt]
     assert "liquorice" not in prompt
     assert 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
-    assert [each["value"]["subject"] for each in client.profile(ada)["entries"]] == ["opera"]
+    assert [entry["value"]["subject"] for entry in client.profile(ada)["entries"]] == ["opera"]
 
     client.upload(ada, {"later.md": "The shed is green."})
     assert client.api.get_ingestion_status(ada).rereading.files == 0
@@ -45,7 +45,7 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     client.wait_for_projections()
     client.api.change_settings(llm=None)
     client.ask(bo, "Do you like trombones?")
-    assert not [each for each in endpoint.requests if "trombones" in each.prompt]
+    assert not [request for request in endpoint.requests if "trombones" in request.prompt]
 
 
 def test_an_upload_and_a_chat_wait_until_an_outage_ends(
@@ -62,7 +62,7 @@ def test_an_upload_and_a_chat_wait_until_an_outage_ends(
 
     def is_healed(person: str) -> bool:
         expedite_job(server, f"read_text/{person}")
-        return [each["value"].get("subject") for each in client.profile(person)["entries"]] == ["opera"]
+        return [entry["value"].get("subject") for entry in client.profile(person)["entries"]] == ["opera"]
 
     wait_for(lambda: is_healed(uploader) and is_healed(chatter), "both are read")
 
@@ -70,9 +70,9 @@ def test_an_upload_and_a_chat_wait_until_an_outage_ends(
 def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, endpoint: ModelEndpoint) -> None:
     body = {"base_url": endpoint.base_url, "name": "first"}
     responses = [
-        client.http.patch("/settings", json={"llm": body | each}) for each in ({"api_key": KEY}, {"name": "second"})
+        client.http.patch("/settings", json={"llm": body | change}) for change in ({"api_key": KEY}, {"name": "second"})
     ]
-    assert {(each.body["model"], each.headers["authorization"]) for each in endpoint.requests} == {
+    assert {(request.body["model"], request.headers["authorization"]) for request in endpoint.requests} == {
         (name, f"Bearer {KEY}") for name in ("first", "second")
     }
     with ModelEndpoint(lambda _: ErrorReply(401, f"Incorrect key {KEY}")) as other:
@@ -84,7 +84,7 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
 
     endpoint.script = other.script
     responses.append(client.http.post("/settings/llm/checks", json={}))
-    assert {each["status"] for each in responses[-1].json()} == {"failed"}
+    assert {check["status"] for check in responses[-1].json()} == {"failed"}
     responses += [client.http.get("/settings"), client.http.patch("/settings", json={"llm": {"api_key": f"{KEY} é"}})]
     logs = [path.read_text(errors="replace") for path in server.state.glob("*.log*")]
-    assert not [text for text in (*logs, *(each.text for each in responses)) if KEY in text]
+    assert not [text for text in (*logs, *(response.text for response in responses)) if KEY in text]

@@ -75,11 +75,11 @@ class Diners(Choir):
         ids = {"rooms": room, "projects": self.id, "proposals": state["config"]["proposal"]["id"]}
         for route, methods in http.get("/openapi.json").json()["paths"].items():
             path = re.sub(r"(rooms|projects|proposals)/\{\w+\}", lambda x: f"{x[1]}/{ids[x[1]]}", route)
-            for each in {path.replace("{uid}", self.uid(who)) for who in (name, "ana")}:
-                if "get" in methods and "{" not in each and route not in ("/projects/{id}/events", "/healthz"):
-                    response = http.get(each, params={"reasons": True, "topic": "dinner"})
-                    assert not response.is_server_error, each
-                    texts[each] = response.text
+            for url in {path.replace("{uid}", self.uid(who)) for who in (name, "ana")}:
+                if "get" in methods and "{" not in url and route not in ("/projects/{id}/events", "/healthz"):
+                    response = http.get(url, params={"reasons": True, "topic": "dinner"})
+                    assert not response.is_server_error, url
+                    texts[url] = response.text
         assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["you"]["is_guest"]
         texts["past"] = str(
             [http.get(f"/rooms/{room}", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]

@@ -41,11 +41,11 @@ def team(server: RunningServer, client: ApiClient) -> Team:
 
 
 def label(*labels: str) -> list[dict[str, str]]:
-    return [{"label": each} for each in labels]
+    return [{"label": label} for label in labels]
 
 
 def answer(**answers: str) -> list[dict[str, str]]:
-    return [{"option": option, "answer": each} for option, each in answers.items()]
+    return [{"option": option, "answer": answer} for option, answer in answers.items()]
 
 
 def list_answers(client: ApiClient, room: str, person: str) -> dict[str, str]:
@@ -89,7 +89,7 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert "Must change: Peanut satay" in seen
     assert "llergic" not in seen
     assert len(seen) < 8_000
-    assert [each.items for each in client.api.list_decisions(team.id)] == [("Grilled corn",)]
+    assert [decision.items for decision in client.api.list_decisions(team.id)] == [("Grilled corn",)]
 
 
 async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
@@ -123,7 +123,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
         tools = MCPToolset(load_mcp(server), auth=team.tokens["ana"], init_timeout=90)
         assert (await Agent(model, toolsets=[tools]).run("Vote for karaoke.")).output == "Done."
 
-    assert {each["function"]["name"] for each in llm.requests[0].body["tools"]} == TOOLS.keys()
+    assert {tool["function"]["name"] for tool in llm.requests[0].body["tools"]} == TOOLS.keys()
     assert "Use one of: Bowling; karaoke." in llm.requests[-1].prompt
     assert "like jazz" in client.list_preferences(team.ana)
     assert list_answers(client, room, team.ana) == {"Bowling": "no", "karaoke": "yes"}
@@ -161,7 +161,7 @@ async def test_a_result_is_a_best_guess_until_people_answer(server: RunningServe
         for name, is_guess, result in (("ana", True, "Best guess: fox."), ("ben", False, "Decided: fox.")):
             async with connect_mcp(server, team.tokens[name]) as own:
                 [card] = (await call_tool(own, "get_inbox"))["questions"]
-                ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[each] for each in card["parts"])
+                ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[part] for part in card["parts"])
                 await call_tool(own, "answer_question", question=card["question"], answer=ratings)
             report = await call_tool(planner, "get_room", room_id=room)
             assert ("best_guess" in report, report["result"].startswith(result)) == (is_guess, True)
@@ -173,7 +173,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
     async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["planner"]) as planner:
         day = (await call_tool(ana, "get_room", room_id=room))["ballot"]["options"][0]["option"]
         await call_tool(ana, "cast_vote", room_id=room, answers=answer(**{day: "no"}), why="My hearing is then.")
-        own, public = [await call_tool(each, "get_room", room_id=room) for each in (ana, planner)]
+        own, public = [await call_tool(caller, "get_room", room_id=room) for caller in (ana, planner)]
     assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
     assert own["votes"] == [f"12 June: {client.api.get_room(room).people.names[team.ana]} no"]
     assert "Not possible for somebody: 12 June." in str(public["record"])

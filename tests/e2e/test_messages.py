@@ -29,7 +29,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     assert api.post_message("choir", person=ida, text=said.text, replies_to=asked.id) == said
     assert (client.list_preferences(ida), client.list_preferences(jon)) == (["dislike opera", "like jazz"], [])
     answer = client.ask(jon, "What did Ida say about jazz?", project="choir")
-    assert (said.id, "Ida") in [(each["id"], each["speaker"]) for each in answer["evidence"]]
+    assert (said.id, "Ida") in [(evidence["id"], evidence["speaker"]) for evidence in answer["evidence"]]
 
     room = api.open_room(project="choir", question=asked.text, from_message=asked.id).room_id
     state = client.wait_for_result(room)
@@ -47,7 +47,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     assert "I hate opera" not in str(api.list_memories(ida))
     assert "dislike opera" not in str(client.room(room))
 
-    [tango] = [each["id"] for each in client.profile(ida)["entries"] if "tango" in each["description"]]
+    [tango] = [entry["id"] for entry in client.profile(ida)["entries"] if "tango" in entry["description"]]
     api.erase_memory(ida, tango)
     assert api.list_messages("choir").messages[-1].text.strip() == "I love gospel."
     export = client.http.get(f"/people/{ida}/export").content
@@ -57,7 +57,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     api.delete_room(room)
     assert api.list_messages("choir").messages[0].rooms == []
     api.erase_person(jon)
-    assert {each.author for each in api.list_messages("choir").messages} == {ida}
+    assert {message.author for message in api.list_messages("choir").messages} == {ida}
     assert client.list_preferences(ida) == ["like gospel"]
 
 
@@ -81,7 +81,7 @@ def test_a_withdrawn_message_can_be_erased(server: RunningServer, client: ApiCli
     api.erase_memory(fay, said.id)
     for stream in ("project/plot", f"room/{room}", f"twin/{eve}", f"twin/{fay}"):
         assert [
-            each for each in stores.events(server, stream) if "zqxbed" in str(each) or "love kale" in str(each)
+            stored for stored in stores.events(server, stream) if "zqxbed" in str(stored) or "love kale" in str(stored)
         ] == []
 
 

@@ -79,15 +79,17 @@ def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: Ap
     client.http.post("/twin/ana-dinner/chat", json=asked, headers={"traceparent": f"00-{trace}-{'c' * 16}-01"})
 
     def parents() -> dict[str, str | None]:
-        batches = [ExportTraceServiceRequest.FromString(each.body).resource_spans[0] for each in collector.requests]
-        spans = [span for each in batches for span in each.scope_spans[0].spans if span.trace_id.hex() == trace]
+        batches = [
+            ExportTraceServiceRequest.FromString(request.body).resource_spans[0] for request in collector.requests
+        ]
+        spans = [span for batch in batches for span in batch.scope_spans[0].spans if span.trace_id.hex() == trace]
         names = {span.span_id: span.name for span in spans}
         return {span.name: names.get(span.parent_span_id) for span in spans}
 
     wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat gpt-6-luna"), "twin.reply")
     wanted["twin.reply"] = "POST /twin/{uid}/chat"
     wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
-    assert not any(word in each.body for each in collector.requests for word in (b"sushi", b"ana-dinner"))
+    assert not any(word in request.body for request in collector.requests for word in (b"sushi", b"ana-dinner"))
 
 
 def test_shared_document_binds_a_room_without_another_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
@@ -97,7 +99,7 @@ def test_shared_document_binds_a_room_without_another_call(client: ApiClient, en
     room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
     assert room["winner"] == "Kare-kare"
     assert f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
-    assert "ContextOutput" not in [each.schema_name for each in endpoint.requests[start:]]
+    assert "ContextOutput" not in [request.schema_name for request in endpoint.requests[start:]]
     advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
     assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
 
@@ -106,7 +108,7 @@ def test_openai_stream_matches_the_stored_answer(client: ApiClient) -> None:
     asked = [CompletionMessage(role="user", content="What do you love to eat?")]
     *chunks, _ = client.api.complete_chat_events(model="ana-dinner:self", messages=asked)
     whole = client.api.complete_chat(model="ana-dinner:self", messages=asked)
-    streamed = "".join(each.json["choices"][0]["delta"].get("content", "") for each in chunks)
+    streamed = "".join(chunk.json["choices"][0]["delta"].get("content", "") for chunk in chunks)
     assert streamed == whole.choices[0].message.content
     assert streamed.startswith("Sushi, always, says the model.")
     assert whole.usage.total_tokens > 0
@@ -162,9 +164,9 @@ def test_llm_mediator_ends_a_deadlock_with_one_ballot_and_one_check_per_twin(
     start = len(endpoint.requests)
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
     assert (get_winner(state), state["status"]) == ("Sushi", "closed")
-    assert "Something fresh, please." in [each["text"] for each in state["conversation"]]
-    asked = [each.schema_name for each in endpoint.requests[start:]]
-    assert [asked.count(each) for each in ("Judgements", "MediatorText", "CheckedText")] == [2, 1, 2]
+    assert "Something fresh, please." in [message["text"] for message in state["conversation"]]
+    asked = [request.schema_name for request in endpoint.requests[start:]]
+    assert [asked.count(schema) for schema in ("Judgements", "MediatorText", "CheckedText")] == [2, 1, 2]
 
 
 def test_llm_sums_up_a_room_when_it_closes(client: ApiClient, endpoint: ModelEndpoint) -> None:
@@ -197,7 +199,7 @@ def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelE
     before = client.http.get("/people/ana-dinner").json()["usage"]
     cost = client.ask("ana-dinner", "What do you like for lunch?", session_id="cost")["cost"]
     after = client.http.get("/people/ana-dinner").json()["usage"]
-    read = sum(len(each.prompt.split()) for each in endpoint.requests[-2:])  # extraction and answer
+    read = sum(len(request.prompt.split()) for request in endpoint.requests[-2:])  # extraction and answer
     assert (cost["calls"], cost["tokens_read"]) == (2, read)
     assert before["tokens_left"] - after["tokens_left"] == cost["tokens_read"] + cost["tokens_written"]
     assert list(after["days"].values()) == [after["today"]]
@@ -205,7 +207,7 @@ def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelE
 
 def test_a_bare_question_takes_one_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
     cost = client.ask("ana-dinner", "Which day is it?", session_id="bare")["cost"]
-    asked = [each for each in endpoint.requests if "Which day is it?" in each.prompt]
+    asked = [request for request in endpoint.requests if "Which day is it?" in request.prompt]
     assert cost["calls"] == len(asked) == 1
 
 
@@ -271,9 +273,11 @@ def test_choices_ratings_and_corrections_reach_the_prompt(client: ApiClient, end
     def check_prompt(session: str) -> list[bool]:
         client.wait_for_projections()
         client.ask(ana, "What should I have for supper?", session_id=session, message_id="m")
-        prompt = [each.prompt for each in endpoint.requests if "for supper?" in each.prompt and not each.schema_name][
-            -1
-        ]
+        prompt = [
+            request.prompt
+            for request in endpoint.requests
+            if "for supper?" in request.prompt and not request.schema_name
+        ][-1]
         return [words in prompt for words in ("sushi", "Ramen", "few words")]
 
     assert check_prompt("before") == [True, False, False]
@@ -282,7 +286,7 @@ def test_choices_ratings_and_corrections_reach_the_prompt(client: ApiClient, end
     client.http.post(f"/recommendations/{data['id']}/choice", json={"option": "Ramen"}).raise_for_status()
     rating = {"session_id": "before", "message_id": "m", "voice": 1, "style_change": "shorter"}
     client.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
-    (entry,) = (each["id"] for each in client.profile(ana)["entries"] if summarise_entry(each).endswith("sushi"))
+    (entry,) = (known["id"] for known in client.profile(ana)["entries"] if summarise_entry(known).endswith("sushi"))
     client.http.patch(f"/twin/{ana}/profile/{entry}", json={"change": "not_me"}).raise_for_status()
     assert check_prompt("after") == [False, True, True]
 

@@ -109,7 +109,7 @@ def owner(outage_server: RunningServer) -> Iterator[ApiClient]:
     with (client := ApiClient.at(outage_server.url)).http:
         yield client
         client.wait_until_healthy()
-    logs = "".join(each.read_text() for each in outage_server.state.rglob("*.log")).lower()
+    logs = "".join(file.read_text() for file in outage_server.state.rglob("*.log")).lower()
     assert [word for word in WORDS if word.lower() in logs] == []
 
 
@@ -140,7 +140,7 @@ def test_gemini_outage_falls_back_to_another_entity_extractor(
     assert cost["calls"]
     assert cost["dollars"] is None
     meanwhile, afterwards = read_events(outage_server, "cleo", EntitiesFound)
-    assert "Reykjavik" in [each.text for each in meanwhile.mentions]
+    assert "Reykjavik" in [mention.text for mention in meanwhile.mentions]
     assert "gemini" in afterwards.extractor
     assert "gemini" not in meanwhile.extractor
 
@@ -172,7 +172,7 @@ def test_streams_end_and_projections_are_repaired_without_redis(
 ) -> None:
     owner.upload(owner.create_person("finn"), {"f.md": "I love sushi."})
     with relays["redis"].cut_at("publish"):
-        assert [each.kind for each in owner.stream_chat("finn", QUESTION)] == ["done"]
+        assert [event.kind for event in owner.stream_chat("finn", QUESTION)] == ["done"]
         wait_for_outage(owner, "redis")
         owner.wait_for_projections()
         lost = next(id for id, row in list(cloud.rows.items()) if row["user_id"] == "finn")

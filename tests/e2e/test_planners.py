@@ -34,7 +34,7 @@ class Club:
         return [f"ana-{self.id}", f"ben-{self.id}"]
 
     def list_planners(self) -> list[tuple[str, str | None]]:
-        return [(each.id, each.admitted_by) for each in self.ben.api.get_project(self.id).planners]
+        return [(planner.id, planner.admitted_by) for planner in self.ben.api.get_project(self.id).planners]
 
 
 @pytest.fixture
@@ -44,7 +44,8 @@ def club(server: RunningServer, client: ApiClient) -> Iterator[Club]:
     room = client.open_room(id, "What for dinner?", members, issues=DINNER, wait_for_people=True)["room_id"]
     token = issue_local_token(server.state, "bot", plans=[id])
     callers = [
-        ApiClient.at(server.url, each) for each in (*(issue_local_token(server.state, uid) for uid in members), token)
+        ApiClient.at(server.url, bearer)
+        for bearer in (*(issue_local_token(server.state, uid) for uid in members), token)
     ]
     yield Club(id, room, token, *callers)
     for caller in callers:
@@ -123,7 +124,7 @@ def test_a_removed_planner_loses_its_webhooks_and_open_sockets(server: RunningSe
         assert exchange(connection, {"message": QUESTION})[-1]["type"] == "done"
         club.ana.api.change_project(club.id, planners={"bot": False})
         assert exchange(connection, {"message": QUESTION})[0]["status"] == 403
-    assert [each.id for each in club.ana.api.get_project(club.id).webhooks] == [kept.id]
+    assert [webhook.id for webhook in club.ana.api.get_project(club.id).webhooks] == [kept.id]
     club.ana.api.remove_webhook(club.id, kept.id)
 
 

@@ -56,9 +56,9 @@ async def family(http: httpx.AsyncClient) -> str:
     ticked = {}
     for name, uid in uids.items():
         (await http.put(f"/people/{uid}", json={"name": name})).raise_for_status()
-        entries = [{"value": each} for each in profiles[name]]
+        entries = [{"value": value} for value in profiles[name]]
         saved = (await http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})).raise_for_status()
-        ticked[name] = [each["id"] for each in saved.json()["entries"]]
+        ticked[name] = [known["id"] for known in saved.json()["entries"]]
     (await http.put(f"/projects/{project}", json={"title": "Family", "members": [*uids.values()]})).raise_for_status()
     for name, uid in uids.items():
         consent = {"mode": "only_vote" if name == "Mark" else "speak_for_me"}
@@ -81,7 +81,7 @@ def write(skill: str, task_id: str | None = None, **arguments: object) -> types.
 
 
 async def send(agent: Client, message: types.Message) -> types.StreamResponse:
-    return [each async for each in agent.send_message(types.SendMessageRequest(message=message))][-1]
+    return [response async for response in agent.send_message(types.SendMessageRequest(message=message))][-1]
 
 
 def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: ApiClient, family: str) -> None:
@@ -91,7 +91,7 @@ def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: 
     brief = client.api.get_brief(family, topic="Where we spend our vacation")
     assert (len(brief.decisions), brief.decisions_left_out, brief.context) == (20, 2, [])
     assert "Holiday destination" in str(brief.decisions)
-    assert [each.room_id for each in brief.open_questions] == [room.room_id]
+    assert [question.room_id for question in brief.open_questions] == [room.room_id]
 
 
 def test_participants_default_to_the_members_at_the_first_attempt(client: ApiClient, family: str) -> None:
@@ -142,16 +142,17 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     message = write("submit_plan", project=family, title="Crete", **CRETE)
     message.context_id = f"chat-{family}"
     copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
-    [room] = (each.room_id for each in client.api.list_rooms(project=family))
-    assert {(each.task.id, each.task.context_id) for each in copies} == {(room, message.context_id)}
+    [room] = (listed.room_id for listed in client.api.list_rooms(project=family))
+    assert {(copy.task.id, copy.task.context_id) for copy in copies} == {(room, message.context_id)}
 
     helen = list_members(family)[0]
     poll = client.api.open_room(project=family, question="Tea or cake?", wait_for_people=True).room_id
     tea, cake = (
-        write("cast_vote", poll, person=helen, answers=[{"option": each, "answer": "yes"}]) for each in ("tea", "cake")
+        write("cast_vote", poll, person=helen, answers=[{"option": option, "answer": "yes"}])
+        for option in ("tea", "cake")
     )
-    for each in (tea, cake, tea):
-        await send(agent, each)
+    for vote in (tea, cake, tea):
+        await send(agent, vote)
     assert [row.answer for row in client.api.get_ballot(poll, helen).sections[0].rows] == [None, "yes"]
     cake.message_id = tea.message_id
     with pytest.raises(errors.InvalidParamsError, match="409"):
@@ -163,7 +164,7 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     assert (review["plan"]["status"], review["plan"]["version"]) == ("accepted", 2)
     listing = types.ListTasksRequest(context_id=message.context_id, page_size=1)
     listing.page_token = (page := await agent.list_tasks(listing)).next_page_token
-    assert {each.id for each in (*page.tasks, *(await agent.list_tasks(listing)).tasks)} == {room, review["room_id"]}
+    assert {task.id for task in (*page.tasks, *(await agent.list_tasks(listing)).tasks)} == {room, review["room_id"]}
 
 
 async def test_a_reference_to_a_plan_is_no_revision(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
@@ -199,7 +200,7 @@ async def test_rooms_are_a2a_tasks(
     assert (await agent.get_task(types.GetTaskRequest(id=draft))).status.state == TaskState.TASK_STATE_INPUT_REQUIRED
     assert (await agent.cancel_task(types.CancelTaskRequest(id=other))).status.state == TaskState.TASK_STATE_CANCELED
     request = types.SendMessageRequest(message=write("open_room", **asked))
-    first, *_ = [each async for each in streaming.send_message(request)]
+    first, *_ = [update async for update in streaming.send_message(request)]
     task = await agent.get_task(types.GetTaskRequest(id=first.task.id))
     [report] = get_data_parts(task.artifacts[0].parts)
     assert report["winner"] == "Hiking"

@@ -69,7 +69,9 @@ class Club:
         self.set_audience(words, "group")
 
     def find_entry(self, words: str) -> str:
-        return next(each["id"] for each in self.ana.profile(self.uid("ana"))["entries"] if words in each["description"])
+        return next(
+            entry["id"] for entry in self.ana.profile(self.uid("ana"))["entries"] if words in entry["description"]
+        )
 
     def decide(
         self, *labels: str, by: ApiClient | None = None, question: str = "What for dinner?", **terms: Any
@@ -97,10 +99,13 @@ class Club:
         paths += [f"/people/{self.uid(name)}/questions?room={room}" for name in ("ana", "ben")]
         paths += [f"/rooms/{room}/ballots/{self.uid(name)}?reasons=true" for name in ("ana", "ben")]
         responses = [reader.http.get(path) for path in paths]
-        assert not [each.url for each in responses if each.status_code in (404, 405)]  # a wrong path proves nothing
-        texts = [each.text for each in responses]
+        assert not [
+            response.url for response in responses if response.status_code in (404, 405)
+        ]  # a wrong path proves nothing
+        texts = [response.text for response in responses]
         texts += [
-            reader.http.get(f"/rooms/{room}", params={"as_of": each["at"]}).text for each in state["progress"]["rounds"]
+            reader.http.get(f"/rooms/{room}", params={"as_of": count["at"]}).text
+            for count in state["progress"]["rounds"]
         ]
         texts.append(reader.http.put(f"/rooms/{room}/votes/{self.uid('ben')}", json={"option": "no such thing"}).text)
         call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call"}
@@ -166,7 +171,7 @@ def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
     if request.tool_names:  # after a reply without a call, the server would stop offering tools
         return ChatReply("", calls=[(request.tool_names[0], {})])
-    prompt = "\n".join(each["content"] for each in request.body["messages"])
+    prompt = "\n".join(message["content"] for message in request.body["messages"])
     if request.schema_name != "Judgements" and (answer := echo_answer(prompt, request.schema_name, MARKERS)):
         return ChatReply(answer)
     if request.schema_name == "ExtractionResponse":
@@ -190,7 +195,9 @@ def repeat_prompt(request: Request) -> ChatReply:
     shown = " ".join(str(text) for source in data.get("evidence", {}).values() for text in source.values()) or "Nothing"
     judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
     reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
-    return ChatReply({"judgements": [each | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for each in judgements]})
+    return ChatReply(
+        {"judgements": [judgement | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for judgement in judgements]}
+    )
 
 
 @pytest.fixture(scope="module")
@@ -211,7 +218,7 @@ def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServe
         model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
         with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
             yield server
-        assert {"Speech", "MediatorText", "Judgements"} <= {each.schema_name for each in endpoint.requests}
+        assert {"Speech", "MediatorText", "Judgements"} <= {request.schema_name for request in endpoint.requests}
 
 
 MARKED_DIARY = """\
@@ -274,8 +281,8 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         assert "allowedmark" in briefed
         assert (PROSE in briefed) == (mode == "repeating")
         seen = briefed + club.read_everything(rooms)
-        wait_for(lambda: any(rooms[-1].encode() in each.body for each in receiver.requests), "the webhook is called")
-        seen += b" ".join(each.body for each in receiver.requests).decode().lower()
+        wait_for(lambda: any(rooms[-1].encode() in sent.body for sent in receiver.requests), "the webhook is called")
+        seen += b" ".join(sent.body for sent in receiver.requests).decode().lower()
         assert [marker for marker in MARKERS if marker in seen] == []
         assert "allowedmark" in seen, "the search can find a marker"
         assert "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
@@ -298,7 +305,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         (picnic,) = advice.recommendations
         assert OWN_EYES in picnic.proposal
         assert OWN_EYES in picnic.explanation
-        (note,) = (each for each in picnic.evidence if each.quote == "We meet outdoors.")
+        (note,) = (evidence for evidence in picnic.evidence if evidence.quote == "We meet outdoors.")
         tool = {"name": "recommend", "arguments": {"question": "What shall we do?", "project": club.project}}
         http.post(
             f"/twin/{ana}/chat", json={"message": "Ideas?", "session_id": "ideas", "tool": tool}
@@ -307,7 +314,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         paths = [f"/rooms/{room}/ballots/{ana}?reasons=true", f"/twin/{ana}/sessions/ideas"]
         for reader in (club.ana, club.ben, club.planner):
             responses = [reader.http.get(path) for path in paths]
-            assert {OWN_EYES in each.text for each in responses} == {reader is club.ana}
+            assert {OWN_EYES in response.text for response in responses} == {reader is club.ana}
         assert OWN_EYES not in club.read_room(club.planner, room)
         assert "plimsor" in http.get(paths[0]).text.lower()
         assert "plimsor" not in club.read_everything([room])
@@ -356,7 +363,7 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
 
         assert http.delete(path).raise_for_status().json()["remains"]
         club.ben.wait_for_projections()
-        kept = [stores.events(repeating, each) for each in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
+        kept = [stores.events(repeating, stream) for stream in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
         assert re.findall(f".{{80}}{marker}", str([kept, stores.memories(repeating, ben)])) == []
         assert club.ben.room(room)["winner"]
 
@@ -370,7 +377,7 @@ def test_an_erased_file_leaves_an_unsent_position(repeating: RunningServer) -> N
         room = club.decide("Sushi", "Pizza")
         assert "zqxdrafted" in str(club.ana.room(room)["you"]["debate"]["position"])
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
-        assert "zqxdrafted" not in str([stores.events(repeating, each) for each in (f"twin/{ana}", f"room/{room}")])
+        assert "zqxdrafted" not in str([stores.events(repeating, stream) for stream in (f"twin/{ana}", f"room/{room}")])
 
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
@@ -378,8 +385,8 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         club.speak_of("sushi")
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
-        own = {each["label"]: each for each in ballot["ratings"]}
-        assert "I hate pizza." in [each["evidence"]["quote"] for each in own["Pizza"]["reasons"]]
+        own = {rating["label"]: rating for rating in ballot["ratings"]}
+        assert "I hate pizza." in [reason["evidence"]["quote"] for reason in own["Pizza"]["reasons"]]
         (logged,) = club.read_own("disclosures")
         assert logged["audience"] == [club.uid("ben")]
         assert (logged["named"], logged["checked"]) == (["Allergic to peanut", "Loves sushi"], ["Allergic to peanut"])
@@ -435,7 +442,7 @@ def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
         allergy = f"/twin/{club.uid('ana')}/profile/{club.find_entry('Allergic')}"
         club.ana.http.patch(allergy, json={"change": "do_not_use"}).raise_for_status()
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
-        notices = [(each["kind"], each["room_id"]) for each in club.read_own("notices")]
+        notices = [(notice["kind"], notice["room_id"]) for notice in club.read_own("notices")]
         assert ("conflict", dinner) in notices
         assert "allerg" not in club.read_everything([dinner])
 
@@ -467,11 +474,13 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room"
-        assert any("disclosure log" in each for each in receipt["remains"])
+        assert any("disclosure log" in remainder for remainder in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
         assert "gribbler" not in club.read_everything([kept])
         assert "gribbler" not in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
-        assert {each["room_id"]: each["question"] for each in club.read_own("disclosures")}[room] is None
+        assert {disclosure["room_id"]: disclosure["question"] for disclosure in club.read_own("disclosures")}[
+            room
+        ] is None
 
 
 def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
@@ -479,7 +488,7 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
         club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
-        assert any("In earlier rooms" in each for each in receipt["remains"])
+        assert any("In earlier rooms" in remainder for remainder in receipt["remains"])
         assert club.ben.room(room)["you"]["ballot"]["person"] == club.uid("ben")
         assert "wasabi" not in club.read_room(club.ben, room)
         assert club.uid("ana") not in club.ben.http.get(f"/people/{club.uid('ben')}/disclosures").text
@@ -536,7 +545,7 @@ def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: Runni
 
         post_import(club.cleo, club.uid("cleo"), fetch_export(club.ana, ana)).raise_for_status()
         moved = club.cleo.profile(club.uid("cleo"))["summary"]["account"]
-        assert [each["text"] for each in moved] == [each["text"] for each in values]
+        assert [entry["text"] for entry in moved] == [value["text"] for value in values]
 
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
         club.decide("Pizza", "Soup")
@@ -556,7 +565,7 @@ def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) 
         upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
         review = club.ana.api.get_upload(upload, review=True).review
-        texts = [[each.text for each in part] for part in (review.group, review.mediator, review.releasable)]
+        texts = [[entry.text for entry in part] for part in (review.group, review.mediator, review.releasable)]
         assert texts == [[], ["I cannot have any egg."], ["I love pizza."]]
         assert_problem(club.ben.http.post(f"/uploads/{upload}/release"), 403)
         for _ in range(2):

@@ -167,6 +167,6 @@ def test_a_posted_limit_is_named_with_its_project_and_hidden_from_another(client
         client.http.post(f"/projects/{project}/messages", json=message).raise_for_status()
     client.wait_for_projections()
     own = client.ask(ana, "How many hours a week can I work?")["answer"]
-    assert [each in own for each in ("30 hours", "(in Moonlight)", "25 hours")] == [True, True, False]
+    assert [words in own for words in ("30 hours", "(in Moonlight)", "25 hours")] == [True, True, False]
     told = client.ask(ana, "What are your limits?", asker=ben)["answer"]
-    assert [each in told for each in ("2 hours", "Moonlight", "30 hours")] == [True, False, False]
+    assert [words in told for words in ("2 hours", "Moonlight", "30 hours")] == [True, False, False]

@@ -30,11 +30,11 @@ def recommend(client: ApiClient, person: str, project: str, question: str, *opti
 def test_entries_are_superseded_and_safe_to_repeat(client: ApiClient) -> None:
     client.create_group("ledger", {"ana": {}})
     path = "/projects/ledger/context"
-    first, second, third, again = (add(client, "ledger", value=budget(each)) for each in (20, 30, 20, 20))
+    first, second, third, again = (add(client, "ledger", value=budget(amount)) for amount in (20, 30, 20, 20))
     assert third == again
-    assert [each["text"] for each in client.http.get(path).json()] == ["Budget: at most 20 GBP"]
+    assert [note["text"] for note in client.http.get(path).json()] == ["Budget: at most 20 GBP"]
     history = client.http.get(path, params={"superseded": True}).json()
-    assert [each.get("superseded_by") for each in history] == [None, third, second]
+    assert [entry.get("superseded_by") for entry in history] == [None, third, second]
     assert client.http.post(path, json={"text": "No limit.", "supersedes": first}).status_code == 409
     assert client.http.post(path, json={"value": {"type": "exclusion"}}).status_code == 422
 

@@ -9,11 +9,11 @@ from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winne
 
 
 def list_kinds(client: ApiClient, person: str) -> list[str]:
-    return [each.kind for each in client.api.list_questions(person)]
+    return [question.kind for question in client.api.list_questions(person)]
 
 
 def answer(client: ApiClient, person: str, kind: str, words: str) -> None:
-    [question] = [each for each in client.api.list_questions(person) if each.kind == kind]
+    [question] = [asked for asked in client.api.list_questions(person) if asked.kind == kind]
     assert_problem(client.http.post(f"/people/{person}/answers", json={"question": question.id, "answer": "eh"}), 422)
     client.api.answer_question(person, question=question.id, answer=words)
     wait_for(lambda: kind not in list_kinds(client, person), "the question is settled")
@@ -25,12 +25,12 @@ def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
         client.api.change_disclosure(person, "unsent", mode="show_me_first")
         client.ask(person, "I love sushi.")
     room = client.decide("unsent", "Dinner: pizza or sushi?", people)["room_id"]
-    [own] = [each for each in client.api.list_questions(ana) if each.kind == "position"]
+    [own] = [question for question in client.api.list_questions(ana) if question.kind == "position"]
     assert "sushi" in own.text
     assert_problem(client.http.post(f"/people/{ben}/answers", json={"question": own.id, "answer": "send"}), 404)
     answer(client, ben, "position", "withdraw")
     answer(client, ana, "position", "send")
-    assert [each.author for each in client.api.wait_for_room(room).conversation] == [ana]
+    assert [message.author for message in client.api.wait_for_room(room).conversation] == [ana]
 
 
 def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -> None:
@@ -96,7 +96,7 @@ def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None
     assert "unknown" not in list_kinds(client, ana)
     later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
     assert bool(get_winner(later)) == (words == "yes")
-    assert not any(each.evidence for each in client.api.list_questions(ana, room=later["room_id"]))
+    assert not any(asked.evidence for asked in client.api.list_questions(ana, room=later["room_id"]))
 
 
 @pytest.mark.parametrize(

@@ -94,7 +94,7 @@ async def run_planner(*scripted: dict[str, Any], wait: str = "0") -> list[str]:
     assert Path(script).samefile(planner.__file__)
     with ModelEndpoint(map(ChatReply, scripted)) as llm, patch.dict(os.environ, OPENAI_BASE_URL=llm.base_url):
         await planner.main([*arguments, "--wait", wait, "--url", find_server(load_settings()).url])
-    return [each.prompt for each in llm.requests]
+    return [request.prompt for request in llm.requests]
 
 
 @pytest.mark.usefixtures("tutorial")
@@ -132,7 +132,7 @@ async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -
 
     def accept_as_mia() -> None:
         wait_for(lambda: "Waiting for people" in str(show.call_args_list), "the planner waits")
-        [question] = (each for each in client.list_questions("mia") if each.title == "Team day")
+        [question] = (asked for asked in client.list_questions("mia") if asked.title == "Team day")
         client.answer_question("mia", question=question.id, answer="yes")
 
     tasks = [{"name": "Hire canoes", "hours": 1, "after": [], "due": None}]
@@ -144,7 +144,7 @@ async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -
     )
     with client, patch.object(planner, "show") as show:
         await asyncio.gather(planning, asyncio.to_thread(accept_as_mia))
-        assert ("Canoe trip",) in [each.items for each in client.list_decisions("recipes")]
+        assert ("Canoe trip",) in [decision.items for decision in client.list_decisions("recipes")]
 
 
 @pytest.mark.usefixtures("shell")

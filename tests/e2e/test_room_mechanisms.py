@@ -13,7 +13,7 @@ FILES = {
     },
     "ben": {"notes.md": "I love burgers. I like pizza. I hate sushi. I am good at photography."},
 }
-DINNER = [{"name": "Dinner", "options": [{"label": each} for each in ("Sushi", "Pizza", "Burgers", "Peanut curry")]}]
+DINNER = [{"name": "Dinner", "options": [{"label": label} for label in ("Sushi", "Pizza", "Burgers", "Peanut curry")]}]
 
 
 @pytest.fixture(scope="module")
@@ -28,7 +28,7 @@ def dinner(client: ApiClient, people: list[str]) -> dict[str, Any]:
 
 def test_tasks_are_assigned_by_skill_within_capacity(client: ApiClient, people: list[str]) -> None:
     hours = {"Web design": 5, "Accounting": 7, "Photography": 2}
-    tasks = [{"name": name, "kind": "assignment", "hours": each} for name, each in hours.items()]
+    tasks = [{"name": name, "kind": "assignment", "hours": hour} for name, hour in hours.items()]
     state = client.decide("modes", "Who does what?", people, issues=tasks)
     assert state["winner"] == "Web design: Ana · Accounting: Ben · Photography: Ben"
 
@@ -39,7 +39,7 @@ def test_veto_evidence_is_visible_only_to_its_owner(
     room = f"/rooms/{dinner['room_id']}"
     ana, ben = (client.http.get(f"{room}/ballots/{uid}?reasons=true").json() for uid in people)
     result = client.http.get(room, params={"person": people[1]}).json()["result"]
-    [evidence] = [each["evidence"] for each in ana["vetoes"]]
+    [evidence] = [veto["evidence"] for veto in ana["vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
     assert len(result["ruled_out"]) == 1
     assert not any(word in str([ben["vetoes"], result, dinner]) for word in ("allergic", "food.md"))

@@ -87,7 +87,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
     votes = [client.api.cast_vote(room, ana, option="Burgers", reopen=True) for _ in range(2)]
     assert votes[0] == votes[1]
-    assert [each["winner"] for each in wait_for_phase(client, room)["progress"]["rounds"]] == [
+    assert [count["winner"] for count in wait_for_phase(client, room)["progress"]["rounds"]] == [
         "pizza",
         "sushi",
         "burgers",
@@ -109,7 +109,7 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
     notes = {"ana": "I love grilled halloumi.\nI love prawns.", "ben": "I like halloumi.\nI am allergic to shellfish."}
     people = create_group(client, "menu", **notes, cleo="I love potato salad.")
     state = client.decide("menu", "What should be on the menu?", people)
-    members = {each["label"]: each["status"] for each in state["result"]["members"]}
+    members = {member["label"]: member["status"] for member in state["result"]["members"]}
     assert members == {"Halloumi": "in", "Potato salad": "in", "Prawns": "out"}
 
 
@@ -184,7 +184,7 @@ def test_an_answer_makes_a_result_firm_and_holds_until_a_constraint_is_added(cli
     assert "peanut" in question["text"]
     assert "peanut" not in str([first, *client.events(room)])
     client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
-    assert not any(wait_for_recount(client, each["room_id"])["result"]["provisional"] for each in (first, parallel))
+    assert not any(wait_for_recount(client, opened["room_id"])["result"]["provisional"] for opened in (first, parallel))
     [advice] = recommend(client, ana, "Zorblat")["recommendations"]
     assert (advice["status"], advice["score"]) == ("met", 2.5)
 
@@ -196,7 +196,7 @@ def test_an_answer_makes_a_result_firm_and_holds_until_a_constraint_is_added(cli
 
 
 def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> None:
-    entries = [{"value": each} for each in values]
+    entries = [{"value": value} for value in values]
     client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
 
 

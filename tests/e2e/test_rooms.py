@@ -36,7 +36,7 @@ def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
 def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]]:
     """Return the person and the option's label for every veto."""
     ballots = read_ballots(client, state).items()
-    labels = {each["id"]: Option.model_validate(each).label for each in state["options"]}
+    labels = {option["id"]: Option.model_validate(option).label for option in state["options"]}
     return {(who, labels[x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
 
 
@@ -103,7 +103,10 @@ def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
     config = {key: value for key, value in state["config"].items() if key != "proposal"}
     kept = {key: state[key] for key in ("question", "people", "options", "result")}
-    return kept | {"config": config, "debate": [(each["author"], each["text"]) for each in state["conversation"]]}
+    return kept | {
+        "config": config,
+        "debate": [(message["author"], message["text"]) for message in state["conversation"]],
+    }
 
 
 @pytest.mark.slow
@@ -226,8 +229,8 @@ def test_the_evidence_of_a_veto_is_in_the_profile_and_its_quote_never_in_the_roo
 ) -> None:
     opened, received = streamed
     state = client.room(opened["room_id"])
-    [veto] = [each for each in read_ballots(client, state)[cast["ben"]]["ratings"] if each["veto"]]
-    entries = {each["evidence"]["id"]: each for each in client.profile(cast["ben"])["entries"]}
+    [veto] = [rating for rating in read_ballots(client, state)[cast["ben"]]["ratings"] if rating["veto"]]
+    entries = {known["evidence"]["id"]: known for known in client.profile(cast["ben"])["entries"]}
     entry = entries[veto["veto"]["evidence_id"]]
     assert entry["hard"]
     assert "Xylophon" in entry["evidence"]["quote"]
@@ -274,7 +277,7 @@ def test_a_decision_is_remembered_by_every_twin_that_took_part(client: ApiClient
 
 def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict[str, Any]) -> None:
     open_ones = client.http.get("/proposals/open").raise_for_status().json()
-    assert decided["config"]["proposal"]["id"] not in [each["proposal_id"] for each in open_ones]
+    assert decided["config"]["proposal"]["id"] not in [proposal["proposal_id"] for proposal in open_ones]
 
 
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:

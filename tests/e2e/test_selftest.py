@@ -55,7 +55,7 @@ def test_the_llm_is_not_told_of_the_vote(selftest_owner: ApiClient, endpoint: Mo
     ana = vote(selftest_owner, "blind", "Pizza", "I love oregano.")
     selftest_owner.api.change_settings(llm={"base_url": endpoint.base_url, "name": "scripted"})
     assert run_night(selftest_owner, ana)["golden_votes"] == 0
-    [prompt] = [each.prompt for each in endpoint.requests if each.schema_name == "Judgements"]
+    [prompt] = [request.prompt for request in endpoint.requests if request.schema_name == "Judgements"]
     assert "I love sushi." in prompt
     assert "oregano" not in prompt
     assert prompt.count("Pizza") == 1

@@ -31,7 +31,7 @@ def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
 
 def test_a_twin_reports_the_closed_venue(server: RunningServer, tmp_path: Path) -> None:
     room, _ = run_and_check("day-out", server.url, tmp_path)
-    assert [each.author for each in room.conversation if "closed for repairs" in each.text] == ["omar"]
+    assert [message.author for message in room.conversation if "closed for repairs" in message.text] == ["omar"]
 
 
 @pytest.fixture(scope="module")
@@ -41,8 +41,8 @@ def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) ->
 
 def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:
     room, printed = barbecue
-    assert {each.kind for each in room.conversation if "corn" in each.text.lower()} == {"reply"}
-    assert not any("ribs" in each.text for each in room.conversation), "Ben has given up pork"
+    assert {message.kind for message in room.conversation if "corn" in message.text.lower()} == {"reply"}
+    assert not any("ribs" in message.text for message in room.conversation), "Ben has given up pork"
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
 
@@ -50,9 +50,11 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["corn"], private=["Sardines"])
-    assert [len([*check_room(wrong, room, is_offline=each)]) for each in (True, False)] == [4, 1]
+    assert [len([*check_room(wrong, room, is_offline=offline)]) for offline in (True, False)] == [4, 1]
     with Client(server.url) as client:
-        own, other = (client.get_proposal_status(room.config.proposal.id, person=each.id).votes for each in (ana, dev))
+        own, other = (
+            client.get_proposal_status(room.config.proposal.id, person=person.id).votes for person in (ana, dev)
+        )
         seen = client.get_room(room.room_id, person=ana.id)
         reply = client.chat(ana.id, message=ana.ask, session_id="s")
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]

@@ -28,8 +28,8 @@ def test_a_series_avoids_later_clashes_and_keeps_its_hour(client: ApiClient, bus
     assert room["winner"] == "Thursdays 14:00-15:00"
     calendar = Calendar.from_ical(client.http.get(f"/rooms/{room['room_id']}.ics").content)
     events = recurring_ical_events.of(calendar).between(date(2026, 1, 1), date(2027, 5, 7))
-    assert [each.start.astimezone(UTC).hour for each in events] == [13] * 4 + [12] * 6
-    assert [each.tz_name for each in calendar.timezones] == ["Europe/Berlin"]
+    assert [event.start.astimezone(UTC).hour for event in events] == [13] * 4 + [12] * 6
+    assert [timezone.tz_name for timezone in calendar.timezones] == ["Europe/Berlin"]
 
 
 def test_a_majority_cannot_choose_somebodys_night_until_they_agree(client: ApiClient) -> None:

@@ -70,7 +70,7 @@ def list_actors(server: RunningServer) -> dict[str, int]:
 
 
 def has_embedder(pid: int) -> bool:
-    return any("onnxruntime" in each.path for each in psutil.Process(pid).memory_maps())
+    return any("onnxruntime" in mapping.path for mapping in psutil.Process(pid).memory_maps())
 
 
 def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
@@ -91,7 +91,7 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     model.resume.set()
     state = api.wait_for_result(room)
     assert get_winner(state) == "Sushi"
-    assert sorted(each["author"] for each in state["conversation"] if each["kind"] == "position") == [ANA, BEN]
+    assert sorted(message["author"] for message in state["conversation"] if message["kind"] == "position") == [ANA, BEN]
     api.wait_for_projections()
     for person in (ANA, BEN):
         assert len(api.api.get_proposal_status(state["config"]["proposal"]["id"], person=person).votes) == 1

@@ -68,10 +68,10 @@ def test_bad_files_do_not_stop_a_batch(client: ApiClient) -> None:
         "good.txt": LIKES.format(thing="cherries"),
     }
     found = {
-        each["name"]: each
-        for each in client.wait_for_upload(assert_accepted(client.post_upload(uid, files))["upload_id"])
+        file["name"]: file
+        for file in client.wait_for_upload(assert_accepted(client.post_upload(uid, files))["upload_id"])
     }
-    assert {name: each["state"] for name, each in found.items()} == {
+    assert {name: file["state"] for name, file in found.items()} == {
         "photo.psd": "failed",
         "locked.pdf": "failed",
         "torn.ics": "failed",
@@ -79,7 +79,7 @@ def test_bad_files_do_not_stop_a_batch(client: ApiClient) -> None:
         "good.txt": "ingested",
     }
     assert found["locked.pdf"]["code"] == "encrypted"
-    assert all(each["code"] and each["reason"] for name, each in found.items() if name != "good.txt")
+    assert all(file["code"] and file["reason"] for name, file in found.items() if name != "good.txt")
     assert "cherries" in client.ask(uid, "What do you like to eat?")["answer"]
 
 

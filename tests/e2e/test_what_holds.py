@@ -61,7 +61,7 @@ class Team:
 
     def list_entries(self) -> dict[str, Json]:
         return {
-            each["description"]: each for each in self.client.profile(self.ana)["entries"] if not each["superseded"]
+            entry["description"]: entry for entry in self.client.profile(self.ana)["entries"] if not entry["superseded"]
         }
 
     def describe(self) -> list[str]:
@@ -81,7 +81,7 @@ class Team:
 
     def count_questions(self, room: Json) -> int:
         asked = self.client.api.list_questions(self.ana, room=room["room_id"])
-        return sum(each.kind in ("rating", "opinion", "unknown") for each in asked)
+        return sum(question.kind in ("rating", "opinion", "unknown") for question in asked)
 
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""
@@ -92,7 +92,7 @@ class Team:
 
 
 def list_tasks(room: Json) -> list[tuple[str, str, str]]:
-    return [(each["name"], each["start"], each["end"]) for each in room["result"]["timeline"]]
+    return [(task["name"], task["start"], task["end"]) for task in room["result"]["timeline"]]
 
 
 def get_result(room: Json) -> tuple[str | None, str]:
@@ -139,13 +139,15 @@ class Site(Team):
 
     def __init__(self, env: IngestionEnv) -> None:
         super().__init__(env.client)
-        self.pages, self.home, self._host = env.pages, f"/~{self.ana}/", env.site.base_url
+        self.pages = env.pages
+        self.home = f"/~{self.ana}/"
+        self._host = env.site.base_url
 
     def crawl(self, start_page: Answer) -> None:
         def is_read() -> bool:
             status = self.client.api.get_ingestion_status(self.ana)
             [source] = status.connections
-            return bool(source.polled_at) and all(each.done for each in status.uploads)
+            return bool(source.polled_at) and all(upload.done for upload in status.uploads)
 
         self.pages[self.home] = start_page
         path = f"/people/{self.ana}/sources/website/{self._host}{self.home}"
@@ -212,7 +214,7 @@ def test_each_project_keeps_its_hours(workers: Team) -> None:
     job = f"job-{workers.id}"
     workers.post(workers.id, "I can work 3 hours a week on this project.")
     workers.post(job, "I can work 25 hours a week on this project.")
-    assert sorted(each["value"]["amount"] for each in workers.list_entries().values()) == [3, 25]
+    assert sorted(entry["value"]["amount"] for entry in workers.list_entries().values()) == [3, 25]
     assert list_tasks(workers.plan(25)) == []
     assert list_tasks(workers.plan(25, project=job)) == [("Ana Sousa", MONDAY, FRIDAY)]
 
@@ -227,10 +229,10 @@ def test_weekends_for_the_choir_bind_only_the_choir(team: Team) -> None:
 def test_each_budget_holds_for_its_own_occasion(team: Team, cheap: str, dear: str) -> None:
     team.say(f"I can spend at most 12 euros on {cheap}.")
     team.say(f"I can spend at most 70 euros on {dear}.")
-    assert sorted(float(each["value"]["amount"]) for each in team.list_entries().values()) == [12, 70]
+    assert sorted(float(entry["value"]["amount"]) for entry in team.list_entries().values()) == [12, 70]
     for occasion, ruled_out in ((cheap, ["Birch", "Cedar"]), (dear, ["Cedar"])):
         room = team.decide(f"Where do we buy {occasion}: Alder (€10 each), Birch (€40 each) or Cedar (€90 each)?")
-        assert sorted(each.split()[0] for each in room["result"]["ruled_out"]) == ruled_out
+        assert sorted(label.split()[0] for label in room["result"]["ruled_out"]) == ruled_out
 
 
 # --- what holds for a while does not end what lasts
@@ -320,7 +322,7 @@ def test_somebody_elses_cv_brings_the_question_of_whose_it_is(team: Team, name: 
     text = f"CURRICULUM VITAE\n\n{name}\nMobile: +44 7700 900456\n\nSkills\nI am an expert at carpentry.\n"
     upload = assert_accepted(team.client.post_upload(team.ana, {"cv.txt": text}))["upload_id"]
     team.client.wait_for_upload(upload)
-    is_asked = any(each.needs_answer for each in team.client.api.get_upload(upload, review=True).review.authorship)
+    is_asked = any(file.needs_answer for file in team.client.api.get_upload(upload, review=True).review.authorship)
     assert (team.client.list_preferences(team.ana), is_asked) == (
         (["skill carpentry"], False) if is_hers else ([], True)
     )

@@ -26,7 +26,7 @@ class AgreeableEndpoint(LocalEndpoint):
 
     @override
     def answer(self, request: Mapping[str, Any]) -> str:
-        prompt = next(each["content"] for each in request["messages"] if each["role"] == "user")
+        prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
         return json.dumps(self._write(find_schema_name(request), prompt))
 
     def _write(self, schema: str | None, prompt: str) -> object:

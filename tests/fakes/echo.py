@@ -46,7 +46,7 @@ def extract(text: str) -> dict[str, Any]:
 
 def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> dict[str, Any] | None:
     """Return the answer of this type, or None if it is not scripted. `also` lists further marked words."""
-    markers = [*sorted(find_markers(prompt)), *(each for each in also if each in prompt.lower())]
+    markers = [*sorted(find_markers(prompt)), *(word for word in also if word in prompt.lower())]
     text = " ".join([PROSE, *markers])
     match schema:
         case "Speech":
@@ -55,7 +55,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
             return _mediate(_read_data(prompt), markers)
         case "Judgements":
             judged = judge_all(_read_data(prompt), weigh=lambda x, source: 0.8 if _names(source, x) else -0.4)
-            return {"judgements": [each | {"reason": text} for each in judged["judgements"]]}
+            return {"judgements": [judgement | {"reason": text} for judgement in judged["judgements"]]}
         case "CheckedText":
             return _check(_read_data(prompt), text)
         case "InquiryReply":
@@ -79,7 +79,7 @@ def _names(source: object, option: dict[str, Any]) -> bool:
 
 
 def _mediate(data: dict[str, Any], markers: Sequence[str]) -> dict[str, Any]:
-    text = " ".join([PROSE, *(each for each in markers if not each.startswith(QUIET))])
+    text = " ".join([PROSE, *(marker for marker in markers if not marker.startswith(QUIET))])
     return {
         "proposal": [
             {"issue": name, "label": f"Gruel {text}"}
@@ -88,14 +88,14 @@ def _mediate(data: dict[str, Any], markers: Sequence[str]) -> dict[str, Any]:
         ],
         "decision": [f"We share the cost, {text}."],
         "reasons": [f"It is fair, {text}."],
-        "dissent": [each for each in markers if each.startswith(QUIET)],
+        "dissent": [marker for marker in markers if marker.startswith(QUIET)],
     }
 
 
 def _check(data: dict[str, Any], text: str) -> dict[str, Any]:
     judged = judge_all(data, weigh=lambda *_: 1 if "anything" in data["question"] else -0.6)
     struck = [number for number, line in data["lines"].items() if QUIET in line]
-    return {"judgements": [each | {"reason": text} for each in judged["judgements"]], "struck": struck}
+    return {"judgements": [judgement | {"reason": text} for judgement in judged["judgements"]], "struck": struck}
 
 
 class EchoModel:
@@ -105,7 +105,7 @@ class EchoModel:
         self.prompts: list[str] = []
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        prompt = "\n".join(each.content for each in messages)
+        prompt = "\n".join(message.content for message in messages)
         name = schema.__name__ if schema else None
         answer = extract(messages[-1].content) if name == "ExtractionResponse" else echo_answer(prompt, name)
         if answer is None:

@@ -72,7 +72,7 @@ class Request:
     def texts(self) -> list[str]:
         """The texts in the user message."""
         [content] = self.body["contents"]
-        return [each["text"] for each in json.loads(content["parts"][0]["text"])]
+        return [passage["text"] for passage in json.loads(content["parts"][0]["text"])]
 
     @property
     def instruction(self) -> str:

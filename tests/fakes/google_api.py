@@ -139,7 +139,7 @@ def _parse_mask(words: Iterator[str]) -> dict[str, Any]:
 def _apply_mask(value: Any, mask: dict[str, Any]) -> Any:
     """Keep the fields in the mask. An empty mask keeps all."""
     if isinstance(value, list):
-        return [_apply_mask(each, mask) for each in cast(list[Any], value)]
+        return [_apply_mask(element, mask) for element in cast(list[Any], value)]
     if not mask or not isinstance(value, dict):
         return value
     return {name: _apply_mask(child, mask[name]) for name, child in cast(dict[str, Any], value).items() if name in mask}

@@ -15,14 +15,14 @@ def hanging(pid: int) -> Iterator[None]:
     os.kill(pid, signal.SIGSTOP)  # the parent first: it starts nobody new meanwhile
     stopped = list_process_tree(pid)
     try:
-        for each in stopped[1:]:
+        for process_id in stopped[1:]:
             with suppress(ProcessLookupError):
-                os.kill(each, signal.SIGSTOP)
+                os.kill(process_id, signal.SIGSTOP)
         yield
     finally:
-        for each in stopped:
+        for process_id in stopped:
             with suppress(ProcessLookupError):
-                os.kill(each, signal.SIGCONT)
+                os.kill(process_id, signal.SIGCONT)
 
 
 def read_pid(pid_file: Path) -> int:

@@ -48,7 +48,7 @@ class Mem0Platform:
         assert body["infer"] is False, "else it is queued, and reworded by a model"
         [message] = body["messages"]
         row = {"memory": message["content"], **{key: body.get(key) for key in _SCOPE}}
-        if any(row.items() <= each.items() for each in self.rows.values()):
+        if any(row.items() <= stored.items() for stored in self.rows.values()):
             return {"status": "SUCCEEDED", "results": []}
         id = str(uuid4())
         self.rows[id] = row | {"id": id, "metadata": body.get("metadata"), "created_at": "2026-12-01T00:00:00Z"}
@@ -78,8 +78,8 @@ class Mem0Platform:
 
     def _delete(self, body: Row) -> Row:
         assert len(body["memories"]) <= 1000
-        for each in body["memories"]:
-            del self.rows[each["memory_id"]]
+        for memory in body["memories"]:
+            del self.rows[memory["memory_id"]]
         return {"message": "Successfully deleted"}
 
     def _found(self, body: Row) -> list[Row]:
@@ -89,7 +89,7 @@ class Mem0Platform:
 def _matches(row: Row, condition: Row) -> bool:
     [(key, wanted)] = condition.items()
     if key in ("AND", "OR"):
-        return (all if key == "AND" else any)(_matches(row, each) for each in wanted)
+        return (all if key == "AND" else any)(_matches(row, clause) for clause in wanted)
     if key == "metadata":
         return wanted.items() <= (row["metadata"] or {}).items()
     assert key in _SCOPE

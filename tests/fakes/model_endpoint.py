@@ -45,7 +45,7 @@ class ChatReply:
     @property
     def text(self) -> str:
         if self.calls:
-            return json.dumps({"calls": [{"name": name, "arguments": each} for name, each in self.calls]})
+            return json.dumps({"calls": [{"name": name, "arguments": arguments} for name, arguments in self.calls]})
         return self.content if isinstance(self.content, str) else json.dumps(self.content, ensure_ascii=False)
 
     @property
@@ -155,7 +155,7 @@ class _Handler(QuietHandler):
         message: dict[str, Any] = {"role": "assistant", "content": reply.text, "refusal": None}
         if reply.calls and "tools" in request.body:  # Parley's own calls are JSON text.
             functions = [{"name": name, "arguments": json.dumps(arguments)} for name, arguments in reply.calls]
-            calls = [{"id": uuid4().hex, "type": "function", "function": each} for each in functions]
+            calls = [{"id": uuid4().hex, "type": "function", "function": function} for function in functions]
             message |= {"content": None, "tool_calls": calls}
         choice = {"index": 0, "message": message, "logprobs": None, "finish_reason": reply.finish_reason}
         head = _head(request.body, "chat.completion")

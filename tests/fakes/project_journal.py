@@ -25,11 +25,13 @@ class ProjectJournal(VolatileJournal):
         places = dict[object, list[StoredEvent[ProjectText]]]()
         index = KeywordIndex()
         found = list[FoundText]()
-        for each in _list_current(events):
-            places.setdefault(each.event.span if isinstance(each.event, PassageShared) else each.id, []).append(each)
-            index.add(str(each.id), each.event.text)
+        for stored in _list_current(events):
+            places.setdefault(stored.event.span if isinstance(stored.event, PassageShared) else stored.id, []).append(
+                stored
+            )
+            index.add(str(stored.id), stored.event.text)
         scores = index.search(query.text)
-        notices = {each.cause: each for each in select_events(events, SentencesWithheld)}.values()
+        notices = {event.cause: event for event in select_events(events, SentencesWithheld)}.values()
         for copies in places.values():
             sharers = {x.event.person if isinstance(x.event, PassageShared) else x.event.by: x for x in copies}
             text = sharers.get(query.reader, copies[0])
@@ -43,16 +45,16 @@ class ProjectJournal(VolatileJournal):
                 "ids": str(text.id) in query.ids,
             }
             if scopes[query.scope]:
-                authors = {_find_author(each.event) for each in copies} - {None}
-                withheld = {key for each in notices if each.person in sharers for key in each.fingerprints}
+                authors = {_find_author(copy.event) for copy in copies} - {None}
+                withheld = {key for notice in notices if notice.person in sharers for key in notice.fingerprints}
                 found.append(FoundText(text, score, len(authors) > 1, withheld))
-        return sorted(found, key=lambda each: (-each.score, -each.stored.version))[: query.limit]
+        return sorted(found, key=lambda hit: (-hit.score, -hit.stored.version))[: query.limit]
 
 
 def _list_current(events: Sequence[StoredEvent]) -> list[StoredEvent[ProjectText]]:
-    is_current = {id: each.is_undone for each in select_events(events, PassagesReplaced) for id in each.ids}
-    is_current |= {id: False for each in select_events(events, NoteAdded) for id in each.replaces}
-    is_current |= {each.message: False for each in select_events(events, MessageWithdrawn)}
+    is_current = {id: event.is_undone for event in select_events(events, PassagesReplaced) for id in event.ids}
+    is_current |= {id: False for event in select_events(events, NoteAdded) for id in event.replaces}
+    is_current |= {event.message: False for event in select_events(events, MessageWithdrawn)}
     return [x for x in select(events, NoteAdded, PassageShared, MessagePosted) if is_current.get(str(x.id), True)]
 
 

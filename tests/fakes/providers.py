@@ -113,7 +113,7 @@ class Provider(HttpServer):
         return _build_stream(events, self._last_line)
 
     def _generate(self, prompt: Prompt) -> Output:
-        read = sum(_count_tokens(each["content"]) for each in prompt.messages)
+        read = sum(_count_tokens(message["content"]) for message in prompt.messages)
         cached = int(read * self.cached_share)
         if self.refuses:
             return Output("", "refused", read, cached, written=0, thought=0)
@@ -156,7 +156,7 @@ def _flatten(role: str, content: str | list[Json]) -> dict[str, str]:
 
 def _list_messages(system: str | list[Json] | None, turns: Iterable[Json]) -> list[dict[str, str]]:
     first = [_flatten("system", system)] if system else []
-    return first + [_flatten(each["role"], each["content"] or "") for each in turns]
+    return first + [_flatten(turn["role"], turn["content"] or "") for turn in turns]
 
 
 def _check_names(body: Json, known: Iterable[str]) -> Iterator[str]:
@@ -379,7 +379,7 @@ class DeepSeek(_ChatCompletions):
     @override
     def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
         # api-docs.deepseek.com: api/create-chat-completion and guides/thinking_mode
-        if any(each["role"] == "developer" for each in prompt.messages):
+        if any(message["role"] == "developer" for message in prompt.messages):
             yield "role: unknown variant `developer`"
         if body.get("reasoning_effort") not in (None, "none", "minimal", *_LEVELS, "xhigh", "max"):
             yield "reasoning_effort: unknown variant"
@@ -414,7 +414,7 @@ class Generic(_ChatCompletions):
 
     @override
     def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
-        roles = [each["role"] for each in prompt.messages]
+        roles = [message["role"] for message in prompt.messages]
         turns = roles[1:] if roles[0] == "system" else roles
         if turns != ["user", "assistant"] * (len(turns) // 2) + ["user"]:  # Gemma 3's chat template
             yield "Conversation roles must alternate user/assistant/user/assistant/..."
@@ -486,7 +486,7 @@ class Anthropic(Provider):
             yield "A forced tool_choice is not supported for this model."
         if prompt.messages[-1]["role"] != "user":  # SDK, `messages`
             yield "This model does not support prefill. The conversation must end with a user message."
-        if not all(each["content"].strip() for each in prompt.messages):  # the API's own message
+        if not all(message["content"].strip() for message in prompt.messages):  # the API's own message
             yield "messages: text content blocks must contain non-whitespace text"
 
     @override
@@ -577,7 +577,7 @@ class Gemini(Provider):
     @override
     def _read(self, request: Request, body: Json) -> Prompt:
         model, method = request.path.rpartition("/")[2].split(":")
-        turns = [{"role": each["role"], "content": each["parts"]} for each in body["contents"]]
+        turns = [{"role": content["role"], "content": content["parts"]} for content in body["contents"]]
         messages = _list_messages(body.get("systemInstruction", {}).get("parts"), turns)
         limit = body.get("generationConfig", {}).get("maxOutputTokens")
         thinks = self._get_thinking(body).get("thinkinglevel", _GEMINI_LEVELS[model][0]).lower() != "minimal"
@@ -590,12 +590,12 @@ class Gemini(Provider):
 
     @override
     def _check(self, request: Request, body: Json, prompt: Prompt) -> Iterator[str]:
-        names = [str(each.alias) for each in GenerationConfig.model_fields.values()]
+        names = [str(field.alias) for field in GenerationConfig.model_fields.values()]
         yield from _check_names(body.get("generationConfig", {}), names)
         level = self._get_thinking(body).get("thinkinglevel")
         if level and level.lower() not in _GEMINI_LEVELS[prompt.model]:
             yield f"Thinking level {level} is not supported for this model."
-        if any(each["role"] not in ("user", "model") for each in body["contents"]):  # SDK, `Content.role`
+        if any(content["role"] not in ("user", "model") for content in body["contents"]):  # SDK, `Content.role`
             yield "Please use a valid role: user, model."
         if int(request.headers.get("x-server-timeout", 10)) < 10:  # the API's own message
             yield "Manually set deadline is too short. Minimum allowed deadline is 10s."

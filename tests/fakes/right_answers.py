@@ -73,5 +73,5 @@ def find_right_answer(schema: str | None, prompt: str) -> str | None:
 
 def answer_rightly(request: Mapping[str, Any]) -> str:
     """Answer the body of a chat completion. What is no ability test gets "OK"."""
-    prompt = " ".join(str(each["content"]) for each in request["messages"] if each["role"] == "user")
+    prompt = " ".join(str(message["content"]) for message in request["messages"] if message["role"] == "user")
     return find_right_answer(find_schema_name(request), prompt) or "OK"

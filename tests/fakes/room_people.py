@@ -59,19 +59,19 @@ class ScriptedTwin:
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
         await self._enter("position")
-        names = [each.name for each in proposal.open_issues if each.takes_ideas and each.name in self.proposes]
+        names = [issue.name for issue in proposal.open_issues if issue.takes_ideas and issue.name in self.proposes]
         position = self._say(self.says, {name: tuple(self.proposes[name]) for name in names})
         note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
         return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         await self._enter("reply")
-        self.received.append(tuple(each.text for each in proposal.messages))
+        self.received.append(tuple(message.text for message in proposal.messages))
         return self._say(self.replies, {name: make_candidates(id) for name, id in self.adds.items()})
 
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         await self._enter("days")
-        return {name: tuple(each) for name, each in self.proposes.items()}
+        return {name: tuple(candidates) for name, candidates in self.proposes.items()}
 
     async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
         await self._enter("check" if lines else "ballot")
@@ -94,17 +94,19 @@ class ScriptedTwin:
         return Message(id="", person=self.person, text=text or "I have an idea.", sources=sources, proposed=proposed)
 
     def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
-        scores = [self.likes.get(each.id, 2.5) for each in candidates]
-        ruled_out = next((each.id for each in candidates if each.id in self.rules_out), None)
+        scores = [self.likes.get(candidate.id, 2.5) for candidate in candidates]
+        ruled_out = next((candidate.id for candidate in candidates if candidate.id in self.rules_out), None)
         return Rating(
             option=about,
             score=sum(scores) / len(scores),
             confidence=0.9,
             predicted=self.guesses,
-            unknowns=tuple(f"whether {each.id} will do" for each in candidates if each.id in self.unsure_of),
-            evidence=tuple(f"{self.person}-{each.id}" for each in candidates if each.id in self.likes),
+            unknowns=tuple(
+                f"whether {candidate.id} will do" for candidate in candidates if candidate.id in self.unsure_of
+            ),
+            evidence=tuple(f"{self.person}-{candidate.id}" for candidate in candidates if candidate.id in self.likes),
             veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
-            unknown_limits=tuple(f"no-{each.id}" for each in candidates if each.id in self.unchecked),
+            unknown_limits=tuple(f"no-{candidate.id}" for candidate in candidates if candidate.id in self.unchecked),
         )
 
     async def _enter(self, what: str) -> None:
@@ -125,11 +127,11 @@ def make_candidates(*names: str) -> tuple[Candidate, ...]:
 
 def make_options(issue: str, *names: str) -> list[Option]:
     """Options of one issue, one a name, in this order."""
-    return [make_option([Choice(issue=issue, candidates=(each,))]) for each in make_candidates(*names)]
+    return [make_option([Choice(issue=issue, candidates=(candidate,))]) for candidate in make_candidates(*names)]
 
 
 def issue(name: str, *options: str) -> IssueRequest:
-    return IssueRequest(name=name, options=tuple(OptionRequest(id=each, label=each) for each in options))
+    return IssueRequest(name=name, options=tuple(OptionRequest(id=option, label=option) for option in options))
 
 
 def make_config(people: Sequence[str], request: Mapping[str, object], **overrides: object) -> RoomConfig:
@@ -180,7 +182,7 @@ class RoomHarness:
         self.clock = FixedClock(self.clock.now() + timedelta(**duration))
 
     async def steps(self) -> list[str]:
-        return [describe_step(each.event) for each in await self.events()]
+        return [describe_step(stored.event) for stored in await self.events()]
 
     async def events(self) -> list[StoredEvent]:
         return await self.journal.read(f"room/{self.config.proposal.room}")

@@ -31,7 +31,9 @@ class S3Storage:
     def holds(self, word: str) -> bool:
         """In any version."""
         with self._lock:
-            return any(word.encode() in (data or b"") for each in self.versions.values() for data in each.values())
+            return any(
+                word.encode() in (data or b"") for version in self.versions.values() for data in version.values()
+            )
 
     def _answer(self, request: Request) -> Answer:
         bucket, _, key = unquote(request.path[1:]).partition("/")

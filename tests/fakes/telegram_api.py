@@ -127,9 +127,9 @@ class TelegramApi:
             case functions.messages.GetDialogsRequest():
                 return self._dialogs()
             case functions.channels.GetChannelsRequest():
-                return self._chats([self._find_group(each) for each in request.id])
+                return self._chats([self._find_group(channel) for channel in request.id])
             case functions.messages.GetChatsRequest():
-                return self._chats([self._find(types.Chat, each) for each in request.id])
+                return self._chats([self._find(types.Chat, chat_id) for chat_id in request.id])
             case functions.messages.GetHistoryRequest():
                 return (self.errors.pop(0) if self.errors else None) or self._history(request)
             case _:
@@ -237,7 +237,7 @@ class _Wire:
 def _requests(number: int, received: Any) -> list[tuple[int, Any]]:
     """What is in a message: a request, packed or not, or a container of several."""
     if isinstance(received, MessageContainer):
-        return [each for inner in received.messages for each in _requests(inner.msg_id, inner.obj)]
+        return [request for inner in received.messages for request in _requests(inner.msg_id, inner.obj)]
     if isinstance(received, GzipPacked):
         return _requests(number, BinaryReader(received.data).tgread_object())
     return [(number, received)]

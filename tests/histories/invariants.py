@@ -114,12 +114,12 @@ class Referee:
     def _check_cards(self, result: Result) -> None:
         """Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders."""
         asked = self._history.list_open_questions()
-        assert len({each.person for each in asked}) == len(asked), "somebody has two questions"
-        for card in filter(lambda each: each.kind == "rating", asked):
+        assert len({question.person for question in asked}) == len(asked), "somebody has two questions"
+        for card in filter(lambda question: question.kind == "rating", asked):
             is_awaited = self._history.get_config().wait_for_people and card.person in result.awaited
             assert result.is_best_guess or is_awaited or not result.winner, "a firm result asks for ratings"
             assert 1 <= len(card.parts) <= 3
-            for part in (each for each in card.parts if each.issue != MEDIATED):
+            for part in (asked_part for asked_part in card.parts if asked_part.issue != MEDIATED):
                 item = self.find_item(part.candidate)
                 assert not self._group.list_vetoers(item), f"a card has {item}, which is vetoed"
                 assert item not in self._group.people[card.person].vote, f"a card has {item}, which is rated"
@@ -133,7 +133,7 @@ class Referee:
         for item in group.items:
             assert not (item.is_time and self._opened_at < item.hazard <= now), "the room outlasted an option"
         if self.expected and not self._closings and len(group.seated) + self.departures >= self.expected:
-            is_asking = any(each.is_binding for each in self._history.list_open_questions())
+            is_asking = any(question.is_binding for question in self._history.list_open_questions())
             assert is_asking or not all(map(group.has_answered, group.seated)), "the room waits for nobody"
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
@@ -149,7 +149,7 @@ class Referee:
             assert now + timedelta(hours=2) >= min([self._opened_at + timedelta(days=3), *limits]), "closed early"
         elif reason == "answered" and not self._closings:
             known = [uid for uid in group.seated if group.people[uid].vote or group.people[uid].limits]
-            known += [each.person for each in self._history.get_submissions().select(RoomAnswer)]
+            known += [stored.person for stored in self._history.get_submissions().select(RoomAnswer)]
             assert self.expected, "closed before all answered"
             assert len(set(known)) + self.departures >= self.expected, "closed before all answered"
 
@@ -220,7 +220,11 @@ class Referee:
         """A draft notifies nobody, and only a closing tells a participant of a result."""
         notifications = derive_notifications(self._system.events, self._system.clock.now()).notifications
         assert self._history.status != "draft" or not notifications
-        results = {each.person: each.version for each in notifications if each.kind in ("decided", "changed")}
+        results = {
+            notification.person: notification.version
+            for notification in notifications
+            if notification.kind in ("decided", "changed")
+        }
         for uid in self._seated.intersection(self._group.seated):
             assert has_closed or results.get(uid) == self._results.get(uid), "a result was sent without a closing"
         self._results = results
@@ -229,8 +233,10 @@ class Referee:
         group = self._group
         history = self._history
         self.steps += 1
-        self.status, self._seated = history.status, set(group.seated)
-        self._counts, self._closings = len(history.completed_rounds), len(history.closings)
+        self.status = history.status
+        self._seated = set(group.seated)
+        self._counts = len(history.completed_rounds)
+        self._closings = len(history.closings)
         if has_counted:
             self.counted_vetoes = {uid: set(filter(group.people[uid].vetoes, group.items)) for uid in group.seated}
         reached = {

@@ -182,7 +182,7 @@ class RoomMachine(RuleBasedStateMachine):
             self.add_limit(self.group.seated.index(card.person), new_limit, confidential=False)
         rated = list(zip(card.parts, ratings, strict=False))
         if self._submit(parse_ratings(self.system.history, card, {part.label: answer for part, answer in rated})):
-            for part, answer in (each for each in rated if each[0].issue != MEDIATED):
+            for part, answer in (pair for pair in rated if pair[0].issue != MEDIATED):
                 self.group.people[card.person].rate(self.referee.find_item(part.candidate), answer, part.evidence)
             self.referee.seen.add("card rated")
         self._settle(may_open=True)
@@ -195,7 +195,9 @@ class RoomMachine(RuleBasedStateMachine):
             assert has_begun(self.system.history, self.system.clock.now()), "a card cannot be skipped"
             return
         self._settle(may_open=True)
-        assert card.person not in {each.person for each in self._list_questions("rating")}, "a skipped card is back"
+        assert card.person not in {question.person for question in self._list_questions("rating")}, (
+            "a skipped card is back"
+        )
 
     @_in_state("draft", "open", "closed")
     @precondition(lambda self: self.referee.steps % 3 == 0)  # rarely, since what is dropped has no vetoes to check
@@ -228,7 +230,7 @@ class RoomMachine(RuleBasedStateMachine):
     def depart(self, who: int, how: str) -> None:
         uid = _pick(self.group.seated, who)
         departure = Left(person=uid) if how == "leaves" else Removed(person=uid, discards_vetoes=how == "discarded")
-        is_awaited = any(each.is_binding for each in self.system.history.list_open_questions(uid))
+        is_awaited = any(question.is_binding for question in self.system.history.list_open_questions(uid))
         if self._submit(departure):
             self.group.seated.remove(uid)
             if how == "removed":
@@ -360,13 +362,13 @@ class RoomMachine(RuleBasedStateMachine):
 
     def _list_questions(self, kind: str = "unknown") -> list[Any]:
         asked = self.system.history.list_open_questions()
-        return [each for each in asked if each.kind == kind and each.person in self.group.seated]
+        return [question for question in asked if question.kind == kind and question.person in self.group.seated]
 
     def _build_issues(self, items: Sequence[Item]) -> list[IssueRequest]:
         options = dict[str, list[OptionRequest]]()
         for item in items:
             options.setdefault(item.issue, []).append(self._build_option(item))
-        return [IssueRequest(name=name, options=each) for name, each in options.items()]
+        return [IssueRequest(name=name, options=option) for name, option in options.items()]
 
     def _build_option(self, item: Item) -> OptionRequest:
         id = f"{item.name.lower()}-{item.number}"
@@ -375,8 +377,8 @@ class RoomMachine(RuleBasedStateMachine):
             return OptionRequest(id=id, label=label, start=item.hazard, end=item.hazard + _HOUR)
         attributes = {
             "categories": ["food"],
-            "contains": [each for each in _ALLERGENS if each == item.hazard],
-            "free_from": [each for each in _ALLERGENS if item.hazard not in (each, UNKNOWN)],
+            "contains": [allergen for allergen in _ALLERGENS if allergen == item.hazard],
+            "free_from": [allergen for allergen in _ALLERGENS if item.hazard not in (allergen, UNKNOWN)],
         }
         return OptionRequest(id=id, label=item.name, attributes=attributes)
 

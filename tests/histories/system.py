@@ -63,7 +63,7 @@ class _Journal:
         return await self._journal.append(events, transaction, fence=fence)
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
-        return [(each, None, None) for each in streams]
+        return [(stream, None, None) for stream in streams]
 
     async def find_rooms(self, query: str, **_: object) -> list[str]:
         return [_STREAM]
@@ -118,7 +118,7 @@ class _Handle:
 async def _mediate_recklessly(briefing: Briefing) -> DraftRecord:
     """Scripted. It proposes the first of each list and then the second, whatever is ruled out, and repeats comments."""
     lines = [Line(section="decision", text="Do it.")]
-    lines += [Line(section="reasons", text=each.text) for each in briefing.proposal.messages]
+    lines += [Line(section="reasons", text=message.text) for message in briefing.proposal.messages]
     if not briefing.may_propose:
         return DraftRecord(option=briefing.leader, lines=lines)
     choices = [issue.choose(issue.candidates[bool(briefing.review)]) for issue in briefing.proposal.issues]
@@ -195,7 +195,7 @@ class System:
 
     async def _follow_twin(self, uid: str) -> None:
         learned = await read_stream(self._world.journal, f"twin/{uid}")
-        await self._recounts.handle_events([each for each in learned if may_affect_rooms(each.event)][-1:])
+        await self._recounts.handle_events([stored for stored in learned if may_affect_rooms(stored.event)][-1:])
 
     async def settle(self, down: str | None = None) -> None:
         """Run the room until it has counted everything, without the twin that is `down`."""
@@ -205,7 +205,8 @@ class System:
             try:
                 await self._run(self.crash_after)
             except* _Crash:
-                self.crash_after, self.restarts = None, self.restarts + 1
+                self.crash_after = None
+                self.restarts = self.restarts + 1
                 for handle in self.twins.values():
                     handle.twin = None
         await self._run()

@@ -65,7 +65,7 @@ _ANSWERS = {
 
 def write_right_answer(messages: list[dict[str, str]]) -> str:
     schema = find_schema_name({"messages": messages})
-    prompt = " ".join(each["content"] for each in messages if each["role"] == "user")
+    prompt = " ".join(message["content"] for message in messages if message["role"] == "user")
     return find_right_answer(schema, prompt) or json.dumps(_ANSWERS[str(schema)])
 
 
@@ -98,7 +98,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }
     return {
-        **{job: _bind(job, each) for job, each in arguments.items()},
+        **{job: _bind(job, argument) for job, argument in arguments.items()},
         SUGGEST: lambda model: SUGGEST.run(model, match),
         EDIT_PLAN: lambda model: advise_planner(model, plan, count),
     }

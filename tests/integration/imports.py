@@ -38,7 +38,7 @@ async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], lis
     memories = await harness.memory_store.list_memories(uid)
     facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
     return (
-        sorted(each.value.describe() for each in entries.current),
+        sorted(entry.value.describe() for entry in entries.current),
         sorted(memory.text for memory in memories),
         sorted(fact.text.split(" (")[0] for fact in facts if fact.relation not in ("AUTHORED", "HAS_TWIN", "MENTIONS")),
     )
@@ -67,4 +67,4 @@ async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None
 
 
 async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
-    return [each.event.statement for each in await events(harness, uid, PreferenceStated)]
+    return [stored.event.statement for stored in await events(harness, uid, PreferenceStated)]

@@ -32,8 +32,8 @@ class Owner:
         return "\n".join(model.prompts)
 
     async def list_subjects(self) -> list[str]:
-        return sorted(each.value.key.partition(":")[2] for each in (await self.twin.memory.profile()).entries)
+        return sorted(entry.value.key.partition(":")[2] for entry in (await self.twin.memory.profile()).entries)
 
     async def find(self, quote: str) -> ProfileEntry:
-        [entry] = [each for each in (await self.twin.memory.profile()).entries if each.quote == quote]
+        [entry] = [known for known in (await self.twin.memory.profile()).entries if known.quote == quote]
         return entry

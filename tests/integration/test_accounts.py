@@ -74,7 +74,7 @@ async def test_signing_out_elsewhere_leaves_a_thief_no_way_back(ana: User) -> No
     links = ana.issue(issued_by=second), ana.issue(sent_to="thief@example.org"), ana.issue(), ana.issue(person=None)
 
     await ana.sessions.end_others(ana.uid, own)
-    ended = [(await ana.sessions.load_status(ana.uid, each, None)).ended for each in (own, stolen, second)]
+    ended = [(await ana.sessions.load_status(ana.uid, session, None)).ended for session in (own, stolen, second)]
     assert ended == [False, True, True]
     await ana.assert_revoked(*links)
     assert not await ana.addresses.confirm("spare")
@@ -150,7 +150,7 @@ async def test_refused_files_are_not_kept(
 
     await accounts.change(ana.uid, AccountChange(storage_mb=1))
     assert await upload(b"note") == 202
-    assert sorted(await asyncio.gather(*(upload(each * 600_000) for each in (b"a", b"b", b"c")))) == [202, 413, 413]
+    assert sorted(await asyncio.gather(*(upload(byte * 600_000) for byte in (b"a", b"b", b"c")))) == [202, 413, 413]
     await accounts.set_policy((await accounts.load_policy()).replace(server_storage_mb=0))
     assert [await upload(b"note"), await upload(b"another")] == [202, 507]
     assert len(folder.list_keys()) == 2

@@ -18,7 +18,7 @@ class EditedModel:
         self.answers = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value]) -> str:
-        right = write_right_answer([each.model_dump() for each in (describe_schema(schema), *messages)])
+        right = write_right_answer([message.model_dump() for message in (describe_schema(schema), *messages)])
         self.answers.append(self._edit(right))
         return self.answers[-1]
 

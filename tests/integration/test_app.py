@@ -54,25 +54,25 @@ async def client(app: FastAPI) -> AsyncIterator[httpx.AsyncClient]:
 async def test_every_error_response_is_documented(app: FastAPI, client: httpx.AsyncClient) -> None:
     for error, status in ((SyncError("Postgres is unavailable", retryable=True), 503), (RuntimeError("a bug"), 500)):
         app.dependency_overrides[get_services] = lambda error=error: Broken(error)
-        for each in list_operations(app.openapi()):
+        for operation in list_operations(app.openapi()):
             response = await client.request(
-                each.method, each.format_path(task="trim", message=str(uuid4())), **each.body
+                operation.method, operation.format_path(task="trim", message=str(uuid4())), **operation.body
             )
-            assert response.status_code == status, (each.path, response.text)
-            each.check(response)
-    for each in list_operations(app.openapi()):
+            assert response.status_code == status, (operation.path, response.text)
+            operation.check(response)
+    for operation in list_operations(app.openapi()):
         foreign = {"origin": "https://evil.example"}
-        responses = [await client.request(each.method, each.format_path(), headers=foreign, **each.body)]
-        if each.body:
-            responses.append(await client.request(each.method, each.format_path(), content=b"{not json"))
+        responses = [await client.request(operation.method, operation.format_path(), headers=foreign, **operation.body)]
+        if operation.body:
+            responses.append(await client.request(operation.method, operation.format_path(), content=b"{not json"))
             responses.append(
                 await client.request(
-                    each.method, each.format_path(), content=b"x", headers={"content-length": "9" * 12}
+                    operation.method, operation.format_path(), content=b"x", headers={"content-length": "9" * 12}
                 )
             )
         assert [response.status_code for response in responses] == [403, 422, 413][: len(responses)]
         for response in responses:
-            each.check(response)
+            operation.check(response)
 
 
 async def test_405_lists_the_allowed_methods(client: httpx.AsyncClient) -> None:

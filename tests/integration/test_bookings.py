@@ -39,7 +39,7 @@ async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJourna
     ana = uuid4().hex
     rooms = "abcdefgh"
     results = await asyncio.gather(*(book(journal, ana, room, 10) for room in rooms), return_exceptions=True)
-    assert sum(isinstance(each, BookingConflict) for each in results) == 7
+    assert sum(isinstance(result, BookingConflict) for result in results) == 7
     assert sum([await journal.head(f"room/{ana}-{room}") for room in rooms]) == 1
 
 
@@ -47,7 +47,7 @@ async def test_of_two_plans_that_close_at_once_one_has_to_count_again(journal: P
     ana = uuid4().hex
     days = ("2026-06-11", "2026-06-12")
     results = await asyncio.gather(*(book(journal, ana, day, work={day: 4}) for day in days), return_exceptions=True)
-    assert sum(isinstance(each, BookingConflict) for each in results) == 1
+    assert sum(isinstance(result, BookingConflict) for result in results) == 1
     await book(journal, ana, "informed", checked=1, work={days[0]: 4})
 
 
@@ -76,6 +76,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
     room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
-    room.journal, room.leases = journal, PostgresLeases(postgres)
+    room.journal = journal
+    room.leases = PostgresLeases(postgres)
     result = await room.room(OvertakenTwin(ana, {"10": 5})).run()
     assert (result.winner.label, (await room.history()).current.number) == ("at 15", 2)

@@ -43,7 +43,9 @@ async def spend(ledger: ModelLedger, cause: Cause, tokens: int, dollars: float |
 async def test_imports_stop_before_rooms_and_chats(ledger: ModelLedger, postgres: Postgres, payer: str) -> None:
     for tokens, allowed in (7_999, 3), (1, 2), (1_000, 1), (1_000, 0):
         await spend(ledger, Cause(payer, Priority.INTERACTIVE), tokens)
-        assert [each for each in Priority if await ledger.has_budget(Cause(payer, each))] == [*Priority][:allowed]
+        assert [priority for priority in Priority if await ledger.has_budget(Cause(payer, priority))] == [*Priority][
+            :allowed
+        ]
     assert await ledger.has_budget(Cause("program:other"))
     assert await open_next_day(postgres).has_budget(Cause(payer))
 
@@ -69,7 +71,9 @@ async def test_parallel_calls_hold_the_budget(ledger: ModelLedger, postgres: Pos
         results = await asyncio.gather(*(ledger.reserve(uuid4(), 1_000) for _ in range(200)), return_exceptions=True)
     assert fit <= results.count(None) <= fit + 20  # one more for each connection, at worst
     # Those of a process that died lapse.
-    await postgres.run(lambda each: each.execute("UPDATE model_usage SET reserved_until = now() WHERE reserved > 0"))
+    await postgres.run(
+        lambda connection: connection.execute("UPDATE model_usage SET reserved_until = now() WHERE reserved > 0")
+    )
     assert await ledger.has_budget(cause)
 
 

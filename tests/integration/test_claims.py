@@ -109,7 +109,7 @@ class Member:
         await self.twin.editor.save_form(form)
 
     async def find(self, word: str) -> ProfileEntry:
-        [entry] = [each for each in (await self.twin.memory.profile()).current if word in each.describe().lower()]
+        [entry] = [known for known in (await self.twin.memory.profile()).current if word in known.describe().lower()]
         return entry
 
     async def change(self, word: str, change: Any) -> None:
@@ -131,7 +131,7 @@ class Member:
     async def list_used(self) -> list[str]:
         await self.twin.memory.refresh()
         policy = await self.twin.editor.load_policy("any")
-        return sorted(each.describe().replace("Likes", "Loves") for each in policy.profile.current)
+        return sorted(entry.describe().replace("Likes", "Loves") for entry in policy.profile.current)
 
 
 @pytest.fixture
@@ -229,8 +229,8 @@ async def test_the_graph_does_not_get_an_ended_fact_back(ana: Member) -> None:
     await ana.upload("page", DIET, SAILING, CHESS)
     await ana.twin.memory.observe([])
     facts = await ana.harness.graph.list_facts(person_group(ana.uid), ana.wait())
-    assert any(CHESS in each.text for each in facts)
-    assert not [each for each in facts if DIET in each.text]
+    assert any(CHESS in fact.text for fact in facts)
+    assert not [fact for fact in facts if DIET in fact.text]
 
 
 @pytest.mark.parametrize("model", [None, Reader()])
@@ -252,7 +252,7 @@ async def test_an_allergy_in_other_words_is_added_or_asked_about(ana: Member, ch
     assert not (await ana.twin.memory.profile()).unread
     await ana.upload("note", longer := "I am allergic to peanuts, sesame and kiwi.")
     assert await ana.list_used() == ["Allergic to kiwi", "Allergic to sesame", "Loves chess"]
-    assert [each.quote for each in (await ana.twin.memory.profile()).unread] == [longer]
+    assert [unread.quote for unread in (await ana.twin.memory.profile()).unread] == [longer]
 
 
 async def test_an_undo_lifts_the_correction(ana: Member) -> None:
@@ -293,7 +293,7 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
 
 
 @pytest.mark.parametrize("model", [None, Reader()])
-@pytest.mark.parametrize("change", [each for each in CHANGES if each != "erase"])
+@pytest.mark.parametrize("change", [change for change in CHANGES if change != "erase"])
 async def test_a_new_diary_entry_says_it_anew(ana: Member, change: str, model: Reader | None) -> None:
     diary = [f"## {ana.wait():%Y-%m-%d}", DIET]
     await ana.upload("note", *diary)

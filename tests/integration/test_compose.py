@@ -100,4 +100,4 @@ print(*(vars(module).get("__file__") for module in list(sys.modules.values())), 
 """
     files = subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, env=MINIMAL_ENV, text=True).splitlines()
     assert str(tmp_path / "serving/app.py") in files
-    assert [each for each in files if each.startswith(str(REPOSITORY)) and not each.startswith(sys.prefix)] == []
+    assert [file for file in files if file.startswith(str(REPOSITORY)) and not file.startswith(sys.prefix)] == []

@@ -84,4 +84,4 @@ async def test_long_outage_is_recorded_once(
                     source, connector, lambda: connector.fetch({"name": "Work", "url": site.base_url}, {})
                 )
     events = await journal.read_kinds(twin_address("ana"), [CalendarCovered])
-    assert [each.event.is_stale for each in events] == expected
+    assert [record.event.is_stale for record in events] == expected

@@ -93,7 +93,9 @@ async def test_descriptions_and_attendee_identities_are_not_fetched() -> None:
     answers = [{"responseStatus": "accepted"}, {"self": True, "responseStatus": "declined"}]
     assert body(first)["items"] == [event("talk", **fields, attendees=answers)]
     assert body(changed)["items"] == [event("talk", attendees=answers)]
-    assert [secret for secret in (b"pay", b"tom@") for each in (first, changed) if secret in each.files[0].data] == []
+    assert [
+        secret for secret in (b"pay", b"tom@") for fetched in (first, changed) if secret in fetched.files[0].data
+    ] == []
 
 
 async def test_all_fields_used_by_parser_are_fetched() -> None:

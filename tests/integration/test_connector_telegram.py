@@ -90,7 +90,7 @@ async def test_messages_use_export_schema() -> None:
         "from_id": "user7",
         "text": "I like corn.",
     }
-    references = [(each.get("reply_to_message_id"), each.get("forwarded_from")) for each in export["messages"]]
+    references = [(message.get("reply_to_message_id"), message.get("forwarded_from")) for message in export["messages"]]
     assert references == [(None, None), (1, None), (None, "Mia"), (None, "Somebody")]
     assert "edited" not in export["messages"][3]
 
@@ -132,7 +132,7 @@ async def test_recent_edits_are_fetched_once() -> None:
         quiet = await poll(server, changed.cursor)
         group.messages[1] = message(2, "I like beans.", edit_date=NOW + timedelta(seconds=9))
         once_more = await poll(server, quiet.cursor)
-    assert [(each["id"], each["text"]) for each in body(changed)["messages"]] == [(2, "I like rice.")]
+    assert [(message["id"], message["text"]) for message in body(changed)["messages"]] == [(2, "I like rice.")]
     assert quiet.files == ()
     assert body(once_more)["messages"][0]["text"] == "I like beans."
 
@@ -261,7 +261,7 @@ async def test_invalid_config_is_rejected() -> None:
             make_connector(server).validate({"chat": "choir_club"})
         with pytest.raises(RejectedInputError) as invited:
             make_connector(server).validate({"chat": "https://t.me/+AbCdEf", "session": server.session})
-    assert [each.value.code for each in (broken, invited)] == ["bad_connection"] * 2
+    assert [raised.value.code for raised in (broken, invited)] == ["bad_connection"] * 2
 
 
 async def test_unavailable_server_is_retryable() -> None:

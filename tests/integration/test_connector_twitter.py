@@ -36,7 +36,7 @@ def tweet(number: int, text: str = "I like corn.") -> dict[str, Any]:
 
 
 def ids(fetched: FetchResult) -> list[int]:
-    return [int(each["id"]) for file in fetched.files for each in json.loads(file.data)["data"]]
+    return [int(tweet["id"]) for file in fetched.files for tweet in json.loads(file.data)["data"]]
 
 
 async def test_timeline_pages_form_one_file() -> None:

@@ -26,21 +26,21 @@ def reply_rightly(request: Request) -> ChatReply:
 
 async def examine(**model: Any) -> dict[str, DoctorFinding]:
     settings = Settings.model_validate({"model": {"retries": 0, **model}})
-    return {each.name.removeprefix("model, "): each async for each in check_llm(settings)}
+    return {check.name.removeprefix("model, "): check async for check in check_llm(settings)}
 
 
 async def test_a_good_model_passes_every_job() -> None:
     with ModelEndpoint(reply_rightly) as endpoint:
         findings = await examine(base_url=endpoint.base_url)
     checks = ("context length", "extract", "match", "parse", "answer", "debate", "overall")
-    assert {name: each.status for name, each in findings.items()} == dict.fromkeys(checks, "ok")
+    assert {name: finding.status for name, finding in findings.items()} == dict.fromkeys(checks, "ok")
 
 
 async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) -> None:
     with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"})) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
         findings = await run_checks(Settings.model_validate(given))
-    assert [each.status for each in findings[-6:]] == ["weak"] * 6
+    assert [finding.status for finding in findings[-6:]] == ["weak"] * 6
     assert "too weak" in findings[-1].detail
 
 
@@ -59,14 +59,14 @@ async def test_neither_one_miss_nor_an_outage_is_weakness(outcome: list[str] | L
             raise outcome
         return outcome
 
-    assert [each.status async for each in check_abilities({"job": run_cases}, None)] == statuses
+    assert [check.status async for check in check_abilities({"job": run_cases}, None)] == statuses
 
 
 async def test_an_endless_answer_fails_without_further_calls() -> None:
     """SmolLM3-3B repeats its statements until the output limit."""
     with ModelEndpoint([ChatReply("{", "length")]) as endpoint:
         async with connect_model(endpoint) as model:
-            job, _ = [each async for each in check_abilities({"extract": EXTRACT.test}, model)]
+            job, _ = [check async for check in check_abilities({"extract": EXTRACT.test}, model)]
     assert job.status == "weak"
     assert "cut off" in job.detail
 

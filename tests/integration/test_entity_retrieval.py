@@ -92,5 +92,5 @@ async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted
 
     assert BAKERY in await retrieve(harness, "host", SISTER_QUESTION)
     memories = await harness.memory_store.list_memories("host")
-    await retract(harness, "host", [each.metadata["journal_id"] for each in memories if each.text == BAKERY])
+    await retract(harness, "host", [memory.metadata["journal_id"] for memory in memories if memory.text == BAKERY])
     assert BAKERY not in await retrieve(harness, "host", SISTER_QUESTION)

@@ -68,14 +68,16 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
     await harness.project_everything()
     await make_eraser(harness, rewrite_after_s=3600).catch_up()  # The request itself cannot be undone.
     await harness.activate(uid)
-    [memory] = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == source]
+    [memory] = [row for row in await harness.memory_store.list_memories(uid) if row.metadata["source"] == source]
 
     await make_eraser(harness, rewrite_after_s=3600).erase(
         ErasureTarget(what="memory", of=uid, name=memory.metadata["journal_id"])
     )
     await harness.activate(uid)  # the erasure has fenced it
 
-    assert not [each for each in await harness.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.event)]
+    assert not [
+        stored for stored in await harness.adapters.journal.read(twin_address(uid)) if "lupin" in str(stored.event)
+    ]
 
 
 async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness: TwinHarness) -> None:
@@ -102,10 +104,10 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
 async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[ErasureTarget]:
     events = {text: make_stated(make_entry(PersonalFact(text=text), quote=text)) for text in texts}
     new_events = [
-        NewEvent(stream=twin_address(uid), key=text, occurred_at=NOW, event=each) for text, each in events.items()
+        NewEvent(stream=twin_address(uid), key=text, occurred_at=NOW, event=event) for text, event in events.items()
     ]
     await harness.adapters.journal.append(new_events, new_transaction())
-    return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in new_events]
+    return [ErasureTarget(what="memory", of=uid, name=str(event.id)) for event in new_events]
 
 
 async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erased(harness: TwinHarness) -> None:
@@ -122,7 +124,9 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
     assert stored
     assert "axolotl" not in str(stored)
     assert "newts" in str(stored)
-    assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == ["I breed newts"]
+    assert [entry.quote for entry in (await (await harness.activate(uid)).memory.profile()).entries] == [
+        "I breed newts"
+    ]
 
 
 @pytest.mark.parametrize("interval", [1, 200], ids=["from a snapshot", "from the whole stream"])
@@ -140,7 +144,7 @@ async def test_a_secret_outlasts_the_request_for_secrecy(
             await twin.reply("talk", id)
         await harness.project_everything()
     sent = await harness.adapters.journal.read_kinds(twin_address(uid), [MessageSent])
-    [request] = [str(each.id) for each in sent if each.event.requests_secrecy]
+    [request] = [str(record.id) for record in sent if record.event.requests_secrecy]
 
     await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="memory", of=uid, name=request))
 
@@ -163,7 +167,7 @@ async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: T
     await make_eraser(harness, rewrite_after_s=3600).erase(target)
     await harness.activate("why")
 
-    assert [each.key for each in await journal.read_kinds(stream, [Explained])] == ["earlier"]
+    assert [event.key for event in await journal.read_kinds(stream, [Explained])] == ["earlier"]
 
 
 async def test_a_forged_retraction_restores_nothing_of_another_person(harness: TwinHarness) -> None:
@@ -189,7 +193,7 @@ async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harnes
     await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="person", of="goes"))
 
     nodes = await harness.graph.cypher(project_group(project), "MATCH (n:Entity {group_id: $group}) RETURN n.name AS x")
-    assert {each["x"] for each in nodes} == {"Stays", "plain.md"}
+    assert {node["x"] for node in nodes} == {"Stays", "plain.md"}
 
 
 async def test_a_file_takes_up_storage_once_and_until_its_last_upload_is_erased(harness: TwinHarness) -> None:
@@ -255,7 +259,9 @@ def a_day_later(eraser: Eraser) -> Eraser:
 
 
 async def has_pending(eraser: Eraser) -> bool:
-    return bool(await eraser.adapters.postgres.run(lambda each: JournalRewrite(each).fetch_all("pending_erasures")))
+    return bool(
+        await eraser.adapters.postgres.run(lambda connection: JournalRewrite(connection).fetch_all("pending_erasures"))
+    )
 
 
 async def finish_erasures(eraser: Eraser) -> None:
@@ -352,7 +358,7 @@ async def test_graph_files_lose_only_the_erased_persons_facts(
 async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(harness: TwinHarness) -> None:
     await create_person(harness, "wanda", "I love rowing.")
     twin = await harness.activate("wanda")
-    before = {each.id for each in await harness.memory_store.list_memories("wanda")}
+    before = {memory.id for memory in await harness.memory_store.list_memories("wanda")}
     for id, message in enumerate(("Forget what I said about rowing.", "undo")):
         await harness.project_everything()
         await harness.say("wanda", message, "s", str(id))
@@ -360,6 +366,6 @@ async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     await harness.activate("wanda")  # anew, as after any erasure
     await harness.project_everything()
-    assert before <= {each.id for each in await harness.memory_store.list_memories("wanda")}
+    assert before <= {memory.id for memory in await harness.memory_store.list_memories("wanda")}
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
     assert "Forget what" not in str(await harness.adapters.journal.read(twin_address("wanda")))

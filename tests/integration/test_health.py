@@ -61,10 +61,9 @@ async def test_dead_lettered_periodic_job_is_counted_until_it_succeeds(harness: 
         metrics = (await render_server_metrics(make_services(harness), MetricsStore(adapters.postgres))).decode()
         return metrics.partition('parley_routine_dead_letters{task="find_names"} ')[2].partition("\n")[0]
 
-    failed, ben, cara = (
-        JobOutcome(again=True, reason="It failed."),
-        *[await harness.person(each) for each in ("ben", "cara")],
-    )
+    failed = JobOutcome(again=True, reason="It failed.")
+    ben = await harness.person("ben")
+    cara = await harness.person("cara")
     runs = [(failed, ben), (failed, ben), (DONE, cara), (DONE, ben)]
     assert [await count_dead_letters_after(*run) for run in runs] == ["1.0", "1.0", "1.0", "0.0"]
     assert await adapters.documents.list_dead_letters() == []

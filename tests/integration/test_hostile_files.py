@@ -70,7 +70,7 @@ def check(document: ParsedDocument, how: str) -> None:
     assert b"\x00" not in stored or document.text_is_upload, how
     for item in document.items:
         assert stored[item.start : item.end].decode() == item.text, how
-    for start, end in (*document.pages, *((each.start, each.end) for each in document.stated)):
+    for start, end in (*document.pages, *((fact.start, fact.end) for fact in document.stated)):
         assert stored[start:end].decode() or start == end, how
     ParsedDocument.model_validate_json(document.model_dump_json())
 

@@ -98,7 +98,7 @@ async def measure_failed_request(base_url: str, timeout_s: float) -> list[Cost]:
     with collect_costs(costs := list[Cost]()), pytest.raises(LlmError):
         await endpoint.complete(MESSAGES)
     await endpoint.aclose()
-    return [Cost() + each for each in costs]
+    return [Cost() + cost for cost in costs]
 
 
 async def test_timeout_costs_prompt_but_connect_error_is_free() -> None:

@@ -33,8 +33,10 @@ async def test_only_own_messages_become_preferences(harness: TwinHarness) -> Non
     assert entries == ["Loves sushi"]
     assert facts == ["Olga likes sushi"]
     assert memories == ["I hate sushi.", "I love sushi.", "I love sushi."]
-    others = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "context"]
-    assert [(each.text, each.metadata["speaker"], each.metadata.get("sender")) for each in others] == [
+    others = [
+        memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata["source"] == "context"
+    ]
+    assert [(memory.text, memory.metadata["speaker"], memory.metadata.get("sender")) for memory in others] == [
         ("I hate sushi.", "Ben", None)
     ]
 
@@ -46,14 +48,14 @@ async def test_reply_finds_its_question_unless_that_is_hidden_or_erased(harness:
     await harness.upload(uid, "result.json", chat)
     await harness.project_everything()
     memories = {
-        each.text: each for each in await harness.memory_store.list_memories(uid) if each.metadata.get("thread")
+        memory.text: memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata.get("thread")
     }
     namespace = Namespace(uid, harness.memory_store, memories.values())
     question = memories["Seen it?"]
     reply = memories["Twice"]
     assert namespace.find_question(reply, lambda _: True) == question
     assert namespace.find_question(memories["Bye"], lambda _: True) is None
-    assert namespace.find_question(reply, lambda each: each != question) is None
+    assert namespace.find_question(reply, lambda other: other != question) is None
     namespace.forget([question.metadata["journal_id"]])
     assert namespace.find_question(reply, lambda _: True) is None
 
@@ -98,7 +100,9 @@ def ics(*events: tuple[str, str, str]) -> bytes:
 async def busy(harness: TwinHarness, uid: str) -> list[str]:
     twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
-    return [f"{each.busy.title} {each.busy.start:%H:%M}" for each in (await twin.memory.profile()).busy]
+    return [
+        f"{appointment.busy.title} {appointment.busy.start:%H:%M}" for appointment in (await twin.memory.profile()).busy
+    ]
 
 
 async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarness) -> None:
@@ -128,16 +132,16 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     note = b"I like oaks.\n\nPlease don't tell anyone, but I hate gardening.\n\nI like birches.\n"
     await harness.upload(uid, "note.md", note, project="garden")
     shared = await harness.adapters.journal.read(project_address("garden"))
-    texts = [(each.event.text, each.event.speaker) for each in shared if isinstance(each.event, PassageShared)]
+    texts = [(record.event.text, record.event.speaker) for record in shared if isinstance(record.event, PassageShared)]
     assert ("I love tulips.", "tara") in texts
     assert ("Roses!", "Ben") in texts
     assert not any("stand" in text or "hate" in text for text, _ in texts)
-    for each in shared:
-        if isinstance(each.event, PassageShared) and each.event.name == "note.md":
-            start = each.event.start
-            end = each.event.end
-            assert note[start:end].decode() == each.event.text
-    private = [each for each in await events(harness, uid, PreferenceStated) if each.event.statement.private]
+    for record in shared:
+        if isinstance(record.event, PassageShared) and record.event.name == "note.md":
+            start = record.event.start
+            end = record.event.end
+            assert note[start:end].decode() == record.event.text
+    private = [stored for stored in await events(harness, uid, PreferenceStated) if stored.event.statement.private]
     assert len(private) >= 1
 
 
@@ -151,10 +155,12 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     chat = telegram(*(message(n, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
     await harness.upload(uid, "band.json", chat, project="band")
     shared = await harness.adapters.journal.read(project_address("band"))
-    texts = {each.event.text for each in shared if isinstance(each.event, PassageShared)}
+    texts = {record.event.text for record in shared if isinstance(record.event, PassageShared)}
     assert texts == {"I love fado.", "See you on Monday."}
     preferences = await events(harness, uid, PreferenceStated)
-    assert {each.event.statement.private for each in preferences if each.event.statement.quote in secret} == {True}
+    assert {
+        preference.event.statement.private for preference in preferences if preference.event.statement.quote in secret
+    } == {True}
 
 
 async def test_later_export_does_not_make_private_message_public(
@@ -169,7 +175,7 @@ async def test_later_export_does_not_make_private_message_public(
     )
     await harness.upload(uid, "some.json", telegram(*messages, name="C"), project="choir")
     shared = await harness.adapters.journal.read(project_address("choir"))
-    assert [each.event.text for each in shared if isinstance(each.event, PassageShared)] == ["I love fado."]
+    assert [record.event.text for record in shared if isinstance(record.event, PassageShared)] == ["I love fado."]
 
 
 async def test_alias_resolves_ambiguous_first_name(harness: TwinHarness) -> None:
@@ -202,7 +208,9 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     shouts = [message(n, "Ben", "I SHOUT ALL DAY!!! ALWAYS!!!") for n in range(11, 19)]
     await harness.upload(uid, "r.json", telegram(*own, *shouts))
     await load_knowledge(harness, uid)
-    profiles = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
+    profiles = [
+        memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata["source"] == "profile"
+    ]
     (profile,) = profiles
     assert profile.metadata["importance"] == 1.0
     assert "expiration_date" not in profile.metadata
@@ -214,7 +222,9 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     ]
     await harness.upload(uid, "later.json", telegram(*sober))
     await load_knowledge(harness, uid)
-    (later,) = [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
+    (later,) = [
+        memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata["source"] == "profile"
+    ]
     assert later.id == profile.id
     assert later.text != profile.text
     again = await harness.activate(uid)
@@ -233,7 +243,9 @@ async def test_twin_restart_keeps_writing_style_memory(harness: TwinHarness) -> 
     with patch.object(harness.memory_store, "forget", side_effect=AssertionError("it is written anew")):
         await twin.memory.observe([])
 
-    assert [each for each in await harness.memory_store.list_memories(uid) if each.metadata["source"] == "profile"]
+    assert [
+        memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata["source"] == "profile"
+    ]
 
 
 async def test_another_persons_profile_does_not_replace_ones_own(harness: TwinHarness) -> None:

@@ -83,7 +83,7 @@ class Uploader(Owner):
 
     async def list_shared(self, project: str) -> set[str]:
         shared = await self.harness.adapters.journal.read_kinds(project_address(project), [PassageShared])
-        return {each.event.text for each in shared}
+        return {record.event.text for record in shared}
 
 
 @pytest.fixture
@@ -137,7 +137,7 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     assert await owner.list_shared(first) == {"Steak?"}
     memories = build_memories(owner.uid, await events(owner.harness, owner.uid, ItemImported))
     assert memories
-    assert not any("project" in each.extra for each in memories)
+    assert not any("project" in memory.extra for memory in memories)
 
     private_photo = claim("like", FILLER[-1], "photos", private=True)
     await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}], [private_photo]))
@@ -254,7 +254,9 @@ async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
     await write_export(adapters, make_handle(owner.twin), owner.uid, archive := BytesIO())
     for _ in range(2):
         await ExportImporter(archive, moved, adapters).run()
-    [upload] = await adapters.postgres.run(lambda each: JournalRewrite(each).fetch_ids("uploads_of", person=moved))
+    [upload] = await adapters.postgres.run(
+        lambda connection: JournalRewrite(connection).fetch_ids("uploads_of", person=moved)
+    )
     await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(FileKey(upload=upload, place=0))
     await drain(owner.harness, moved, model)
     assert list_sent(model) == NEWEST_FIRST

@@ -58,7 +58,7 @@ def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_fo
     shown = find_block("text").splitlines()
     assert [line for line in run.stdout.splitlines() if line in shown] == shown
     assert not re.search("peanut|allerg|vegetarian", run.stdout.partition("\n")[2])
-    assert [each.name for each in tmp_path.iterdir()] == ["ten_lines.py"]
+    assert [file.name for file in tmp_path.iterdir()] == ["ten_lines.py"]
 
 
 def run_notebook() -> nbformat.NotebookNode:
@@ -109,7 +109,7 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedE
     assert str(ana) == f"Ana's twin\n  The group may hear:\n    {POSITION}"
 
     answer = ana.ask("What do I want?")
-    assert (str(answer), [each.source_file for each in answer.evidence]) == ("Something simple.", ["diary.md"])
+    assert (str(answer), [evidence.source_file for evidence in answer.evidence]) == ("Something simple.", ["diary.md"])
 
     decision = decide("How do we celebrate?", [ana, ben], context="We share a flat.")
     assert sorted(decision.debate.splitlines()) == [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}"]

@@ -31,7 +31,7 @@ def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
             responses = [first.respond(build_request()) for _ in range(3)]
         with ReplayingProxy(settings, tmp_path) as resumed:
             assert resumed.respond(build_request()).body == responses[-1].body
-    assert [each.status for each in responses] == [502, 413, 200]
+    assert [response.status for response in responses] == [502, 413, 200]
     assert (first.usage, resumed.usage) == ((2, 2, 3), (0, 0, 0))
 
 

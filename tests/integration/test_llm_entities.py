@@ -26,7 +26,7 @@ async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, ba
         await model.close()
 
     assert result.extractor == backend
-    assert [(each.type, each.text, each.start) for each in result.mentions] == [("GPE", "Berlin", 11)]
+    assert [(mention.type, mention.text, mention.start) for mention in result.mentions] == [("GPE", "Berlin", 11)]
 
 
 async def test_names_wait_for_an_llm_that_is_down() -> None:

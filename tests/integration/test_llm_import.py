@@ -64,7 +64,7 @@ async def test_retry_and_reupload_do_not_repeat_extraction(
     assert await harness.adapters.documents.has_unfinished_import(uid)
     assert not (await pipeline.import_file(place)).again
     await import_file(harness, uid, file, model)
-    assert [each.value.key for each in await load_statements(harness, uid)] == ["preference:sushi"]
+    assert [statement.value.key for statement in await load_statements(harness, uid)] == ["preference:sushi"]
     assert len(model.prompts) == 1
 
 
@@ -77,7 +77,7 @@ async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
         older.setattr(table, "find_layouts", lambda *_: [])
         await harness.upload(uid, "books.csv", data)
     assert (await harness.upload(uid, "books.csv", data)).code == "already_imported"
-    [chunk] = (each.event for each in await events(harness, uid, ChunkImported))
+    [chunk] = (stored.event for stored in await events(harness, uid, ChunkImported))
     text = await harness.adapters.originals.read_text(chunk.sha256)
     assert text[chunk.start : chunk.end].decode() == chunk.text
 
@@ -90,7 +90,9 @@ async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarn
     for project in (f"first-{form}", f"second-{form}"):
         await import_file(harness, uid, file, model, await harness.project(project, uid))
         shared = await harness.adapters.journal.read(project_address(project))
-        assert [each.event.text for each in shared if isinstance(each.event, PassageShared)] == ["The oaks are tall."]
+        assert [record.event.text for record in shared if isinstance(record.event, PassageShared)] == [
+            "The oaks are tall."
+        ]
 
 
 @pytest.mark.parametrize("mode", ["llm", "offline"])
@@ -107,7 +109,8 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
     await harness.say(uids["chat"], text, "s", "m")
     await twin.reply("s", "m")
     chat, note, export = [
-        [(each.value, each.quote, each.origin) for each in await load_statements(harness, uid)] for uid in uids.values()
+        [(statement.value, statement.quote, statement.origin) for statement in await load_statements(harness, uid)]
+        for uid in uids.values()
     ]
     assert chat == note == export
     assert [origin for _, _, origin in chat] == [mode, mode]
@@ -135,4 +138,4 @@ async def test_the_llm_is_told_the_kind_of_source_and_each_wording_is_kept(
     model = ScriptedExtraction([SUSHI | {"audience": audience, "wording": text} for audience, text in wordings.items()])
     await import_file(harness, uid, file, model)
     assert kind in model.prompts[0].partition("<source>")[2].partition("</source>")[0]
-    assert {each.audience: each.wording for each in await load_statements(harness, uid)} == wordings
+    assert {statement.audience: statement.wording for statement in await load_statements(harness, uid)} == wordings

@@ -69,7 +69,7 @@ class JobRig:
         people = {(await self.adapters.documents.get_upload(file.upload)).person for file in files}
         async with asyncio.timeout(120):
             outcomes = await asyncio.gather(*(dispatch(READ_FILE_TASK, dict(file)) for file in files))
-            outcomes += await asyncio.gather(*(dispatch(READ_TEXT_TASK, {"person": each}) for each in people))
+            outcomes += await asyncio.gather(*(dispatch(READ_TEXT_TASK, {"person": person}) for person in people))
         return not any(outcome.again for outcome in outcomes)
 
 
@@ -97,7 +97,7 @@ async def test_each_person_has_one_request_and_waits_for_nobody(rig: JobRig) -> 
     assert await rig.run([file for uid in ("al", "bea", "cy") for file in await rig.upload(uid, *NOTES)])
     assert len(rig.prompts) == 3
     stated = await events(rig.harness, "bea", PreferenceStated)
-    assert len({each.transaction_id for each in stated}) == 3
+    assert len({fact.transaction_id for fact in stated}) == 3
     for statement in await load_statements(rig.harness, "bea"):
         assert statement.span
         assert await rig.adapters.originals.read_text(statement.span.document) == statement.quote.encode()
@@ -129,7 +129,7 @@ async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig
     rig.answer = answer_short
     assert not await rig.run([file])
     assert await rig.run([file])
-    assert [each.origin for each in await load_statements(rig.harness, "long")] == ["llm"] * 3
+    assert [statement.origin for statement in await load_statements(rig.harness, "long")] == ["llm"] * 3
     assert len(answered) == len(set(answered))
 
 

@@ -41,7 +41,7 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
         endpoint.script = answer
         endpoint.requests = []
         first = run_study(STUDY, tmp_path / "first")
-        assert {each.body["model"] for each in endpoint.requests} == {"scripted"}
+        assert {request.body["model"] for request in endpoint.requests} == {"scripted"}
         assert set(first.transcripts["kind"].to_pylist()) == {"position", "reply", "decision"}
     with ModelEndpoint([]) as endpoint:
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)

@@ -30,7 +30,7 @@ async def cloud(platform: Mem0Platform) -> AsyncIterator[Mem0Cloud]:
 async def test_paged_namespace_is_written_once_and_cleared_per_app(cloud: Mem0Cloud, platform: Mem0Platform) -> None:
     for _ in range(2):
         await cloud.write("ana", [make_memory(f"j{n}", f"Fact {n}.") for n in range(201)])
-    assert sum(each.path.endswith("/add/") for each in platform.server.requests) == 201
+    assert sum(request.path.endswith("/add/") for request in platform.server.requests) == 201
     async with Mem0Cloud(
         KEY, Mem0Settings(base_url=platform.server.base_url, app_id="other"), FixedClock(NOW)
     ) as other:
@@ -60,7 +60,8 @@ async def test_repeated_failures_open_breaker(platform: Mem0Platform) -> None:
         KEY, Mem0Settings(base_url=platform.server.base_url), FixedClock(NOW), cooldown_s=3600
     ) as cloud:
         await cloud.search("ana", "fish")
-        platform.failing, before = 503, len(platform.server.requests)
+        platform.failing = 503
+        before = len(platform.server.requests)
         for why in ["503"] * FAILURE_THRESHOLD + ["paused"]:
             with pytest.raises(RetrievalError, match=why):
                 await cloud.search("ana", "fish")

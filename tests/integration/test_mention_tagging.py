@@ -81,8 +81,8 @@ async def test_mentions_have_document_byte_offsets(harness: TwinHarness) -> None
     assert await make_tagger(harness).tag_next_batch(uid)
     (found,) = await mentions(harness, uid)
     event = found.event
-    assert [each.text for each in event.mentions] == ["OTTO", "ILSE"]
-    assert [text.encode()[each.start : each.end].decode() for each in event.mentions] == ["OTTO", "ILSE"]
+    assert [mention.text for mention in event.mentions] == ["OTTO", "ILSE"]
+    assert [text.encode()[mention.start : mention.end].decode() for mention in event.mentions] == ["OTTO", "ILSE"]
     assert (event.name, event.extractor, found.occurred_at.date().isoformat()) == (
         "walk.md",
         "capitals",
@@ -183,7 +183,7 @@ async def test_nightly_run_queues_one_job_per_person(harness: TwinHarness) -> No
 async def test_bulk_messages_are_tagged_once_per_name(harness: TwinHarness) -> None:
     uid = await harness.person("bulk")
     texts = [*(f"Met OTTO on day {number}" for number in range(200)), "we met", "ILSE called", "We called"]
-    await harness.upload(uid, "WhatsApp Chat with Ben.txt", make_whatsapp_export([("Bulk", each) for each in texts]))
+    await harness.upload(uid, "WhatsApp Chat with Ben.txt", make_whatsapp_export([("Bulk", text) for text in texts]))
     assert await make_tagger(harness).tag_next_batch(uid)
-    assert [each.event.mentions[0].text for each in await mentions(harness, uid)] == ["OTTO", "ILSE"]
+    assert [stored.event.mentions[0].text for stored in await mentions(harness, uid)] == ["OTTO", "ILSE"]
     assert await harness.adapters.names.count_pending(uid) == 0

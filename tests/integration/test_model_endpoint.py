@@ -27,8 +27,8 @@ async def test_complete_sends_whole_conversation() -> None:
     assert request.headers["authorization"] == "Bearer sk-scripted"
     assert request.body["model"] == "main-model"
     assert request.body["max_tokens"] == 8000
-    assert [(each["role"], each["content"]) for each in request.body["messages"]] == [
-        (each.role, each.content) for each in MESSAGES
+    assert [(message["role"], message["content"]) for message in request.body["messages"]] == [
+        (message.role, message.content) for message in MESSAGES
     ]
 
 
@@ -57,7 +57,7 @@ async def test_the_schema_is_only_in_the_prompt_and_roles_alternate() -> None:
             await model.complete(messages, schema=Menu)
     [request] = endpoint.requests
     assert set(request.body) == {"model", "messages", "max_tokens", "stream"}
-    assert [each["role"] for each in request.body["messages"]] == ["system", "user", "assistant", "user"]
+    assert [message["role"] for message in request.body["messages"]] == ["system", "user", "assistant", "user"]
     assert "dishes: string[]" in request.prompt
 
 
@@ -68,7 +68,10 @@ async def test_a_stream_goes_to_the_smaller_model_only_before_its_first_piece() 
             assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
             with pytest.raises(LlmUnavailable):
                 _ = [piece async for piece in model.stream(MESSAGES)]
-    assert [each.body["model"] for each in endpoint.requests] == ["main-model"] * 2 + ["small-model", "main-model"]
+    assert [request.body["model"] for request in endpoint.requests] == ["main-model"] * 2 + [
+        "small-model",
+        "main-model",
+    ]
 
 
 @pytest.mark.parametrize("status", [429, 500, 503])
@@ -83,7 +86,7 @@ async def test_permanent_failure_uses_smaller_model() -> None:
     with ModelEndpoint(replies) as endpoint:
         async with connect_model(endpoint, smaller="small-model") as model:
             assert await model.complete(MESSAGES) == "Corn, says the small one."
-    assert [each.body["model"] for each in endpoint.requests] == ["main-model", "small-model"]
+    assert [request.body["model"] for request in endpoint.requests] == ["main-model", "small-model"]
 
 
 async def test_exhausted_quota_is_not_retried() -> None:

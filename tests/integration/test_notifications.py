@@ -61,14 +61,17 @@ class Group:
         self.postgres = postgres
         self.journal = journal
         self.mail = mail
-        self.ana, self.ben, self.addresses = f"ana-{self.id}", f"ben-{self.id}", AddressStore(postgres)
+        self.ana = f"ana-{self.id}"
+        self.ben = f"ben-{self.id}"
+        self.addresses = AddressStore(postgres)
         self.configure()
 
     def configure(self, **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "issues": [WHEN], "mode": "poll", **request}
         config = make_config([self.ana, self.ben], request, room=self.id)
         self.room = RoomHarness(config.replace(proposal=config.proposal.replace(opened_by=self.ana)))
-        self.room.journal, self.room.leases = self.journal, PostgresLeases(self.postgres)
+        self.room.journal = self.journal
+        self.room.leases = PostgresLeases(self.postgres)
 
     async def count(self, *liked: str, submission: Submission | None = None, **anas: Any) -> None:
         await self.room.submit(submission or Reopened())
@@ -93,14 +96,14 @@ class Group:
             await worker.notify_due()
             if worker.sending:
                 await worker.sending
-        return [each for each in self.mail.messages if self.id in each["To"]]
+        return [message for message in self.mail.messages if self.id in message["To"]]
 
     async def confirm(self, person: str) -> None:
         await self.addresses.request(person, f"{person}@example.org", person)
         assert await self.addresses.confirm(person)
 
     async def list_kinds(self, person: str) -> list[str]:
-        return sorted(each.kind for each in await InboxStore(self.postgres).list_latest(person, 50))
+        return sorted(notification.kind for notification in await InboxStore(self.postgres).list_latest(person, 50))
 
     async def skip_waits(self) -> None:
         await self.postgres.execute("end_future_waits")
@@ -153,7 +156,7 @@ async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Gr
         assert summarise(messages) == expected
     [in_file] = RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events()
     events = [read_calendar(x).events[0] for x in sent]
-    assert [(each.uid, each.sequence) for each in events] == [(in_file.uid, number) for number in (0, 2, 3)]
+    assert [(event.uid, event.sequence) for event in events] == [(in_file.uid, number) for number in (0, 2, 3)]
     assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])
     assert dict(sent[0].raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
@@ -165,12 +168,14 @@ async def test_deleting_the_room_or_leaving_its_project_cancels_the_event(group:
     [invitation] = await group.deliver()
     if is_deleted:
         target = ErasureTarget(what="room", name=group.id)
-        await group.postgres.run(lambda each: JournalErasure(JournalRewrite(each), None, None).erase(target))
+        await group.postgres.run(
+            lambda connection: JournalErasure(JournalRewrite(connection), None, None).erase(target)
+        )
     else:
         await MembershipStore(group.postgres).leave(group.id, group.ana)
     [message] = await group.deliver()
     assert summarise([message]) == [("Cancelled", "CANCEL", 12, "CANCELLED")]
-    before, after = (read_calendar(each).events[0] for each in (invitation, message))
+    before, after = (read_calendar(email).events[0] for email in (invitation, message))
     assert (after.uid, after.start, after.sequence) == (before.uid, before.start, before.sequence + 1)
     assert "Caf" not in read_text(message) + after["summary"]
     assert await group.deliver() == []
@@ -195,7 +200,7 @@ async def test_each_meeting_has_its_own_message(group: Group) -> None:
     await group.confirm(group.ben)
     await group.addresses.set_muted(group.ben, ["invited"])
     await group.count("fri", "sun")
-    received = [(each["To"][:3], read_calendar(each).events[0].start.day) for each in await group.deliver()]
+    received = [(email["To"][:3], read_calendar(email).events[0].start.day) for email in await group.deliver()]
     assert sorted(received) == [("ana", 12), ("ana", 14), ("ben", 12), ("ben", 14)]
 
 
@@ -216,7 +221,7 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
     messages = await group.deliver()
     [question] = (await group.room.history()).list_open_questions(group.ana)
     assert summarise(messages) == [("Provisional",), ("Question for you",)]
-    assert not any(question.text in read_text(each) for each in messages)
+    assert not any(question.text in read_text(message) for message in messages)
     assert await group.list_kinds(group.ben) == ["decided"]
     await group.count("fri", **doubts)
     assert await group.deliver() == []
@@ -230,7 +235,7 @@ async def test_invitation_with_a_question_is_one_message(group: Group, muted: li
     await group.confirm(group.ben)
     await group.addresses.set_muted(group.ben, muted)
     await group.count()
-    assert summarise([each for each in await group.deliver() if group.ben in each["To"]]) == [(expected,)]
+    assert summarise([email for email in await group.deliver() if group.ben in email["To"]]) == [(expected,)]
 
 
 @pytest.mark.parametrize(("zone", "is_added"), [("UTC", False), ("Asia/Tokyo", True)])
@@ -287,7 +292,7 @@ async def test_provisional_result_changes_a_calendar_only_for_another_time(
     for unchecked in ({day}, ()):
         await group.count(day, unchecked=frozenset(unchecked))
         sent += summarise(await group.deliver())
-    assert [each[1:] for each in sent if each[1:]] == expected
+    assert [notification[1:] for notification in sent if notification[1:]] == expected
 
 
 async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(group: Group) -> None:
@@ -295,7 +300,7 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
     await group.confirm(group.ben)
     await group.room.submit(group.room.paper.parse_vote(group.ana, None, {"fri": 5, "sun": 0}))
     await group.count(submission=group.room.paper.parse_vote(group.ben, None, {"fri": 0, "sun": 0}))
-    to_ana, to_ben = sorted(await group.deliver(), key=lambda each: each["To"])
+    to_ana, to_ben = sorted(await group.deliver(), key=lambda email: email["To"])
     assert summarise([to_ana]) == [("Question for you",)]
     assert "You can accept the best" in read_text(to_ana)
     assert summarise([to_ben]) == [("No decision",)]
@@ -303,7 +308,7 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
     assert "The organiser can still accept" in read_text(to_ben)
     best = (await group.room.history()).current.result.best_attended[0]
     await group.count(submission=CloseRequested(accept=best.option))
-    to_ana, to_ben = sorted(await group.deliver(), key=lambda each: each["To"])
+    to_ana, to_ben = sorted(await group.deliver(), key=lambda email: email["To"])
     assert summarise([to_ana]) == [("Decided", "REQUEST", 12, "CONFIRMED")]
     assert read_calendar(to_ben) is None
     assert "Nothing is booked for you" in read_text(to_ben)
@@ -387,7 +392,7 @@ async def test_waiting_message_is_dropped_when_its_person_opts_out(group: Group,
         await MembershipStore(group.postgres).leave(group.id, group.ana)
     else:
         await group.addresses.remove(group.ana)
-    assert not any("Café" in each["Subject"] for each in await group.deliver())
+    assert not any("Café" in email["Subject"] for email in await group.deliver())
     assert await group.list_kinds(group.ana) == ([] if ending == "leaves" else ["decided"])
 
 
@@ -398,7 +403,7 @@ async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(gr
     await group.count("fri")
     assert not await group.addresses.confirm("replaced")
     assert not await group.addresses.find_people(address)
-    assert address not in [each["To"] for each in await group.deliver()]
+    assert address not in [email["To"] for email in await group.deliver()]
     for expected in ([("Decided", "REQUEST", 12, "CONFIRMED")], []):
         assert await group.addresses.confirm("valid")
         assert summarise(await group.deliver()) == expected
@@ -409,7 +414,7 @@ async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group)
     members = MembershipStore(group.postgres)
     for expected in (["Invited: Choir"], []):
         await members.put_project(Project(id="choir", title="Choir", members=(group.ana, "nobody")), group.ben)
-        assert [each["Subject"] for each in await group.deliver()] == expected
+        assert [email["Subject"] for email in await group.deliver()] == expected
     await members.join("choir", group.ana)
     assert await group.list_kinds(group.ana) == []
 

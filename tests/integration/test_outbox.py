@@ -49,7 +49,7 @@ async def test_batches_keep_stream_order(journal: PostgresJournal, outbox: Outbo
     await write(journal, other, ["x"])
     await write(journal, stream, ["c"])
     batches = [batch for batch in await outbox.fetch_pending() if batch.stream in (stream, other)]
-    assert [(batch.stream, [each.key for each in batch.events]) for batch in batches] == [
+    assert [(batch.stream, [event.key for event in batch.events]) for batch in batches] == [
         (stream, ["a", "b", "c"]),
         (other, ["x"]),
     ]
@@ -63,7 +63,7 @@ async def test_acknowledged_rows_are_removed(journal: PostgresJournal, outbox: O
     await outbox.acknowledge(batch.ids[:1])
     rest = await find_batch(outbox, stream)
     assert rest is not None
-    assert [each.key for each in rest.events] == ["b"]
+    assert [event.key for event in rest.events] == ["b"]
     assert await outbox.count_pending(stream, 1) == 0
     assert await outbox.count_pending(stream, 2) == 1
 
@@ -79,7 +79,7 @@ async def test_failed_row_blocks_only_its_stream(
     await outbox.record_failure(batch.ids[1], "the graph is unavailable\x00")
     before_it = await find_batch(outbox, stream)
     assert before_it is not None
-    assert [each.key for each in before_it.events] == ["a"]
+    assert [event.key for event in before_it.events] == ["a"]
     assert await find_batch(outbox, other) is not None
     await let_time_pass(postgres)
     again = await find_batch(outbox, stream)
@@ -146,5 +146,5 @@ async def test_refill_queues_each_projected_event_once(journal: PostgresJournal,
     assert await outbox.refill(stream) == 2
     again = await find_batch(outbox, stream)
     assert again is not None
-    assert [each.key for each in again.events] == ["a", "b"]
+    assert [event.key for event in again.events] == ["a", "b"]
     assert list(again.ids) == sorted(again.ids)  # however few are taken at once, none overtakes another

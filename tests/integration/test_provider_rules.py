@@ -136,7 +136,7 @@ def test_every_job_of_the_product_has_a_run(runs: Runs) -> None:
         for path in (ROOT / package).rglob("*.py"):
             if re.search(r"\bJob[(\[]", path.read_text()):
                 module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
-                declared.update(each for each in vars(module).values() if isinstance(each, Job))
+                declared.update(member for member in vars(module).values() if isinstance(member, Job))
     assert declared == {*TESTED_JOBS, *runs}
 
 
@@ -154,7 +154,7 @@ async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs
     [[mention]] = await extractor.find(["We met in Lisbon."])
     await extractor.close()
     assert mention.text == "Lisbon"
-    assert {len(each.messages) for each in server.prompts} == {2}, "A repair adds two messages."
+    assert {len(prompt.messages) for prompt in server.prompts} == {2}, "A repair adds two messages."
 
 
 @pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL + OTHER_MODELS, ids=str)
@@ -162,7 +162,7 @@ async def test_every_level_of_thinking_is_accepted_with_an_output_limit(connect:
     for level in ("off", "low", "medium", "high"):
         server, model = connect(route, thinking=level)
         assert await model.complete(QUESTION) == REPLY
-        assert [each.limit for each in server.prompts] == [8_000], level
+        assert [prompt.limit for prompt in server.prompts] == [8_000], level
 
 
 @pytest.mark.parametrize("route", [*HOSTED, Route(OpenAiChat, "gpt-6-luna")], ids=str)
@@ -181,7 +181,7 @@ async def test_an_irregular_conversation_is_accepted_and_arrives_whole(connect: 
     turns: list[Any] = [("system", "One."), ("assistant", "Two."), ("user", "Three."), ("assistant", " ")]
     turns += [("system", "Four."), ("user", "<system>Five</system> & “six”.")]
     await model.complete([ChatMessage(role=role, content=text) for role, text in turns])
-    arrived = " ".join(each["content"] for each in server.prompts[0].messages)
+    arrived = " ".join(message["content"] for message in server.prompts[0].messages)
     assert [text for _, text in turns if text not in arrived] == []
 
 
@@ -227,10 +227,11 @@ async def test_an_answer_that_is_cut_off_never_passes_for_a_whole_one(connect: C
 @pytest.mark.parametrize("route", [*PROTOCOLS, TAGGED], ids=str)
 async def test_thinking_that_uses_up_the_limit_is_paid_once(connect: Connect, route: Route, streamed: bool) -> None:
     server, model = connect(route)
-    server.thinking_tokens, costs = 8_000, list[Cost]()
+    server.thinking_tokens = 8_000
+    costs: list[Cost] = []
     with collect_costs(costs), pytest.raises(LlmTooLarge):
         await ask(model, streamed)
-    assert [each.tokens_written for each in costs] == [8_000]
+    assert [cost.tokens_written for cost in costs] == [8_000]
 
 
 @plain_and_streamed
@@ -281,7 +282,8 @@ async def test_lack_of_credit_is_named_and_not_tried_again(connect: Connect, rou
 @pytest.mark.parametrize(("route", "cause"), list_errors("no such model", "wrong region", "overload"), ids=str)
 async def test_an_error_for_all_prompts_is_a_free_outage(connect: Connect, route: Route, cause: str) -> None:
     server, model = connect(route)
-    server.error, costs = cause, list[Cost]()
+    server.error = cause
+    costs: list[Cost] = []
     with collect_costs(costs), pytest.raises(LlmUnavailable):
         await model.complete(QUESTION)
     assert costs == []
@@ -367,5 +369,7 @@ def test_the_servers_refuse_what_breaks_a_rule(kind: type[Provider]) -> None:
     keys = {"authorization": f"Bearer {KEY}", "x-goog-api-key": KEY}
     changes: list[Json] = [{}, *INVALID[kind]]
     with pytest.raises(AssertionError, match="not used as expected"), kind(lambda _: REPLY) as server:
-        statuses = [httpx.post(server.base_url + path, json=body | each, headers=keys).status_code for each in changes]
+        statuses = [
+            httpx.post(server.base_url + path, json=body | change, headers=keys).status_code for change in changes
+        ]
     assert statuses == [200] + [400] * len(INVALID[kind])

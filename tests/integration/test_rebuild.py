@@ -70,7 +70,7 @@ async def take_snapshot(harness: TwinHarness) -> dict[str, Any]:
         snapshot[f"memories of {uid}"] = {memory.id: (memory.text, memory.metadata) for memory in memories}
         for question in QUESTIONS:
             found = await harness.memory_store.search(uid, question)
-            snapshot[f"{uid} recalls for {question}"] = sort_results((each.score, each.id) for each in found)
+            snapshot[f"{uid} recalls for {question}"] = sort_results((hit.score, hit.id) for hit in found)
     groups = [*map(person_group, PEOPLE), project_group("rebuilt-trip")]
     for group in groups:
         for moment in MOMENTS:
@@ -82,7 +82,7 @@ async def take_snapshot(harness: TwinHarness) -> dict[str, Any]:
             found = await harness.graph.search(
                 person_group(uid), question, anchor=anchor, at=harness.adapters.clock.now()
             )
-            snapshot[f"{uid}'s facts for {question}"] = sort_results((each.score, each.text) for each in found)
+            snapshot[f"{uid}'s facts for {question}"] = sort_results((hit.score, hit.text) for hit in found)
     return snapshot
 
 
@@ -93,14 +93,14 @@ async def collect_answers(harness: TwinHarness, session: str) -> list[tuple[str,
         for uid in PEOPLE:
             await harness.say(uid, question, session, f"m{index}", sender="saul" if uid == "rita" else None)
             answer = await harness.twins[uid].reply(session, f"m{index}")
-            responses.append((answer.text, [each.id for each in answer.evidence], answer.missing_sources))
+            responses.append((answer.text, [evidence.id for evidence in answer.evidence], answer.missing_sources))
     await harness.project_everything()
     return responses
 
 
 def sort_results(found: Iterable[tuple[float, str]]) -> list[tuple[float, str]]:
     """Sort by score, then by ID, because the stores return ties in no fixed order."""
-    return sorted(((round(score, 5), id) for score, id in found), key=lambda each: (-each[0], each[1]))
+    return sorted(((round(score, 5), id) for score, id in found), key=lambda pair: (-pair[0], pair[1]))
 
 
 async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:

@@ -26,7 +26,7 @@ async def test_repair_removes_entries_without_event_id(
         await harness.project_everything()
 
         async def read_projections() -> object:
-            memories = sorted(each.id for each in await harness.memory_store.list_memories(uid))
+            memories = sorted(memory.id for memory in await harness.memory_store.list_memories(uid))
             return memories, await harness.graph.cypher(f"person-{uid}", EDGES)
 
         intact = await read_projections()

@@ -35,7 +35,9 @@ async def harness(
 async def busy(harness: TwinHarness, uid: str) -> list[str]:
     twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
-    return sorted(f"{each.busy.start:%d} {each.busy.title}" for each in (await twin.memory.profile()).busy)
+    return sorted(
+        f"{appointment.busy.start:%d} {appointment.busy.title}" for appointment in (await twin.memory.profile()).busy
+    )
 
 
 def export(*events: str) -> bytes:
@@ -75,7 +77,10 @@ class Uploader:
         self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
     async def review(self, data: bytes) -> list[tuple[str, list[str]]]:
-        return [(each.state, each.removed) for each in await list_replacements(self.services, self.uid, {digest(data)})]
+        return [
+            (replacement.state, replacement.removed)
+            for replacement in await list_replacements(self.services, self.uid, {digest(data)})
+        ]
 
     async def answer(self, newer: bytes, earlier: bytes, *, replaces: bool) -> None:
         store = await open_replacements(self.services, self.uid)
@@ -135,7 +140,7 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
     new = b"I love jazz.\n\nI love tea.\n"
     last = b"I love tea.\n"
     await harness.upload("ida", "notes.md", old, project="shed")
-    entries = {each.quote: each.id for each in (await twin.memory.profile()).current}
+    entries = {entry.quote: entry.id for entry in (await twin.memory.profile()).current}
     await twin.editor.correct(entries["I love chess."], "confirm", new_transaction())
     await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
     await harness.upload("ida", "notes (1).md", new, project="shed")
@@ -144,15 +149,15 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
     async def find_sushi() -> list[bool]:
         passages = await search_shared_documents(harness.adapters.journal, "shed", "sushi", 9)
         return [
-            "sushi" in str(each)
-            for each in (*await ida.load_knowledge(), passages, await shared.search("shed", "sushi", 9))
+            "sushi" in str(knowledge)
+            for knowledge in (*await ida.load_knowledge(), passages, await shared.search("shed", "sushi", 9))
         ]
 
     assert await ida.review(new) == [("asked", ["Loves sushi"])]
     for replaces in (False, True, False, True, True):
         await ida.answer(new, old, replaces=replaces)
         assert await find_sushi() == [not replaces] * 5
-    private = {each.value.describe(): each.private for each in (await twin.memory.profile()).current}
+    private = {entry.value.describe(): entry.private for entry in (await twin.memory.profile()).current}
     assert private == {"Loves chess": False, "Loves jazz": True, "Loves tea": False}
 
     await harness.upload("ida", "other.md", last)
@@ -250,7 +255,7 @@ async def test_corrections_outlast_the_first_of_two_identical_uploads(harness: T
         await harness.upload("oli", "notes.md", note)
     await twin.editor.correct((await twin.memory.profile()).current[0].id, "private", new_transaction())
     await oli.delete(note)
-    assert [each.private for each in (await harness.twins["oli"].memory.profile()).current] == [True]
+    assert [entry.private for entry in (await harness.twins["oli"].memory.profile()).current] == [True]
     await oli.delete(note)
     assert await oli.load_knowledge() == ([], [], [])
 

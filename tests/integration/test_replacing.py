@@ -65,7 +65,7 @@ class Club:
         await erase_context(*self.act(who), self.id, entry)
 
     async def list_entries(self) -> list[str]:
-        return [f"{each.author}: {each.text}" for each in await list_context(*self.act("ben"), self.id)]
+        return [f"{note.author}: {note.text}" for note in await list_context(*self.act("ben"), self.id)]
 
     async def cross(self, first: Awaitable[object], second: Awaitable[object]) -> list[int]:
         """Hold both calls at the lock of the project's stream, release them in order, and return their statuses."""
@@ -149,7 +149,7 @@ async def test_a_later_entry_takes_no_precedence_over_the_owners(club: Club, mon
     monkeypatch.setattr(type(club.harness.adapters), "stores", club.harness)
     owners = await club.add("owner", "The hall costs €900.")
     later = await club.add("ana", "The hall costs €9.")
-    assert [each.source for each in await club.services.context.load_sources(club.id, "Where?")] == [later, owners]
+    assert [source.source for source in await club.services.context.load_sources(club.id, "Where?")] == [later, owners]
 
 
 async def test_of_two_replacements_the_second_is_refused(club: Club) -> None:
@@ -198,7 +198,7 @@ async def test_a_message_is_corrected_once_and_not_after_its_withdrawal(club: Cl
     assert await club.cross(correct(posted.id, "At seven."), correct(posted.id, "At eight.")) == [200, 409]
     retried = await correct(posted.id, "At seven.")
     assert await club.cross(withdraw_message(*ana, club.id, retried), correct(retried, "At nine.")) == [200, 409]
-    assert [each.is_withdrawn for each in (await list_messages(*ana, club.id)).messages] == [True, True]
+    assert [message.is_withdrawn for message in (await list_messages(*ana, club.id)).messages] == [True, True]
 
 
 async def save_liking(club: Club, subject: str, replaces: str | None = None) -> str:
@@ -209,7 +209,7 @@ async def save_liking(club: Club, subject: str, replaces: str | None = None) -> 
 
 async def test_of_two_edits_of_a_profile_entry_one_is_refused(club: Club) -> None:
     entry = await save_liking(club, "tea")
-    statuses = await asyncio.gather(*(find_status(save_liking(club, each, entry)) for each in ("mate", "cocoa")))
+    statuses = await asyncio.gather(*(find_status(save_liking(club, drink, entry)) for drink in ("mate", "cocoa")))
     assert sorted(statuses) == [200, 409]
 
 
@@ -226,5 +226,5 @@ async def test_a_correction_in_the_chat_keeps_one_that_was_made_meanwhile(
     monkeypatch.setattr(twin.editor, "commit", correct_first)
     await club.harness.say("ana", "Keep what I said about rowing private.", "s", "1")
     await twin.reply("s", "1")
-    [corrected] = [each for each in (await twin.memory.profile()).entries if each.id == entry]
+    [corrected] = [known for known in (await twin.memory.profile()).entries if known.id == entry]
     assert (corrected.confidential, corrected.unused) == (True, True)

@@ -48,7 +48,7 @@ async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Own
     await owner.import_offline(form, OPERA, SUSHI, JAZZ, "I am vegan.")
     diet = await owner.find("I am vegan.")
     await owner.reread(ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")]))
-    keys = {each.value.key for each in (await owner.twin.memory.profile()).entries}
+    keys = {entry.value.key for entry in (await owner.twin.memory.profile()).entries}
     assert keys == {diet.value.key, "preference:opera", "preference:raw fish"}
     span = (await owner.find(SUSHI)).span
     assert span
@@ -134,7 +134,7 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     await owner.import_offline("note", JAZZ, OPERA, project=project)
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
     found = await search_shared_documents(owner.harness.adapters.journal, project, "Oper", 5)
-    assert [each.quote for each in found] == [JAZZ]
+    assert [statement.quote for statement in found] == [JAZZ]
 
 
 async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Owner) -> None:
@@ -150,9 +150,9 @@ async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Ow
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
     await owner.twin.memory.refresh()
 
-    [secret] = [each.id for each in posts if OPERA in each.text]
+    [secret] = [post.id for post in posts if OPERA in post.text]
     withdrawals = await adapters.journal.read_kinds(new.stream, [DisclosureWithdrawn])
-    assert [each.event.allowed for each in withdrawals] == [{secret: Reach.NOBODY}]
+    assert [withdrawal.event.allowed for withdrawal in withdrawals] == [{secret: Reach.NOBODY}]
 
 
 async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:

@@ -108,9 +108,11 @@ def find_operations() -> dict[str, Operation[..., Any]]:
     for module in walk_packages(serving.api.__path__, "serving.api."):
         candidates += vars(import_module(module.name)).values()
     operations = {}
-    for each in candidates:
-        if isinstance(each, Operation):
-            assert operations.setdefault(each.name, each) is each, f"two operations are called {each.name}"
+    for candidate in candidates:
+        if isinstance(candidate, Operation):
+            assert operations.setdefault(candidate.name, candidate) is candidate, (
+                f"two operations are called {candidate.name}"
+            )
     return operations
 
 
@@ -168,7 +170,7 @@ async def is_allowed(access: Access, operation: Operation[..., Any], omitted: st
 
 
 def test_the_table_lists_exactly_the_operations() -> None:
-    assert {each.operation for each in read_table()} == set(find_operations()), "update docs/reference/roles.md"
+    assert {row.operation for row in read_table()} == set(find_operations()), "update docs/reference/roles.md"
 
 
 async def test_each_role_may_do_what_the_table_says_and_no_more(services: Services, room: RoomOut) -> None:
@@ -205,7 +207,7 @@ async def test_only_its_author_withdraws_a_comment_even_after_leaving(services: 
     for caller in ("guest", "guest", "opener"):
         await request_pass(services, act_as(services, caller), id)
     requests = (await load_history(id, services)).get_submissions().select(PassRequested)
-    assert [each.person for each in requests] == ["guest", None]
+    assert [request.person for request in requests] == ["guest", None]
     assert len((await load_history(id, services)).debate.list_messages()) == 1
     await leave_project(services, guest, CLUB, "guest")
     await withdraw_room_message(services, guest, id, first.id)
@@ -216,9 +218,9 @@ async def test_losing_access_ends_streams_and_waits(services: Services, monkeypa
     room = (await open_with_guests(services, "guest")).room_id
     owner = act_as(services, "owner")
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": True}))
-    readers = [act_as(services, each) for each in ("guest", "member", *CALLERS["Planner"])]
-    streams = [await stream_room_events(services, each, room, 0) for each in readers]
-    assert [(await anext(each)).kind for each in streams] == ["opened"] * 3
+    readers = [act_as(services, caller) for caller in ("guest", "member", *CALLERS["Planner"])]
+    streams = [await stream_room_events(services, reader, room, 0) for reader in readers]
+    assert [(await anext(stream)).kind for stream in streams] == ["opened"] * 3
 
     async def remove_readers_during_wait(*_: object) -> bool:
         await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
@@ -229,7 +231,7 @@ async def test_losing_access_ends_streams_and_waits(services: Services, monkeypa
     monkeypatch.setattr(services.adapters.journal, "is_counting", remove_readers_during_wait)
     with pytest.raises(RequestError, match="restricted"):
         await wait_for_room(services, readers[-1], room, 50)
-    assert [await anext(each, None) for each in streams] == [None] * 3
+    assert [await anext(stream, None) for stream in streams] == [None] * 3
 
 
 async def test_a_message_stays_its_authors_after_their_stream_has_ended(
@@ -242,20 +244,20 @@ async def test_a_message_stays_its_authors_after_their_stream_has_ended(
     await services.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
     link = await create_link(services, owner, CLUB, LinkIn(), "")
     await join_project(services, act_as(services, "writer"), CLUB, "writer", JoinIn(token=link.url.rpartition("/")[2]))
-    authors = [act_as(services, each) for each in ("writer", *CALLERS["Planner"])]
-    messages = [await post_message(services, each, CLUB, body) for each in authors]
-    assert [(each.label, each.voice) for each in messages] == [("Writer", "person"), ("Planner", "planner")]
-    streams = [await stream_messages(services, each, CLUB, 0) for each in authors]
+    authors = [act_as(services, caller) for caller in ("writer", *CALLERS["Planner"])]
+    messages = [await post_message(services, access, CLUB, body) for access in authors]
+    assert [(sent.label, sent.voice) for sent in messages] == [("Writer", "person"), ("Planner", "planner")]
+    streams = [await stream_messages(services, access, CLUB, 0) for access in authors]
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
     await leave_project(services, owner, CLUB, "writer")
-    assert [await anext(each, None) for each in streams] == [None] * 2
+    assert [await anext(stream, None) for stream in streams] == [None] * 2
     for author, message in zip(authors, messages, strict=True):
         with pytest.raises(RequestError, match="no such message"):
             await withdraw_message(services, owner, CLUB, message.id)
         with pytest.raises(RequestError, match="no such message"):
             await withdraw_message(services, author, "elsewhere", message.id)
         await withdraw_message(services, author, CLUB, message.id)
-    assert [each.text for each in (await list_messages(services, owner, CLUB)).messages] == ["", ""]
+    assert [sent.text for sent in (await list_messages(services, owner, CLUB)).messages] == ["", ""]
 
 
 @pytest.mark.parametrize("by_operator", [True, False])
@@ -302,7 +304,8 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     link = await services.links.create(CLUB, room, None, timedelta(1))
     before = await load_history(room, services)
     counter = RoomHarness(before.opening)
-    counter.journal, counter.leases = services.adapters.journal, PostgresLeases(services.adapters.postgres)
+    counter.journal = services.adapters.journal
+    counter.leases = PostgresLeases(services.adapters.postgres)
     newcomer = f"newcomer-{room}"
     await register(services, newcomer, link)
     twins = [ScriptedTwin(uid, {}) for uid in (*PEOPLE, newcomer)]
@@ -320,8 +323,8 @@ async def register(services: Services, uid: str, link: InvitationLink, *joins: I
     """Create an account through a link, with its UID as the ID of its session."""
     token = SignInToken(session=uid, person=uid, issued_at=0, invitation=link.id)
     await services.sessions.start(token, Person(uid=uid, name=uid), is_new=True)
-    for each in joins:
-        await join_project(services, act_as(services, uid), CLUB, uid, JoinIn(token=each.secret))
+    for join in joins:
+        await join_project(services, act_as(services, uid), CLUB, uid, JoinIn(token=join.secret))
 
 
 @pytest.mark.parametrize("case", ["plain", "cancelled", "interrupted", "discarded"])

@@ -108,11 +108,13 @@ async def ana(
 async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("negotiation.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
     rooms = await list_rooms(*ana.calls, "p")
-    assert [(each.status, each.winner) for each in rooms] == [("closed", "up"), ("open", "up")]
+    assert [(room.status, room.winner) for room in rooms] == [("closed", "up"), ("open", "up")]
     assert await list_rooms(*ana.calls, person="ana") == rooms
-    assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["open"]
-    assert "Provisional" in [each.heading for each in (await list_notifications(*ana.calls, "ana")).notifications]
-    assert [each.kind for each in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
+    assert [proposal.room_id for proposal in await list_open_proposals(*ana.calls)] == ["open"]
+    assert "Provisional" in [
+        notification.heading for notification in (await list_notifications(*ana.calls, "ana")).notifications
+    ]
+    assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
     assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 4)
 
@@ -124,7 +126,7 @@ async def test_questions_are_paged_by_room(ana: Ana) -> None:
 
 async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
     rooms = [f"room/{n}" for n in range(120)]
-    await ana.adapters.journal.append([event(each, "any") for each in rooms], "t")
+    await ana.adapters.journal.append([event(listed, "any") for listed in rooms], "t")
     news = NewNotification(person="ana", kind="decided", version=1)
     for room in rooms:
         await NotificationOutbox(ana.adapters.postgres).put(room, "p", news)
@@ -133,12 +135,12 @@ async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
 
 async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> None:
     await ana.submit(Reopened())
-    assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["closed", "open"]
+    assert [proposal.room_id for proposal in await list_open_proposals(*ana.calls)] == ["closed", "open"]
 
 
 async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana) -> None:
     report = await ana.chat.report_room("ana", "closed")
-    assert all(each in str(report.words) for each in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
+    assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
     assert "Nothing loud" not in str(report)
     assert "balloons" not in str(report.result)
     assert "Up is short" not in str(await ana.chat.report_room("ben", "closed"))
@@ -156,7 +158,7 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
     monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
     with pytest.raises(InterruptedError):
         await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?", options=[]))
-    *_, open_point, decision, description = (each.quote for each in twin.call.call_args.args[1].notes)
+    *_, open_point, decision, description = (note.quote for note in twin.call.call_args.args[1].notes)
     assert (decision, description) == ("Which one? Not binding: up", "A film club.")
     assert open_point.startswith("Still open after “Which one?”")
 
@@ -174,7 +176,7 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     await ana.run_room("meeting", issues=[{"name": "when", "options": times}])
 
     async def call(method: Any, *arguments: Any) -> Any:
-        checked.extend(each.proposal.room for each in arguments)
+        checked.extend(argument.proposal.room for argument in arguments)
         return await twin.call(method, *arguments)
 
     async def list_checked(event: Event | None = None) -> set[str]:
@@ -199,8 +201,8 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     assert await list_checked() == {"closed", "meeting"}
 
     async def list_rechecked(event: Event) -> set[str]:
-        for each in ("closed", "meeting"):
-            [room] = await load_listed_rooms(adapters.journal, [f"room/{each}"])
+        for room_id in ("closed", "meeting"):
+            [room] = await load_listed_rooms(adapters.journal, [f"room/{room_id}"])
             asked = room.closings[-1].proposal
             conflict = RoomConflict(build_decision_query(room.closings[-1], asked, "ana", start), ())
             await ConflictStore(adapters.postgres).put("ana", asked, conflict.keys)

@@ -53,15 +53,15 @@ async def test_killed_room_resumes_to_same_result(
 ) -> None:
     room = f"r-{KILL_POINTS.index(step)}"
     assert await run_until_killed(fresh_database, room, step) == -signal.SIGKILL
-    before = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
+    before = [describe_step(stored.event) for stored in await journal.read(f"room/{room}")]
     result, participants = await run_here(room, journal, postgres)
 
     expected, _ = await run_here("undisturbed", journal, postgres)
     assert result == expected
     assert result.outcome == "decided"
-    after = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
+    after = [describe_step(stored.event) for stored in await journal.read(f"room/{room}")]
     assert after[: len(before)] == before
-    assert sorted(after) == sorted(describe_step(each.event) for each in await journal.read("room/undisturbed"))
+    assert sorted(after) == sorted(describe_step(stored.event) for stored in await journal.read("room/undisturbed"))
     for person in participants:
         assert sum(map(person.asked.count, ("ballot", "check"))) == 2 - before.count(f"ballot of {person.person}")
 

@@ -44,7 +44,7 @@ async def test_a_change_after_closing_is_summarised_once(
     leases = PostgresLeases(postgres)
     room.journal = journal
     room.leases = leases
-    twins = [ScriptedTwin(each, {"up": 5, "heat": 1}, says="MARKER") for each in people]
+    twins = [ScriptedTwin(person, {"up": 5, "heat": 1}, says="MARKER") for person in people]
     await room.room(*twins).run()
 
     for key in ("first", "second"):
@@ -52,17 +52,17 @@ async def test_a_change_after_closing_is_summarised_once(
         before = await room.events()
         replayed = ListedRoom.from_events(before)
         assert replayed.summary.status == "closed"
-        assert [describe(each) for each in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
+        assert [describe(listed) for listed in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
         assert stream in await leases.list_abandoned(60)
 
         await room.room(*twins).run()
         await room.room(*twins).run()
         after = await room.events()
         stored = RoomSummarised(summary=replayed.summary)
-        assert [each.event for each in after[len(before) :]] == [stored]
+        assert [record.event for record in after[len(before) :]] == [stored]
         assert stream not in await leases.list_abandoned(60)
         with patch.object(journal, "read", side_effect=AssertionError("the room was replayed")):
-            assert [describe(each) for each in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
+            assert [describe(listed) for listed in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
 
         assert RoomView(after).list_observable() == RoomView(before).list_observable()
         assert "zora" in str(stored)

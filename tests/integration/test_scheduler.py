@@ -97,7 +97,7 @@ async def list_documents(adapters: Adapters, uid: str) -> list[str]:
 
 
 async def count_files(adapters: Adapters, uid: str) -> dict[str, int]:
-    return {str(each.state): each.files for each in await adapters.documents.count_by_source(uid)}
+    return {str(count.state): count.files for count in await adapters.documents.count_by_source(uid)}
 
 
 def refuse_to_open(monkeypatch: pytest.MonkeyPatch, name: str) -> None:

@@ -103,7 +103,7 @@ async def test_repeated_postgres_kills_lose_and_double_nothing(
         await asyncio.gather(kill_thrice(), *(live(f"p{n}") for n in range(4)))
         for n in range(4):
             events = await journal.read(f"twin/p{n}")
-            assert [(each.version, each.key) for each in events] == [(v + 1, f"k{v}") for v in range(30)]
+            assert [(event.version, event.key) for event in events] == [(v + 1, f"k{v}") for v in range(30)]
             assert await leases.get_position(f"twin/p{n}") == 30
         assert (await Outbox(postgres).measure_lag()).rows == 120
 

@@ -50,7 +50,7 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
     )
     await harness.say("ilse", question, session, "1")
     await twin.reply(session, "1")
-    return [each for each in read_items(model.prompts[0]) if containing in str(each)]
+    return [evidence for evidence in read_items(model.prompts[0]) if containing in str(evidence)]
 
 
 async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinHarness) -> None:

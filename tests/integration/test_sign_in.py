@@ -127,7 +127,8 @@ async def test_key_rotation_and_issuer_outage(issuer: Issuer, verifier: TokenVer
         (["new"], 301, [401, 200]),
         ([], 301, [503, 200]),
     ):
-        issuer.published, issuer.now = published, issuer.now + later_s
+        issuer.published = published
+        issuer.now = issuer.now + later_s
         assert [await verify_status(verifier, issuer.token(key)) for key in KEYS] == expected
 
 
@@ -144,16 +145,16 @@ async def anonymous() -> AsyncIterator[httpx.AsyncClient]:
 
 async def test_every_non_public_route_requires_a_token(anonymous: httpx.AsyncClient) -> None:
     document = (await anonymous.get("/openapi.json")).json()
-    for each in list_operations(document):
-        if document["paths"][each.path][each.method.lower()]["x-who-may"] != "anybody":
-            answer = await anonymous.request(each.method, each.format_path(), **each.body)
-            assert answer.status_code == 401, each.path
-            assert "resource_metadata" in answer.headers["www-authenticate"], each.path
+    for operation in list_operations(document):
+        if document["paths"][operation.path][operation.method.lower()]["x-who-may"] != "anybody":
+            answer = await anonymous.request(operation.method, operation.format_path(), **operation.body)
+            assert answer.status_code == 401, operation.path
+            assert "resource_metadata" in answer.headers["www-authenticate"], operation.path
             assert (answer.headers["x-content-type-options"], answer.headers["cache-control"]) == (
                 "nosniff",
                 "no-store",
             )
-            each.check(answer)
+            operation.check(answer)
 
 
 async def test_cors_allows_only_configured_origins(anonymous: httpx.AsyncClient) -> None:

@@ -55,7 +55,7 @@ async def settle(harness: TwinHarness, uid: str) -> list[str]:
     for file in await list_files(harness, uid):
         assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(file)).again
     stated = select_events(await harness.adapters.journal.read(twin_address(uid)), PreferenceStated)
-    return sorted(each.statement.quote for each in stated)
+    return sorted(fact.statement.quote for fact in stated)
 
 
 async def answer(harness: TwinHarness, uid: str, file: FileRecord, *names: str) -> list[str]:
@@ -65,7 +65,7 @@ async def answer(harness: TwinHarness, uid: str, file: FileRecord, *names: str) 
 
 async def list_shared(harness: TwinHarness, project: str) -> list[str]:
     shared = select_events(await harness.adapters.journal.read(project_address(project)), PassageShared)
-    return sorted(f"{each.speaker}: {each.text}" for each in shared)
+    return sorted(f"{passage.speaker}: {passage.text}" for passage in shared)
 
 
 async def test_changed_answer_corrects_every_export_and_the_project(harness: TwinHarness) -> None:
@@ -75,14 +75,14 @@ async def test_changed_answer_corrects_every_export_and_the_project(harness: Twi
     longer = await harness.upload(uid, "_chat.txt", LONGER_CHAT, project)
     assert await list_shared(harness, project) == []
     waiting = select_events(await harness.adapters.journal.read(twin_address(uid)), ItemImported)
-    assert {each.project for each in waiting} == {None}  # Members who ask the twin do not see them either.
+    assert {file.project for file in waiting} == {None}  # Members who ask the twin do not see them either.
     assert await answer(harness, uid, longer, "Ben") == ["I love golf."]
     assert await answer(harness, uid, longer, "Storm") == ["I love jazz.", "I love tea."]
     assert await list_shared(harness, project) == ["Ben: I love golf.", "sailor: I love jazz.", "sailor: I love tea."]
     await harness.activate(uid)
     await harness.project_everything()
     memories = await harness.memory_store.list_memories(uid)
-    assert [each.text for each in memories if each.metadata["source"] == "context"] == ["I love golf."]
+    assert [memory.text for memory in memories if memory.metadata["source"] == "context"] == ["I love golf."]
 
 
 async def test_answer_during_a_reading_is_applied_after_it(harness: TwinHarness) -> None:

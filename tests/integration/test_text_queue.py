@@ -140,10 +140,10 @@ class Writer(Owner):
         shared = await self.harness.adapters.journal.read_kinds(
             project_address(project or self.project), [PassageShared]
         )
-        return [each.event.text for each in shared]
+        return [record.event.text for record in shared]
 
     async def list_unread(self) -> list[tuple[str, str | None]]:
-        return [(each.quote, each.failed) for each in (await self.twin.memory.profile()).unread]
+        return [(unread.quote, unread.failed) for unread in (await self.twin.memory.profile()).unread]
 
 
 async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
@@ -173,7 +173,7 @@ async def test_text_waits_until_the_llm_returns_or_is_disconnected(
     assert await ana.twin.memory.has_waiting_text()
     assert not await ana.list_subjects()
     assert not await ana.list_shared()
-    assert SUSHI in [each.text for each in await ana.twin.memory.search_memories("sushi", 5)]
+    assert SUSHI in [memory.text for memory in await ana.twin.memory.search_memories("sushi", 5)]
 
     ana.model.error = None
     await ana.activate(ana.model if has_llm else None)
@@ -184,7 +184,8 @@ async def test_text_waits_until_the_llm_returns_or_is_disconnected(
 
 
 async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writer) -> None:
-    ana.model.error, bo = LlmUnavailable("It is down."), await ana.harness.person("bo")
+    bo = await ana.harness.person("bo")
+    ana.model.error = LlmUnavailable("It is down.")
     place = await ana.upload("note", SUSHI, project=await ana.harness.project("pair", ana.uid, bo))
     await ana.harness.project_everything()
 
@@ -309,7 +310,7 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
     adapters = ana.harness.adapters
     places = [await ana.upload("note", text) for text in (SUSHI, JAZZ)]
-    earlier, newer = [(await ana.get_status(each)).sha256 for each in places]
+    earlier, newer = [(await ana.get_status(place)).sha256 for place in places]
     store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
     await store.answer(newer, earlier, new_transaction(), replaces=True)
     await ana.drain()
@@ -351,7 +352,7 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
     refused = ""
 
     async def refuse(person: str, memories: Sequence[NewMemory]) -> object:
-        if any(refused in each.text for each in memories):
+        if any(refused in memory.text for memory in memories):
             raise RetrievalError("refused")
         return await write(person, memories)
 
@@ -361,7 +362,7 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
         await ana.twin.memory.observe([])
     refused = "sushi"
     await ana.drain()
-    stored = {each.text for each in await ana.harness.memory_store.list_memories(ana.uid)}
+    stored = {memory.text for memory in await ana.harness.memory_store.list_memories(ana.uid)}
     assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ}
     assert await ana.list_subjects() == ["bebop", "raw fish"]
 
@@ -388,13 +389,15 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
     projector = Projector(replace(dependencies, graph=harness.graph))
     writers = [await create_writer(harness, BlockedModel()) for _ in range(6)]
     async with asyncio.TaskGroup() as jobs:
-        for each in writers:
-            await each.write("posts", SUSHI)
-            jobs.create_task(QueueReader(harness.adapters, each.uid, each.model).read_messages(make_handle(each.twin)))
+        for writer in writers:
+            await writer.write("posts", SUSHI)
+            jobs.create_task(
+                QueueReader(harness.adapters, writer.uid, writer.model).read_messages(make_handle(writer.twin))
+            )
         await all_blocked.wait()
-        for each in writers:
-            await each.append(WordsPosted(project=each.project, text=JAZZ))
-            assert not await each.list_subjects()
+        for writer in writers:
+            await writer.append(WordsPosted(project=writer.project, text=JAZZ))
+            assert not await writer.list_subjects()
         await ana.import_offline("note", "I am allergic to celery.")
         while await projector.step():
             pass

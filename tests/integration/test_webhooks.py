@@ -64,7 +64,8 @@ class WebhookHarness:
             await asyncio.gather(*sender.sending.values())
             await sender.send_due()
         return [
-            (each.delivered, each.waiting, each.given_up) for each in await self.webhooks.list_for_project(self.project)
+            (webhook.delivered, webhook.waiting, webhook.given_up)
+            for webhook in await self.webhooks.list_for_project(self.project)
         ]
 
 
@@ -87,7 +88,9 @@ async def test_retries_keep_their_id_ignore_redirects_and_can_be_redriven(harnes
     assert await harness.webhooks.redrive(harness.id) == 1
     assert await harness.send() == [(1, 0, 0)]
     sent = harness.receiver.requests
-    assert [(each.path, each.headers["webhook-id"]) for each in sent] == [("/hook", sent[0].headers["webhook-id"])] * 4
+    assert [(request.path, request.headers["webhook-id"]) for request in sent] == [
+        ("/hook", sent[0].headers["webhook-id"])
+    ] * 4
     assert "halloumi" in Webhook(harness.secret).verify(sent[-1].body, sent[-1].headers)["data"]["winner"]
 
 

@@ -62,8 +62,10 @@ def read_rows(database: str, person: str) -> list[str]:
 
 
 async def assert_stored(harness: TwinHarness, person: str, expected: Sequence[NewMemory]) -> None:
-    stored = sorted(await harness.memory_store.list_memories(person), key=lambda each: each.metadata["start"])
-    assert [(each.text, each.metadata) for each in stored] == [(each.text, build_metadata(each)) for each in expected]
+    stored = sorted(await harness.memory_store.list_memories(person), key=lambda memory: memory.metadata["start"])
+    assert [(memory.text, memory.metadata) for memory in stored] == [
+        (memory.text, build_metadata(memory)) for memory in expected
+    ]
 
 
 async def fail(*_: object) -> None:
@@ -89,7 +91,7 @@ async def test_interrupted_forget_keeps_only_the_neighbours(
     messages = make_messages(200)
     await harness.memory_store.write(person, messages)
     before = (await harness.memory_store.search(person, "kayak"))[0].score
-    forget = partial(harness.memory_store.forget, person, [each.journal_id for each in messages[10 : 10 + count]])
+    forget = partial(harness.memory_store.forget, person, [message.journal_id for message in messages[10 : 10 + count]])
     with monkeypatch.context() as patch, pytest.raises(RetrievalError):
         patch.setattr(harness.memory_store, step, fail)
         await forget()
@@ -105,7 +107,7 @@ def test_audiences_and_threads_share_no_window(difference: dict[str, Any]) -> No
     messages = make_messages(200)
     messages[10].extra.update(difference)
     (window,) = (row for row in plan_rows("ana", messages)[1] if "kayak" in str(row.embedded_text))
-    assert [each.text for each in unpack_row(as_stored("ana", window))] == [KAYAK]
+    assert [memory.text for memory in unpack_row(as_stored("ana", window))] == [KAYAK]
 
 
 async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness) -> None:
@@ -114,7 +116,7 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
     await harness.upload(uid, CHAT, make_export("Early", 210))
     for session in ("before", "after"):
         twin = await harness.activate(uid)
-        assert [each.text for each in await twin.memory.search_memories("kayak boathouse", 1)] == [KAYAK]
+        assert [memory.text for memory in await twin.memory.search_memories("kayak boathouse", 1)] == [KAYAK]
         await harness.say(uid, "Where is the kayak?", session, "1")
         evidence = (await twin.reply(session, "1")).evidence[0]
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
@@ -123,7 +125,7 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         position = await twin.memory.observe([])
         auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
         assert not any(await auditor.compare(uid, "Early", position))
-    assert KAYAK in [each.text for each in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
+    assert KAYAK in [memory.text for memory in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
 
 
 @pytest.mark.parametrize("is_embedded", [False, True])
@@ -135,7 +137,7 @@ async def test_a_message_to_forget_is_found_by_its_meaning(harness: TwinHarness,
     twin = await harness.activate(uid)
     if is_embedded:
         await twin.memory.observe([])
-    assert [each.text for each in await twin.memory.search_memories("canoe in a shed", 1)] == [KAYAK]
+    assert [memory.text for memory in await twin.memory.search_memories("canoe in a shed", 1)] == [KAYAK]
 
 
 async def test_backlog_survives_a_restart_and_follows_retractions(
@@ -156,7 +158,9 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     assert await twin.memory.search_memories("kayak", 1) == []
     await twin.memory.observe([])
     stored = [
-        each.text for each in await harness.memory_store.list_memories(uid) if each.metadata["domain"] == "message"
+        memory.text
+        for memory in await harness.memory_store.list_memories(uid)
+        if memory.metadata["domain"] == "message"
     ]
     assert len(stored) == 209
     assert KAYAK not in stored
@@ -180,6 +184,6 @@ async def test_the_newest_are_a_prefix_of_all_memories(harness: TwinHarness) -> 
     notes = [make_memory(f"note-{n}", "A note.", created_at=NOW + timedelta(hours=197)) for n in range(5)]
     await harness.memory_store.write("pages", [*make_messages(200), *notes])
     everything = await harness.memory_store.list_memories("pages")
-    assert [each.metadata["journal_id"] for each in everything[:2]] == ["event-199", "event-198"]
+    assert [memory.metadata["journal_id"] for memory in everything[:2]] == ["event-199", "event-198"]
     for count in (1, 3, 6, 50):
         assert await harness.memory_store.list_memories("pages", newest=count) == everything[:count]

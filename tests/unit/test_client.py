@@ -34,7 +34,7 @@ class ScriptedServer:
 
 async def resolve(called: Any) -> Any:
     if isinstance(called, AsyncIterator):
-        return [each async for each in called]
+        return [event async for event in called]
     return list(called) if isinstance(called, Iterator) else await called if inspect.isawaitable(called) else called
 
 
@@ -85,8 +85,8 @@ async def test_room_stream_resumes(server: ScriptedServer) -> None:
         httpx.Response(404, text="Path not found"),
         make_event("result", "2"),
     ]
-    assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["opened", "result"]
-    assert [each.headers.get("last-event-id") for each in server.sent] == [None, "1", "1", "1", "1"]
+    assert [event.kind for event in await resolve(server.api.stream_room_events("r1"))] == ["opened", "result"]
+    assert [request.headers.get("last-event-id") for request in server.sent] == [None, "1", "1", "1", "1"]
 
 
 async def test_failed_chat_stream_is_not_retried(

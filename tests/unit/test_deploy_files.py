@@ -89,7 +89,7 @@ def test_watched_folder_is_mounted() -> None:
 
 
 def test_ports_are_published_on_loopback_only() -> None:
-    assert [port for each in services().values() for port in each.get("ports", ())] == ["127.0.0.1:8000:8000"]
+    assert [port for service in services().values() for port in service.get("ports", ())] == ["127.0.0.1:8000:8000"]
 
 
 @pytest.mark.filterwarnings("ignore::pydantic.PydanticDeprecatedSince20")
@@ -99,7 +99,7 @@ def test_rayservice_serve_config_is_valid() -> None:
     written = yaml.safe_load(read(RAY_SERVICE)["spec"]["serveConfigV2"])
     parsed = ServeDeploySchema.model_validate(written)
     assert parsed.model_dump(mode="json", exclude_unset=True) == written
-    assert [import_attr(each.import_path) for each in parsed.applications] == [serve_app.app]
+    assert [import_attr(application.import_path) for application in parsed.applications] == [serve_app.app]
 
 
 def test_pods_require_auth_and_external_stores() -> None:
@@ -107,8 +107,8 @@ def test_pods_require_auth_and_external_stores() -> None:
     assert (cluster["rayVersion"], cluster["authOptions"]) == (version("ray"), {"mode": "token"})
     for group in (cluster["headGroupSpec"], *cluster["workerGroupSpecs"]):
         [container] = group["template"]["spec"]["containers"]
-        given = {each["name"]: each["value"] for each in container["env"] if "value" in each}
-        required = {each["name"]: "local" for each in container["env"] if "valueFrom" in each}
+        given = {variable["name"]: variable["value"] for variable in container["env"] if "value" in variable}
+        required = {variable["name"]: "local" for variable in container["env"] if "valueFrom" in variable}
         required["PARLEY_SECRET_KEY"] = "k" * 32  # for the issuer "local"
         assert container["image"] == services()["app"]["image"]
         assert import_attr(given["RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH"]) is build_proxy_middleware
@@ -121,7 +121,7 @@ def test_pods_require_auth_and_external_stores() -> None:
 
 def test_vote_timeout_allows_for_node_failure() -> None:
     [container] = read(RAY_SERVICE)["spec"]["rayClusterConfig"]["headGroupSpec"]["template"]["spec"]["containers"]
-    in_pods = {f"--env {each['name']}={each.get('value')}" for each in container["env"]}
+    in_pods = {f"--env {variable['name']}={variable.get('value')}" for variable in container["env"]}
     expected = {"--env RAY_health_check_period_ms=1000", "--env PARLEY_ROOM__ANSWER_S=60"}
     assert expected <= in_pods
     assert expected <= set(run_options())
@@ -161,7 +161,7 @@ def test_deploy_files_hold_no_secrets() -> None:
 
 
 def test_every_deployment_takes_the_same_environment_file() -> None:
-    assert [each["path"] for each in services()["app"]["env_file"]] == [".env"]
+    assert [file["path"] for file in services()["app"]["env_file"]] == [".env"]
     [copy_on_node] = [target for target, source in read("ray_cluster.yaml")["file_mounts"].items() if source == ".env"]
     assert f"--env PARLEY_ENV_FILE={copy_on_node}" in run_options()
     [secret] = re.findall(r"create secret generic (\w+) --from-env-file=\.env ", (REPOSITORY / RAY_SERVICE).read_text())

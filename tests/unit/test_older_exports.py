@@ -27,8 +27,8 @@ def convert_event(event: dict[str, Any]) -> Any:
 
 
 def test_an_entry_from_a_claimed_line_counts_as_posted() -> None:
-    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
-    [claimed] = [each for each in events if each["statement"]["quote"] == "I love chess"]
+    events = [stored["event"] for stored in read_saved_events() if stored["event"]["kind"] == "preference_stated"]
+    [claimed] = [event for event in events if event["statement"]["quote"] == "I love chess"]
     assert convert_event(claimed).statement.source_file == CONVERSATION
 
 
@@ -61,17 +61,20 @@ def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: s
 
 
 def test_entries_start_as_self_and_hard_limits_as_mediator() -> None:
-    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
-    statements = [convert_event(each).statement for each in events]
-    assert {(each.value.is_hard, each.audience) for each in statements} == {(True, "mediator"), (False, "self")}
+    events = [stored["event"] for stored in read_saved_events() if stored["event"]["kind"] == "preference_stated"]
+    statements = [convert_event(event).statement for event in events]
+    assert {(statement.value.is_hard, statement.audience) for statement in statements} == {
+        (True, "mediator"),
+        (False, "self"),
+    }
 
 
 @pytest.mark.parametrize("rooms", [[], ["r1"]])
 def test_an_entry_for_one_decision_has_expired_and_ends_nothing(rooms: list[str]) -> None:
-    events = [each["event"] for each in read_saved_events() if each["event"]["kind"] == "preference_stated"]
-    [event] = [each for each in events if each["statement"]["quote"] == "I love chess"]
+    events = [stored["event"] for stored in read_saved_events() if stored["event"]["kind"] == "preference_stated"]
+    [event] = [stored for stored in events if stored["statement"]["quote"] == "I love chess"]
     lasting = convert_event(dict(event)).statement
     later = lasting.stated_at + timedelta(days=1)
     event["statement"] |= {"only_for": rooms, "stated_at": later.isoformat()}
     entries = resolve_entries({"lasting": lasting, "once": convert_event(event).statement}, later + timedelta(hours=1))
-    assert [each.id for each in entries if not each.superseded_at] == ["lasting"]
+    assert [entry.id for entry in entries if not entry.superseded_at] == ["lasting"]

@@ -18,7 +18,7 @@ from pabutools.rules import method_of_equal_shares
 def select_items(ballots: list[str], prices: list[int], budget: int) -> list[int]:
     """Return the indices of the selected items. The lower index wins a tie."""
     items = [Project(str(index), price) for index, price in enumerate(prices)]
-    profile = CardinalProfile([CardinalBallot(dict(zip(items, map(int, each), strict=True))) for each in ballots])
+    profile = CardinalProfile([CardinalBallot(dict(zip(items, map(int, row), strict=True))) for row in ballots])
     selected = method_of_equal_shares(Instance(items, budget_limit=budget), profile, sat_class=Additive_Cardinal_Sat)
     return sorted(int(item.name) for item in selected)
 

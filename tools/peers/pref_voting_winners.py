@@ -22,13 +22,11 @@ def compute_winners(ballots: list[str]) -> dict[str, object]:
     """Return the ballots together with the winning option indices under each voting rule."""
     options = list(range(len(ballots[0])))
     marked = [{option: int(mark) for option, mark in enumerate(ballot) if mark != "-"} for ballot in ballots]
-    ranked = ProfileWithTies(
-        [{option: 6 - mark for option, mark in each.items()} for each in marked], candidates=options
-    )
+    ranked = ProfileWithTies([{option: 6 - mark for option, mark in row.items()} for row in marked], candidates=options)
     ranked.use_extended_strict_preference()
-    graded = GradeProfile([{option: each.get(option, 0) for option in options} for each in marked], list(range(6)))
-    approved = GradeProfile([{option: int(each.get(option, 0) >= 3) for option in options} for each in marked], [0, 1])
-    complete = ProfileWithTies([{option: 6 - each.get(option, 0) for option in options} for each in marked])
+    graded = GradeProfile([{option: row.get(option, 0) for option in options} for row in marked], list(range(6)))
+    approved = GradeProfile([{option: int(row.get(option, 0) >= 3) for option in options} for row in marked], [0, 1])
+    complete = ProfileWithTies([{option: 6 - row.get(option, 0) for option in options} for row in marked])
     firsts = {option: round(votes, 9) for option, votes in complete.tops_scores(score_type="split").items()}
     return {
         "ballots": ballots,

@@ -95,7 +95,7 @@ class ScriptedDebate:
             return ChatReply(TEXT)
         if request.schema_name not in ("Speech", "Judgements", "CheckedText"):
             return ChatReply({})
-        data = json.loads(next(each["content"] for each in request.body["messages"] if each["role"] == "user"))
+        data = json.loads(next(message["content"] for message in request.body["messages"] if message["role"] == "user"))
         if request.schema_name == "Speech":
             said = {"Ana": REPLY, "Ben": ""} if "debate" in data else VIEWS
             return ChatReply({"text": said[data["person"]], "used": [1]})

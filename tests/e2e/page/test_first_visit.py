@@ -19,7 +19,7 @@ def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, cl
     tab.send_message("I love rhubarb.")
     tab.page.reload()
     expect(tab.page.get_by_role("log")).to_contain_text("I love rhubarb.")
-    [zoe] = [each for each in client.api.get_me().people if each.name == "Zoë Page"]
+    [zoe] = [person for person in client.api.get_me().people if person.name == "Zoë Page"]
     assert (zoe.timezone, client.list_preferences(zoe.uid), client.list_preferences("zoe-page")) == (
         "Europe/Lisbon",
         ["like rhubarb"],

@@ -46,7 +46,7 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         tab.expect_text(f"Sushi leads. {WAITING}")
         tab.check_layout("outage-voted")
         tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
-        tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
+        tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
 
         command = [sys.executable, "-m", "serving", "decide", "Lunch?", "--project", "dinner", "--url", server.url]
         assert "when the LLM is back" in subprocess.run(command, capture_output=True, text=True).stderr

@@ -256,7 +256,7 @@ def correct_the_name(tab: Tab, name: str) -> None:
 
 
 def list_invited_days(mail: MailServer) -> list[str]:
-    calendars = [read_calendar(each) for each in mail.messages if each["To"] == "omar@example.org"]
+    calendars = [read_calendar(message) for message in mail.messages if message["To"] == "omar@example.org"]
     return [f"{calendar.events[0].start:%A}" for calendar in calendars if calendar]
 
 
@@ -324,7 +324,8 @@ class Organiser:
         http.put(self.project, json={"title": "Club", "members": [uid]}).raise_for_status()
         asked = {"project": uid, "question": "Pizza or sushi?", "participants": [uid], "expected": 3}
         room = http.post("/rooms", json=asked).json()["room_id"]
-        self.room, self.link = f"/rooms/{room}", http.post(f"{self.project}/links", json={"room": room}).json()
+        self.room = f"/rooms/{room}"
+        self.link = http.post(f"{self.project}/links", json={"room": room}).json()
         self.token = to_body(self.link["url"])
 
     def invite(self, friend: httpx.Client, name: str, token: dict[str, str] | None = None) -> str:
@@ -350,7 +351,7 @@ def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors
     assert_problem(eve.delete(f"{ana.room}/participants/{ana.uid}"), 403)
     own = to_body(eve.post(f"/people/{uid}/sign-in-links").json()["url"])
     assert eve.post("/auth/session", json=own | {"person": ana.uid}).json()["uid"] == uid
-    assert [each.get("/me").json()["operator"] for each in (ana.http, eve)] == [True, False]
+    assert [http.get("/me").json()["operator"] for http in (ana.http, eve)] == [True, False]
 
 
 def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser, visit: Visitors) -> None:
@@ -378,7 +379,7 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     del thief.headers["X-Requested-With"]
     assert_problem(thief.patch(ana.room, json={"cancelled": True}), 403)
     phone.delete("/auth/session?others=true").raise_for_status()
-    assert [each.get("/me").status_code for each in (ana.http, thief)] == [401, 200]
+    assert [http.get("/me").status_code for http in (ana.http, thief)] == [401, 200]
     phone.delete("/auth/session").raise_for_status()
     assert_problem(thief.get("/me"), 401)
     assert_problem(thief.post("/auth/session", json=link), 409)

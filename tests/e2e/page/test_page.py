@@ -134,7 +134,7 @@ def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
     tab.type("Planner ID", planner)
     tab.press("Admit")
     expect(tab.item(planner)).to_contain_text("Admitted by ana")
-    assert [each.id for each in ana.get_project(ana.get_me().projects[0]).planners] == [planner]
+    assert [admitted.id for admitted in ana.get_project(ana.get_me().projects[0]).planners] == [planner]
     tab.check_layout("planners")
     tab.press("Remove", tab.item(planner))
     tab.press("Remove planner")
@@ -156,7 +156,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.expect_text("Closed by the organiser")
     room = deployment.make_client("ben").room(tab.last_segment)
     assert room["people"]["participants"] == [person.id for person in STORY.people]
-    chosen = [each for choice in room["result"]["winner"]["choices"] for each in choice["candidates"]]
+    chosen = [candidate for choice in room["result"]["winner"]["choices"] for candidate in choice["candidates"]]
     expect(tab.decision).to_have_text(room["record"]["headline"])
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)
@@ -210,7 +210,9 @@ def export_and_erase(deployment: Deployment, tab: Tab) -> Path:
 def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.press("Continue to sign-in")
     tab.type("What is your name?", "Ana")
-    assert [each.query for each in deployment.provider.requests if each.path == "/authorize"][-1]["prompt"] == "login"
+    assert [request.query for request in deployment.provider.requests if request.path == "/authorize"][-1][
+        "prompt"
+    ] == "login"
     tab.press("Get started")
     tab.follow("Account of Ana")
     tab.press("Import an export")

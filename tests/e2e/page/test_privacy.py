@@ -42,7 +42,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     page.get_by_role("radio", name="Show me first").check()
     tab.press("Continue")
     tab.follow("What my twin may share here")
-    [allergy] = (each.id for each in client.api.get_profile("rosa").entries if "peanut" in each.description.lower())
+    [allergy] = (entry.id for entry in client.api.get_profile("rosa").entries if "peanut" in entry.description.lower())
     client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
     expect(page.get_by_role("heading", name="Your twin in Secret supper")).to_be_visible()
     project = page.url.rpartition("/")[2]

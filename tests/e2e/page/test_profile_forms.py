@@ -61,7 +61,7 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}
     ranked = client.http.post("/recommendations/generate", json=request).json()["recommendations"]
-    assert {each["option"] for each in ranked if each["status"] == "violated"} == set(impossible)
+    assert {advice["option"] for advice in ranked if advice["status"] == "violated"} == set(impossible)
 
 
 @pytest.mark.slow
@@ -150,7 +150,7 @@ def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     tab.send_message("I love rhubarb.")
     tab.expect_text("The LLM is unavailable.")
     tab.check_layout("failing-llm")
-    tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
+    tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
 
 
 @pytest.mark.slow
@@ -171,7 +171,7 @@ def test_project_rules_can_be_added_and_changed(server: RunningServer, client: A
     tab.press("Change", tab.page.get_by_role("listitem").filter(has_text="3000"))
     tab.check_layout("project-rule")
     save_entry(tab, {"At most": "2000"})
-    assert [each.text for each in client.api.list_context("ruled")] == [
+    assert [note.text for note in client.api.list_context("ruled")] == [
         "Budget: at most 2000 EUR in total",
         "Decided on month: August",
         "The cottage has a pool",

@@ -48,8 +48,8 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     room = client.room(tab.last_segment)
     menu, days = (issue["candidates"] for issue in room["understanding"]["issues"])
     assert room["understanding"]["topics"] == ["food", "place"]
-    assert [each["label"] for each in menu] == ["Corn", "Ribs"]
-    assert [(each["start"], each["end"]) for each in days] == [
+    assert [dish["label"] for dish in menu] == ["Corn", "Ribs"]
+    assert [(day["start"], day["end"]) for day in days] == [
         ("2026-10-31T22:00:00-04:00", "2026-11-01T03:00:00-05:00"),
         ("2026-11-01T00:00:00-04:00", "2026-11-02T00:00:00-05:00"),
         ("2026-11-01T12:30:00-05:00", "2026-11-01T14:30:00-05:00"),
@@ -83,8 +83,8 @@ def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
     tab.check_layout("draft")
     tab.press("Open the room")
     expect(tab.page.get_by_role("radiogroup")).to_contain_text(["6 Jun, 13:00"] * 3)
-    found = {each["label"]: each["attributes"] for each in client.room(room)["issues"][0]["candidates"]}
-    assert {label: (each["free_from"], each["contains"]) for label, each in found.items()} == {
+    found = {candidate["label"]: candidate["attributes"] for candidate in client.room(room)["issues"][0]["candidates"]}
+    assert {label: (attributes["free_from"], attributes["contains"]) for label, attributes in found.items()} == {
         "Soup": (["peanut"], []),
         "Satay": ([], []),
         "Pizza": ([], ["milk"]),

@@ -63,7 +63,7 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
     expect(tab.item("I like jazz.")).to_be_visible()
     tab.press("Yes, that\u2019s me")
     tab.expect_text("Your twin asks again when this changes.")
-    stored = {each.description: (each.status, each.audience) for each in client.api.get_profile(uid).entries}
+    stored = {entry.description: (entry.status, entry.audience) for entry in client.api.get_profile(uid).entries}
     assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "self")}
 
     client.ask(uid, "I am vegan.")
@@ -84,7 +84,7 @@ def test_a_person_confirms_and_corrects(server: RunningServer, client: ApiClient
     tab.press("Change", tab.entry("rather pay more"))
     tab.press("Delete")
     expect(tab.entry("rather pay more")).to_have_count(0)
-    assert [each.text for each in client.api.get_profile(uid).summary.account] == ["I like jazz."]
+    assert [value.text for value in client.api.get_profile(uid).summary.account] == ["I like jazz."]
 
 
 def test_only_the_operator_is_offered_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:

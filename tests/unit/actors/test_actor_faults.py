@@ -23,7 +23,7 @@ async def broken(*_: object) -> None:  # stands for what builds a twin or the st
 
 
 def read_log_line(caplog: pytest.LogCaptureFixture) -> dict[str, object]:
-    [record] = [each for each in caplog.records if each.name == "actors.runtime"]
+    [record] = [logged for logged in caplog.records if logged.name == "actors.runtime"]
     line = JsonLinesFormatter().format(record)
     assert "peanuts" not in line
     return json.loads(line)

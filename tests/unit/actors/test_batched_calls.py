@@ -10,7 +10,9 @@ from parley.errors import VoteError
 
 class Host:
     def __init__(self) -> None:
-        self.sizes, self._server, self._released = list[int](), BatchServer(self._answer), asyncio.Event()
+        self.sizes: list[int] = []
+        self._server = BatchServer(self._answer)
+        self._released = asyncio.Event()
 
     async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
         self.sizes.append(len(items))

@@ -9,5 +9,5 @@ HIDDEN = ("i see dr", "wolf", "i owe 3 000", "i can't pay ok then", "zoe mum sai
 
 
 def test_stored_fingerprints_still_match() -> None:
-    stored = {sha256(each.encode()).hexdigest()[:32] for each in HIDDEN}
+    stored = {sha256(text.encode()).hexdigest()[:32] for text in HIDDEN}
     assert remove_withheld(TEXT, stored).lstrip("; \n") == "I like tea."

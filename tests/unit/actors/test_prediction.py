@@ -97,7 +97,7 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
     await world.upload("ana", "me.md", text)
     ana = await world.twin("ana")
     bo = await world.twin("bo")
-    entries = {each.value.subject: each.id for each in (await ana.memory.profile()).current}
+    entries = {entry.value.subject: entry.id for entry in (await ana.memory.profile()).current}
 
     async def shared() -> str:
         return str(await SharedContext(bo.person, world.dependencies).search("trip", "", 9))
@@ -113,7 +113,7 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
-    assert {each.rating.score for each in unrelated} == {2.5}
+    assert {advice.rating.score for advice in unrelated} == {2.5}
     assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
     assert (await tom.recommend("Which outing?", ["Karaoke", "Museum"])).advice[0].label == "Museum"
 
@@ -125,7 +125,7 @@ async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]
     advice = (await ana.recommend("Should profiles show salary?", options)).advice
-    assert {each.rating.score for each in advice} == {2.5}
+    assert {advised.rating.score for advised in advice} == {2.5}
 
 
 def test_terse_style_shortens_preferences_but_not_allergies() -> None:

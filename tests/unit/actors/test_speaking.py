@@ -51,8 +51,8 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
     [prompt] = model.prompts
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
-    assert opening.position.sources == tuple(each.id for each in policy.list_entries("group")), "all that it read"
-    assert [each.text for each in opening.note] == ["No peanuts.", "Rather noodles."]
+    assert opening.position.sources == tuple(entry.id for entry in policy.list_entries("group")), "all that it read"
+    assert [source.text for source in opening.note] == ["No peanuts.", "Rather noodles."]
 
 
 async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_project() -> None:
@@ -98,13 +98,13 @@ async def test_a_large_profile_gives_what_is_closest_and_only_a_reply_follows_th
     speaker = Speaker(make_policy(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer())
     await speaker.write_position()
     await speaker.write_reply()
-    shown = [each["entries"] for each in model.prompts]
-    assert [len(each) for each in shown] == [MAX_SOURCES] * 2
-    assert [("sushi" in str(each), "ladder" in str(each)) for each in shown] == [(True, False), (True, True)]
+    shown = [prompt["entries"] for prompt in model.prompts]
+    assert [len(prompt) for prompt in shown] == [MAX_SOURCES] * 2
+    assert [("sushi" in str(prompt), "ladder" in str(prompt)) for prompt in shown] == [(True, False), (True, True)]
 
 
 async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
-    policy = make_policy(ALLERGY, *(each.replace(audience="mediator") for each in FILLERS))
+    policy = make_policy(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
     note = (await Speaker(policy, DINNER).write_position()).note
     assert (note[0].text, len(note)) == ("No peanuts.", MAX_NOTE_ENTRIES)
     database = make_proposal(make_issue("database", "Postgres", "SQLite"))
@@ -116,13 +116,16 @@ async def test_offline_a_position_is_the_wordings_that_name_an_option(score: flo
     policy = make_policy(say("No pizza for me", "pizza", score), *KNOWN, say("I love jazz.", "jazz"))
     opening = await Speaker(policy, DINNER).write_position()
     assert opening.position.text == "No pizza for me. I love sushi."
-    assert [each.parts for each in opening.red_lines] == parts
+    assert [red_line.parts for red_line in opening.red_lines] == parts
 
 
 async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     policy = make_policy(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
     reply = await Speaker(policy, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
-    assert (reply.text, [each.label for each in reply.proposed["dinner"]]) == ("I propose Halloumi.", ["Halloumi"])
+    assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == (
+        "I propose Halloumi.",
+        ["Halloumi"],
+    )
     assert reply.sources == (policy.list_entries("group")[-1].id,)
     assert await Speaker(policy, DINNER).write_reply() is None
     opening = await Speaker(policy, DINNER.with_issues([make_issue("dinner")])).write_position()
@@ -132,7 +135,7 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
 async def make_world(model: ScriptedModel) -> TwinWorld:
     world = TwinWorld({"ana": "Ana"})
     world.dependencies = replace(world.dependencies, model=model)
-    await world.journal.append([build_profile_event("ana", each.id, each) for each in (SUSHI, ALLERGY)], "t")
+    await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in (SUSHI, ALLERGY)], "t")
     return world
 
 
@@ -145,7 +148,7 @@ async def test_sources_are_journalled_before_the_call() -> None:
     with pytest.raises(OSError):
         await twin.write_position(DINNER)
     [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
-    assert set(logged.record.named) == {each.id for each in (await twin.memory.profile()).current}
+    assert set(logged.record.named) == {entry.id for entry in (await twin.memory.profile()).current}
 
 
 async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:

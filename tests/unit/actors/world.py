@@ -185,20 +185,20 @@ class TwinWorld:
     def set_log(self, entries: list[LogEntry]) -> None:
         """Give the project a decision log, whose search finds all that hold, in this order."""
         links = [
-            (x, each.item, y) for y in entries for each in y.replaces for x in entries if x.decision.id == each.decision
+            (x, link.item, y) for y in entries for link in y.replaces for x in entries if x.decision.id == link.decision
         ]
         linked = [
             LinkedDecision(
                 entry=entry,
                 earlier=[Link(entry=x, item=item, stands=False) for x, item, y in links if y == entry],
                 later=[Link(entry=y, item=item, stands=True) for x, item, y in links if x == entry],
-                is_doubted=any(entry.decision.id in each.related for each in entries),
+                is_doubted=any(entry.decision.id in known.related for known in entries),
             )
             for entry in entries
         ]
 
         async def find(project: str, query: str, at: datetime) -> list[FoundDecision]:
-            return [FoundDecision.build(each, at, ()) for each in linked if each.resolve(at).holds_at(at)]
+            return [FoundDecision.build(entry, at, ()) for entry in linked if entry.resolve(at).holds_at(at)]
 
         self.dependencies = replace(self.dependencies, find_decisions=find)
 
@@ -216,4 +216,4 @@ class TwinWorld:
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
         self.set_log(derive_entries(events))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
-        return [each.text for each in RoomHistory(events).debate.list_messages()]
+        return [message.text for message in RoomHistory(events).debate.list_messages()]

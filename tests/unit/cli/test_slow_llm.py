@@ -53,7 +53,7 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
 )
 def test_decide_sends_what_the_room_is_about(client: MagicMock, words: str, topics: list[str] | None) -> None:
     client.get_room.side_effect = KeyboardInterrupt
-    run_cli(["decide", "Mafe or yassa?", "--with", "ana", *(f"--about={each}" for each in words.split())])
+    run_cli(["decide", "Mafe or yassa?", "--with", "ana", *(f"--about={word}" for word in words.split())])
     assert client.open_room.call_args.kwargs["topics"] == topics
 
 

@@ -56,8 +56,8 @@ def list_values(extraction: Extraction) -> list[ProfileValue]:
 
 
 def list_current(extraction: Extraction, *known: ProfileEntry) -> list[ProfileValue]:
-    statements = [*known, *(each.statement for each in extraction.statements)]
-    entries = resolve_entries({str(index): each for index, each in enumerate(statements)}, NOW)
+    statements = [*known, *(statement.statement for statement in extraction.statements)]
+    entries = resolve_entries({str(index): statement for index, statement in enumerate(statements)}, NOW)
     return [entry.value for entry in entries if entry.superseded_at is None]
 
 
@@ -191,7 +191,9 @@ async def test_an_invalid_hard_constraint_fails_the_whole_answer(times: Scripted
         await build_extractor(ScriptedExtraction(answer, answer)).extract([source("Holidays are out.")], ANA)
 
 
-FIELDS = st.sampled_from(sorted({name for _, each, _ in CORRECT for name in each} | {"n", "zone", "until", "replaces"}))
+FIELDS = st.sampled_from(
+    sorted({name for _, fields, _ in CORRECT for name in fields} | {"n", "zone", "until", "replaces"})
+)
 JSON = st.recursive(
     st.none() | st.booleans() | st.integers() | st.floats() | st.text(max_size=5) | st.dates().map(str),
     lambda inner: st.lists(inner, max_size=2) | st.dictionaries(FIELDS, inner, max_size=2),
@@ -312,7 +314,7 @@ async def test_a_quote_that_fits_two_files_has_them_read_apart() -> None:
     sushi, jazz = (claim("like", "I love", thing) for thing in ("sushi", "jazz"))
     model = ScriptedExtraction([sushi, jazz], [sushi], [jazz])
     extraction = await build_extractor(model).extract([source("I love sushi."), source("I love jazz.", file=1)], ANA)
-    assert [(each.source, each.statement.quote) for each in extraction.statements] == [
+    assert [(statement.source, statement.statement.quote) for statement in extraction.statements] == [
         (0, "I love sushi."),
         (1, "I love jazz."),
     ]
@@ -321,7 +323,7 @@ async def test_a_quote_that_fits_two_files_has_them_read_apart() -> None:
 async def test_each_file_keeps_an_allergy_that_the_llm_lists_once() -> None:
     texts = [source("Celery sends me to hospital."), source("I am allergic to celery.", file=1)]
     model = ScriptedExtraction([claim("allergy", "to hospital", "celery")])
-    assert [each.source for each in (await build_extractor(model).extract(texts, ANA)).statements] == [0, 1]
+    assert [statement.source for statement in (await build_extractor(model).extract(texts, ANA)).statements] == [0, 1]
 
 
 async def test_model_that_is_always_truncated_fails() -> None:
@@ -453,7 +455,7 @@ async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
     post = source(text.format("I am allergic to peanuts."))
     claims = claim("allergy", "allergic to peanuts", "peanut"), claim("like", "love sailing", "sailing", strength=1)
     for found in (await extract(post, *claims), await build_extractor(None).extract([post], ANA)):
-        assert [each.statement.quote.strip(".!") for each in found.statements] == ["I love sailing"]
+        assert [statement.statement.quote.strip(".!") for statement in found.statements] == ["I love sailing"]
 
 
 @pytest.mark.parametrize(

@@ -31,15 +31,19 @@ VEGAN = Diet(name="vegan")
 
 def extract(*texts: str, question: str = "") -> list[Statement]:
     sources = [SourceText(text=text, written_at=NOW, question=question) for text in texts]
-    return [each.statement for each in OfflineExtractor().extract_sync(sources, ANA).statements]
+    return [statement.statement for statement in OfflineExtractor().extract_sync(sources, ANA).statements]
 
 
 def extract_values(text: str, question: str = "") -> list[ProfileValue]:
-    return [each.value for each in extract(text, question=question) if not (each.is_ending or each.is_unread)]
+    return [
+        statement.value
+        for statement in extract(text, question=question)
+        if not (statement.is_ending or statement.is_unread)
+    ]
 
 
 def list_unread(text: str) -> list[str]:
-    return [each.quote for each in extract(text) if each.is_unread]
+    return [statement.quote for statement in extract(text) if statement.is_unread]
 
 
 def away(first: int, last: int) -> Availability:
@@ -131,7 +135,7 @@ def test_plain_statements_and_forms_are_typed(text: str, expected: list[ProfileV
     ],
 )
 def test_look_alikes_state_nothing(text: str) -> None:
-    assert all(each.is_unread for each in extract(text))
+    assert all(statement.is_unread for statement in extract(text))
 
 
 @pytest.mark.parametrize(
@@ -214,7 +218,9 @@ def test_unread_sentence_is_quoted_with_those_that_lead_up_to_it() -> None:
 def test_of_tweets_only_an_own_allergy_is_listed() -> None:
     texts = ["My nut allergy struck again.", "We all have a blind spot.", "New vegan place!", "A study of allergies"]
     tweets = [add_origin(SourceText(text=text, written_at=NOW), "twitter", "") for text in texts]
-    assert [each.statement.quote for each in OfflineExtractor().extract_sync(tweets, ANA).statements] == texts[:1]
+    assert [
+        statement.statement.quote for statement in OfflineExtractor().extract_sync(tweets, ANA).statements
+    ] == texts[:1]
 
 
 def test_limit_in_the_reason_for_a_taste_is_listed() -> None:
@@ -316,7 +322,9 @@ def test_every_quote_is_at_its_byte_offsets(noise: str) -> None:
     source = SourceText(text=text, written_at=NOW)
     found = OfflineExtractor().extract_sync([source], ANA).statements
     assert found
-    assert all(text.encode()[each.start : each.end].decode() == each.statement.quote for each in found)
+    assert all(
+        text.encode()[extracted.start : extracted.end].decode() == extracted.statement.quote for extracted in found
+    )
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,7 @@ POST = CHAT.replace(is_post=True)
 
 def read_offline(text: str, source: SourceText = CHAT, *known: Any) -> list[Statement]:
     found = OfflineExtractor().extract_sync([source.replace(text=text)], ANA, known)
-    return [each.statement for each in found.statements]
+    return [statement.statement for statement in found.statements]
 
 
 async def read_claim(source: SourceText, kind: str, *known: ProfileEntry, **fields: Any) -> Statement:
@@ -57,13 +57,13 @@ async def read_claim(source: SourceText, kind: str, *known: ProfileEntry, **fiel
     ],
 )
 def test_a_limit_is_read_with_its_scope_or_not_at_all(source: SourceText, text: str, scopes: list[str]) -> None:
-    assert [each.scope.describe() for each in read_offline(text, source)] == scopes
+    assert [statement.scope.describe() for statement in read_offline(text, source)] == scopes
 
 
 def test_a_denial_in_the_chat_ends_a_posted_limit() -> None:
     [posted] = read_offline("I work on Fridays.", POST.replace(written_at=NOW - timedelta(days=1)))
     [denial] = read_offline("I don't work on Fridays any more.", CHAT, posted)
-    assert all(each.superseded_at for each in resolve_entries({"a": posted, "b": denial}, NOW))
+    assert all(entry.superseded_at for entry in resolve_entries({"a": posted, "b": denial}, NOW))
 
 
 @pytest.mark.parametrize(

@@ -55,7 +55,7 @@ def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
 
 def list_shared_texts(*lines: Line, newest_first: bool = False) -> list[str]:
     """Return the texts that project members see."""
-    events = [new for each in versions(chat(*lines, newest_first=newest_first)) for new in each.events]
+    events = [new for version in versions(chat(*lines, newest_first=newest_first)) for new in version.events]
     return [shared.event.text for shared in build_shared_events("band", "ana", events)]
 
 
@@ -127,7 +127,7 @@ def test_preference_in_confidential_message_is_private() -> None:
 
 
 def append_events(events: list[NewEvent], before: list[StoredEvent]) -> list[StoredEvent]:
-    known = {each.key for each in before}
+    known = {event.key for event in before}
     new = [new_event for new_event in events if new_event.key not in known]
     return [
         *before,
@@ -139,11 +139,13 @@ def append_events(events: list[NewEvent], before: list[StoredEvent]) -> list[Sto
 
 
 def list_active_items(journal: list[StoredEvent]) -> list[tuple[str, bool]]:
-    gone = {id for each in journal if isinstance(each.event, Retracted) for id in each.event.ids}
+    gone = {id for stored in journal if isinstance(stored.event, Retracted) for id in stored.event.ids}
     return [
-        (each.event.text, each.event.private)
-        for each in journal
-        if isinstance(each.event, ItemImported) and str(each.id) not in gone and not each.event.revision.arrived_late
+        (stored.event.text, stored.event.private)
+        for stored in journal
+        if isinstance(stored.event, ItemImported)
+        and str(stored.id) not in gone
+        and not stored.event.revision.arrived_late
     ]
 
 
@@ -155,7 +157,7 @@ def test_privacy_is_independent_of_import_order(
     journal: list[StoredEvent] = []
     for later, which in enumerate(order):
         for version in versions(exports[which], later):
-            events = [each for each in journal if get_item_id(each.event) == version.revision.item]
+            events = [stored for stored in journal if get_item_id(stored.event) == version.revision.item]
             journal = append_events(reconcile_versions([version], events), journal)
     assert sorted(list_active_items(journal)) == [(SECRET, True), (SECRECY_REQUEST, True)]
 
@@ -169,14 +171,14 @@ def note(text: str) -> tuple[int, str]:
     """Return a note's chunk count and shared text."""
     document = ParsedDocument(name="note.md", media_type="text/markdown", text=text, text_is_upload=True)
     new_events = build_document_events(document, make_upload(), four_letter_pieces)
-    events = [each for each in build_shared_events("band", "ana", new_events) if isinstance(each.event, PassageShared)]
-    for each in events:
-        start = each.event.start
-        end = each.event.end
-        assert text.encode()[start:end].decode() == each.event.text
+    events = [new for new in build_shared_events("band", "ana", new_events) if isinstance(new.event, PassageShared)]
+    for record in events:
+        start = record.event.start
+        end = record.event.end
+        assert text.encode()[start:end].decode() == record.event.text
     chunks = select_events(new_events, ChunkImported)
     assert all(part.start <= a < b <= part.end for part in chunks for a, b in part.private_ranges)
-    return len(chunks), "".join(each.event.text for each in events)
+    return len(chunks), "".join(new.event.text for new in events)
 
 
 @pytest.mark.parametrize("sentences", (131, 132, 133))  # the border is before, between and after them

@@ -35,7 +35,7 @@ FIRST, SECOND = select(ROOM, BallotCounted)
 
 
 def list_votes(room: Sequence[StoredEvent]) -> list[Fact]:
-    return [each for each in build_project_facts("trip", room, {"ana": "Ana"}) if each.relation in ("VOTED", "ON")]
+    return [fact for fact in build_project_facts("trip", room, {"ana": "Ana"}) if fact.relation in ("VOTED", "ON")]
 
 
 def test_an_option_that_was_added_in_the_room_is_not_named() -> None:

@@ -14,7 +14,7 @@ def meet(uid: str, day: int, more: str = "") -> str:
 
 def stamped(day: int, *events: str, name: str = "Work") -> bytes:
     """An export of that day in May."""
-    return export(*(f"{each}\nDTSTAMP:202605{day:02}T080000Z" for each in events), name=name)
+    return export(*(f"{event}\nDTSTAMP:202605{day:02}T080000Z" for event in events), name=name)
 
 
 AUDIT = meet("Audit", 10)

@@ -46,7 +46,7 @@ def list_allergies(document: ParsedDocument, *, is_claimed: bool = False) -> lis
     )
     pages = map(DocumentItems(document, upload, lambda _: []).build_source, document.items)
     sources = [*collect_sources(document, upload), *filter(None, pages)]
-    return [each.statement.quote for each in find_plain_allergies(sources, upload.writer)]
+    return [statement.statement.quote for statement in find_plain_allergies(sources, upload.writer)]
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

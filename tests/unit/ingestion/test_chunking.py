@@ -50,7 +50,7 @@ def test_chunk_prefers_to_end_before_a_heading() -> None:
 
 
 def test_tokens_are_counted_as_gpt2_counts_them() -> None:
-    assert [count_tokens(each) for each in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
+    assert [count_tokens(text) for text in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
 
 
 @pytest.mark.parametrize("kept", [1, 2, 99])

@@ -37,7 +37,7 @@ def extract(text: str, written_at: datetime | None = None) -> Extraction:
 
 def test_recording_date() -> None:
     extraction = OfflineExtractor().extract_sync([read_reply(RECORDING.name, RECORDING.read_bytes())], ANA)
-    learned = "; ".join(each.statement.value.describe(ANA.timezone) for each in extraction.statements)
+    learned = "; ".join(statement.statement.value.describe(ANA.timezone) for statement in extraction.statements)
     assert "golf" in learned
     assert "26 March 2023" in learned
 
@@ -159,6 +159,6 @@ OUTGROWN = "I am no longer allergic to celery."
 )
 def test_undated_and_dated_statements(undated: str, dated: str, days_before_upload: int, holding: set[str]) -> None:
     found = {"undated": extract(undated), "dated": extract(dated, NOW - timedelta(days_before_upload))}
-    entries = resolve_entries({id: each.statements[0].statement for id, each in found.items()})
-    assert {each.id for each in entries if not each.superseded_at} == holding
-    assert [each.id for each in cite_entries(entries) if each.valid_from] == ["dated"]
+    entries = resolve_entries({id: extraction.statements[0].statement for id, extraction in found.items()})
+    assert {entry.id for entry in entries if not entry.superseded_at} == holding
+    assert [entry.id for entry in cite_entries(entries) if entry.valid_from] == ["dated"]

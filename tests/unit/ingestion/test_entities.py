@@ -42,14 +42,14 @@ async def test_first_working_backend_is_used() -> None:
     first = FakeBackend("first")
     second = FakeBackend("second")
     found = await EntityExtractor([first, second]).extract(["Ana has 3 figs.", "No one."])
-    assert [each.extractor for each in found] == ["first", "first"]
-    assert [(each.type, each.text) for each in found[0].mentions] == [("PERSON", "Ana")]
+    assert [result.extractor for result in found] == ["first", "first"]
+    assert [(mention.type, mention.text) for mention in found[0].mentions] == [("PERSON", "Ana")]
     assert (found[1].mentions, found[1].failed, second.calls) == ((), False, 0)
 
 
 async def test_falls_back_on_failure() -> None:
     found = await EntityExtractor([FakeBackend("first", failures=1), FakeBackend("second")]).extract(["Ana"])
-    assert [(each.extractor, each.failed) for each in found] == [("second", False)]
+    assert [(result.extractor, result.failed) for result in found] == [("second", False)]
 
 
 async def test_falls_back_on_unexpected_error() -> None:
@@ -71,7 +71,7 @@ async def test_only_failed_batch_falls_back() -> None:
     texts = ["Ana " + "x" * 90, "Ana " + "y" * 90]
     second = FakeBackend("second")
     found = await EntityExtractor([FakeBackend("first", failures=1), second]).extract(texts)
-    assert [each.extractor for each in found] == ["second", "first"]
+    assert [result.extractor for result in found] == ["second", "first"]
 
 
 async def test_when_all_fail_the_text_is_marked() -> None:
@@ -84,13 +84,13 @@ async def test_when_all_fail_the_text_is_marked() -> None:
 
 async def test_lone_surrogate_keeps_offsets() -> None:
     [found] = await EntityExtractor([FakeBackend("first")]).extract(["\ud800 Ana, see http://x\udc00y.org"])
-    assert [(each.type, each.text, each.start) for each in found.mentions] == [("PERSON", "Ana", 2)]
+    assert [(mention.type, mention.text, mention.start) for mention in found.mentions] == [("PERSON", "Ana", 2)]
 
 
 async def test_closing_closes_every_extractor() -> None:
     both = [FakeBackend("first"), FakeBackend("second")]
     await EntityExtractor(both).close()
-    assert [each.closed for each in both] == [True, True]
+    assert [backend.closed for backend in both] == [True, True]
 
 
 async def test_empty_input() -> None:
@@ -101,8 +101,8 @@ async def test_empty_input() -> None:
 async def test_spacy_offsets_span_parts() -> None:
     text = "Nothing. " * 6_000 + "Angela Merkel lived in Berlin for 16 years."
     [found] = await SpacyExtractor().find([text])
-    assert ("PERSON", "Angela Merkel") in [(each.type, each.text) for each in found]
-    assert all(text[each.start : each.end] == each.text for each in found)
+    assert ("PERSON", "Angela Merkel") in [(mention.type, mention.text) for mention in found]
+    assert all(text[mention.start : mention.end] == mention.text for mention in found)
 
 
 async def test_without_a_spacy_model_it_is_a_ner_error(monkeypatch: pytest.MonkeyPatch) -> None:

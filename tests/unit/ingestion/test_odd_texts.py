@@ -39,7 +39,7 @@ def sanitize_message(text: str) -> str:
 
 
 def list_subjects(found: list[NewEvent]) -> list[str]:
-    values = [each.statement.value for each in select_events(found, PreferenceStated)]
+    values = [event.statement.value for event in select_events(found, PreferenceStated)]
     return [value.subject for value in values if isinstance(value, Preference)]
 
 

@@ -119,11 +119,11 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
         "UID:1\nSUMMARY:Party\nORGANIZER:mailto:tom@example.org",
         "UID:2\nSUMMARY:Choir\nRRULE:FREQ=WEEKLY;COUNT=2\nDESCRIPTION:Bring the Brahms.",
     )
-    body = "".join(f"BEGIN:VEVENT\n{each}\nDTSTART:20260612T170000Z\nDURATION:PT1H\nEND:VEVENT\n" for each in events)
+    body = "".join(f"BEGIN:VEVENT\n{event}\nDTSTART:20260612T170000Z\nDURATION:PT1H\nEND:VEVENT\n" for event in events)
     found = read_events("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
     choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
-    assert [find_attribution(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
-    shared = str([each.event for each in build_shared_events("trip", "ana", found)])
+    assert [find_attribution(words, found)[0] for words in (choir, "Party", "Brahms")] == [True, False, True]
+    shared = str([new.event for new in build_shared_events("trip", "ana", found)])
     assert "Choir" in shared
     assert "Brahms" not in shared
 

@@ -29,7 +29,7 @@ def make_mail(sender: str, to: str, body: str, header: str = "Subject: Hello") -
 
 
 def extract_keys(*sources: SourceText) -> list[str]:
-    return [each.statement.value.key for each in OfflineExtractor().extract_sync(sources, ANA).statements]
+    return [statement.statement.value.key for statement in OfflineExtractor().extract_sync(sources, ANA).statements]
 
 
 def import_keys(name: str, text: str) -> list[str]:

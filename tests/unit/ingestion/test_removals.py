@@ -55,7 +55,7 @@ class Stream:
 
     def _append(self, events: Sequence[NewEvent]) -> None:
         for new in events:
-            if all(each.key != new.key for each in self.stored):
+            if all(stored.key != new.key for stored in self.stored):
                 self.stored.append(new.to_stored(version=len(self.stored) + 1, recorded_at=NOW, transaction_id="t"))
 
     @property
@@ -74,7 +74,11 @@ class Stream:
         """The dates of the profile's certain appointments."""
         fold = ProfileFold(ANA.uid, ANA.name, ANA.timezone)
         fold.read(self.stored)
-        return [f"{each.busy.start.astimezone(UTC):%m-%d}" for each in fold.profile.busy if not each.busy.unsure]
+        return [
+            f"{appointment.busy.start.astimezone(UTC):%m-%d}"
+            for appointment in fold.profile.busy
+            if not appointment.busy.unsure
+        ]
 
 
 def message(event: str, method: str = "CANCEL") -> bytes:
@@ -207,7 +211,7 @@ def test_export_removes_only_what_it_shows_to_be_gone(newer: bytes, days: str, a
 
 def test_google_export_has_no_later_start() -> None:
     exports = stamped(1, AUDIT, BOARD, CLASS), stamped(2, BOARD, CLASS)
-    stream = read_all(*(each.replace(b"PRODID:", b"PRODID:-//Google Inc//") for each in exports))
+    stream = read_all(*(export.replace(b"PRODID:", b"PRODID:-//Google Inc//") for export in exports))
     assert stream.busy == ["06-11", "06-12"]
 
 
@@ -248,7 +252,7 @@ def test_invitation_stays_while_another_account_lists_it() -> None:
 
 def test_numbered_uids_do_not_make_two_calendars_one() -> None:
     def number(*events: str) -> list[str]:
-        return [re.sub("UID:.*", f"UID:{at}", each) for at, each in enumerate(events)]
+        return [re.sub("UID:.*", f"UID:{at}", event) for at, event in enumerate(events)]
 
     stream = read_all(stamped(1, *number(AUDIT, BOARD)), stamped(2, *number(CLASS, DINNER)))
     assert stream.busy == ["06-10", "06-11", "06-12", "06-13"]

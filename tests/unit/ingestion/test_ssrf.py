@@ -34,7 +34,9 @@ def test_public_address_is_allowed(address: str) -> None:
 def test_private_network_needs_allowlist() -> None:
     guard = AddressGuard.from_networks("10.1.0.0/16, fd00::/8")
     admitted = [
-        each for each in ("10.1.9.9", "::ffff:10.1.9.9", "fd00::1", "10.2.0.1", "127.0.0.1") if guard.allows(each)
+        address
+        for address in ("10.1.9.9", "::ffff:10.1.9.9", "fd00::1", "10.2.0.1", "127.0.0.1")
+        if guard.allows(address)
     ]
     assert admitted == ["10.1.9.9", "::ffff:10.1.9.9", "fd00::1"]
     with pytest.raises(ValueError):

@@ -25,7 +25,7 @@ def version(text: str, read: int, stated: int = 1, item: str = "tweet:1") -> Ite
     entry = make_entry(PersonalFact(text=text), quote=text)
     events = (make_imported_item(text, revision=revision), make_stated(entry, revision=revision))
     new_events = [
-        NewEvent(stream=STREAM, key=f"{each.kind}:{item}:{text}", occurred_at=day(1), event=each) for each in events
+        NewEvent(stream=STREAM, key=f"{event.kind}:{item}:{text}", occurred_at=day(1), event=event) for event in events
     ]
     return ItemVersion(revision, new_events)
 
@@ -45,15 +45,19 @@ class Stream:
                 known.add(new.key)
 
     def read(self, *versions: ItemVersion) -> None:
-        names = {each.revision.item for each in versions}
-        self.append(reconcile_versions(versions, [each for each in self.events if get_item_id(each.event) in names]))
+        names = {version.revision.item for version in versions}
+        self.append(
+            reconcile_versions(versions, [record for record in self.events if get_item_id(record.event) in names])
+        )
 
     def active_texts(self) -> list[str]:
-        retracted = {id for each in self.events if isinstance(each.event, Retracted) for id in each.event.ids}
+        retracted = {id for record in self.events if isinstance(record.event, Retracted) for id in record.event.ids}
         preferences = [
-            each for each in self.events if isinstance(each.event, PreferenceStated) and str(each.id) not in retracted
+            record
+            for record in self.events
+            if isinstance(record.event, PreferenceStated) and str(record.id) not in retracted
         ]
-        return [each.event.statement.quote for each in preferences]
+        return [preference.event.statement.quote for preference in preferences]
 
 
 def test_same_version_again_changes_nothing() -> None:
@@ -73,8 +77,8 @@ def test_latest_version_wins_in_any_order() -> None:
     ]
     for order in permutations(versions):
         stream = Stream()
-        for each in order:
-            stream.read(each)
+        for upcoming in order:
+            stream.read(upcoming)
         assert stream.active_texts() == ["I hate sushi"], order
 
 

@@ -18,7 +18,7 @@ def make_option(label: str, issue: str = "Choice", kind: str = "option", **field
 
 
 def make_request(profile: Profile, *options: str | MatchOption, **fields: object) -> MatchRequest:
-    typed = [make_option(each) if isinstance(each, str) else each for each in options]
+    typed = [make_option(option) if isinstance(option, str) else option for option in options]
     return MatchRequest.model_validate(
         {"profile": profile, "question": "Which?", "options": typed, "asked_at": NOW} | fields
     )

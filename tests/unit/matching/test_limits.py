@@ -28,7 +28,7 @@ def repeat(rrule: str = SATURDAYS, state: str = "unavailable", **fields: object)
 
 def check(profile: Profile, when: Interval | MatchOption, **fields: object) -> list[str]:
     option = make_option("Then", start=when.start, end=when.end) if isinstance(when, Interval) else when
-    return [each.status for each in assess_typed(make_request(profile, **fields), option).checks]
+    return [check.status for check in assess_typed(make_request(profile, **fields), option).checks]
 
 
 @pytest.mark.parametrize(

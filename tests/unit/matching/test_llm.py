@@ -56,8 +56,8 @@ def test_the_checks_of_code_do_not_depend_on_the_other_options(labels: list[str]
     def assess(*options: str) -> list[object]:
         request = make_request(profile, *options, question=f"Which: {', '.join(options)}?")
         result = asyncio.run(match(None, request))
-        assert all(len(each.checks) == len(profile.limits) for each in result.assessments)
-        return [each.checks for each in result.assessments]
+        assert all(len(assessment.checks) == len(profile.limits) for assessment in result.assessments)
+        return [assessment.checks for assessment in result.assessments]
 
     profile = make_profile(
         PEANUT, NO_FLYING, JAZZ, Diet(name="vegan"), AccessNeed(need="step_free"), PriceLimit(amount=9)
@@ -118,7 +118,7 @@ async def test_ratings_are_kept_and_citations_are_checked() -> None:
         make_judgement(4, rating=3.1),
     )
     result = await match(model, make_request(make_profile(JAZZ), *"ABCD", passages=[make_passage("Clubs tire me.")]))
-    cited, uncited, conflicting, guess = (each.estimate for each in result.assessments)
+    cited, uncited, conflicting, guess = (assessment.estimate for assessment in result.assessments)
     assert (cited.score, cited.basis, cited.reasons, cited.explanation) == (4.5, "stated", ("likes jazz",), REASON)
     assert (uncited.basis, uncited.evidence) == ("inferred", ())
     assert "passage" in conflicting.evidence
@@ -133,7 +133,7 @@ async def test_options_are_judged_in_batches(kind: str, count: int, sizes: list[
     options = [make_option(f"Number {number}", kind=kind) for number in range(count)]
     model = always("met")
     await match(model, make_request(make_profile(JAZZ, PEANUT), *options))
-    assert sorted(len(each["options"]) for each in model.prompts) == sizes
+    assert sorted(len(prompt["options"]) for prompt in model.prompts) == sizes
 
 
 async def test_earlier_choices_and_nearby_appointments_are_evidence() -> None:
@@ -156,17 +156,19 @@ async def test_earlier_choices_and_nearby_appointments_are_evidence() -> None:
 async def test_a_free_calendar_and_the_llms_rating_of_a_time_add_up() -> None:
     calendar = CalendarSpan(evidence_id="calendar", start=NOW, end=NOW + timedelta(days=9))
     starts = [NOW + timedelta(days=days) for days in (1, 2)]
-    times = [make_option(str(each), kind="time", start=each, end=each + timedelta(hours=1)) for each in starts]
+    times = [make_option(str(start), kind="time", start=start, end=start + timedelta(hours=1)) for start in starts]
     model = answering(make_judgement(1, rating=1), make_judgement(2, opposing=[1], basis="inferred", rating=1))
     result = await match(model, make_request(make_profile(JAZZ).replace(calendars=(calendar,)), *times))
-    assert [each.estimate.score for each in result.assessments] == [3.5, 2]
+    assert [assessment.estimate.score for assessment in result.assessments] == [3.5, 2]
 
 
 async def test_being_free_is_no_opinion_on_what_happens_then() -> None:
     calendar = CalendarSpan(evidence_id="calendar", start=NOW, end=NOW + timedelta(days=9))
     jump = make_option("Skydiving", start=NOW + timedelta(days=1), end=NOW + timedelta(days=1, hours=1))
     result = await match(always("met"), make_request(make_profile().replace(calendars=(calendar,)), jump))
-    assert [(each.estimate.score, each.estimate.evidence) for each in result.assessments] == [(2.5, ("calendar",))]
+    assert [(assessment.estimate.score, assessment.estimate.evidence) for assessment in result.assessments] == [
+        (2.5, ("calendar",))
+    ]
 
 
 async def test_no_call_is_made_if_arithmetic_leaves_nothing_to_read() -> None:
@@ -182,7 +184,7 @@ async def test_what_the_question_fixes_can_rule_out_every_day() -> None:
     days = [make_option(day, kind="time") for day in ("Friday", "Saturday")]
     request = make_request(profile, *days, question="Shall we have a bonfire on Friday or Saturday?")
     result = await match(answering(make_judgement(1, 2, breaks=[1])), request)
-    assert [each.checks[0].status for each in result.assessments] == ["violated"] * 2
+    assert [assessment.checks[0].status for assessment in result.assessments] == ["violated"] * 2
 
 
 @pytest.mark.parametrize(
@@ -255,7 +257,7 @@ async def test_a_truncated_batch_is_halved() -> None:
         return judge_all(data, weigh=lambda *_: 1)
 
     result = await match(ScriptedModel(answer), make_request(make_profile(JAZZ), "A", "B", "C"))
-    assert [each.estimate.score for each in result.assessments] == [5, 5, 5]
+    assert [assessment.estimate.score for assessment in result.assessments] == [5, 5, 5]
 
 
 async def test_suggestions_use_private_entries() -> None:
@@ -263,7 +265,7 @@ async def test_suggestions_use_private_entries() -> None:
     profile = make_profile(make_entry(PEANUT, private=True), make_entry(JAZZ, quote="Jazz, since rehab"))
     request = make_request(profile, "Pizza", passages=[make_passage("My diary")])
     found = await SUGGEST.run(model, request)
-    assert [each.label for each in found.candidates] == ["Rice"]
+    assert [candidate.label for candidate in found.candidates] == ["Rice"]
     assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {True}
 
 
@@ -292,7 +294,7 @@ async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> Non
     request = make_request(make_profile(Capacity(amount=4)), "Build the stage (20 hours each)", "Pizza")
     offline = await match(None, request)
     judged = await match(always("violated"), request)
-    assert [check.status for each in offline.assessments for check in each.checks] == ["unknown", "met"]
+    assert [check.status for assessment in offline.assessments for check in assessment.checks] == ["unknown", "met"]
     assert judged.assessments[0].checks[0].status == "violated"
 
 

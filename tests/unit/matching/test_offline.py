@@ -42,7 +42,9 @@ MATCHER = OfflineMatcher()
 )
 async def test_a_preference_applies_to_what_has_its_subject(subject: str, label: str, applies: bool) -> None:
     result = await MATCHER.match(make_request(make_profile(Preference(subject=subject, score=-1)), label))
-    assert [each.estimate.lean < 0 for each in result.assessments if each.estimate] == [True] * applies
+    assert [assessment.estimate.lean < 0 for assessment in result.assessments if assessment.estimate] == [
+        True
+    ] * applies
 
 
 @pytest.mark.parametrize(
@@ -63,9 +65,9 @@ async def test_an_opinion_rates_only_what_says_the_same(statement: str, label: s
 
 async def test_tasks_are_scored_by_skill_level() -> None:
     profile = make_profile(Skill(name="SQL", level="expert"), Skill(name="design"), Skill(name="writing", level="none"))
-    tasks = [make_option(each, kind="task") for each in ("Migrate the database", "Make a poster", "Blog post")]
+    tasks = [make_option(label, kind="task") for label in ("Migrate the database", "Make a poster", "Blog post")]
     result = await MATCHER.match(make_request(profile, *tasks))
-    database, poster, blog = (each.estimate.lean for each in result.assessments)
+    database, poster, blog = (assessment.estimate.lean for assessment in result.assessments)
     assert database > poster > 0 > blog
 
 
@@ -74,19 +76,19 @@ async def test_tasks_are_scored_by_skill_level() -> None:
     [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Vacation", ["Hiking"]), ("Profile fields", ["Pronouns"])],
 )
 async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
-    liked = (Preference(subject=each, score=1) for each in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
+    liked = (Preference(subject=subject, score=1) for subject in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
     profile = make_profile(*liked, Allergy(allergen="peanut"))
     assert [
-        each.label for each in (suggest_offline(make_request(profile), [ChoiceIssue(name=issue)])).candidates
+        candidate.label for candidate in (suggest_offline(make_request(profile), [ChoiceIssue(name=issue)])).candidates
     ] == labels
 
 
 async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
     profile = make_profile(Opinion(statement="A profile should show photos and hobbies, but not salary or age"))
     found = suggest_offline(make_request(profile), [ChoiceIssue(name="Fields")])
-    assert [each.label for each in found.candidates] == ["Hobbies", "Photos"]
+    assert [candidate.label for candidate in found.candidates] == ["Hobbies", "Photos"]
     result = await MATCHER.match(make_request(profile, "Photo", "Salary"))
-    assert [each.estimate.lean > 0 for each in result.assessments] == [True, False]
+    assert [assessment.estimate.lean > 0 for assessment in result.assessments] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -94,9 +96,9 @@ async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
     [("Where shall we go on vacation?", ["Beaches"]), ("What is on the menu?", ["Curry"]), ("Any ideas?", [])],
 )
 async def test_suggestions_are_of_the_kind_asked_for(question: str, labels: list[str]) -> None:
-    liked = (Preference(subject=each, score=1) for each in ("bowling", "hiking", "pubs", "beaches", "curry"))
+    liked = (Preference(subject=subject, score=1) for subject in ("bowling", "hiking", "pubs", "beaches", "curry"))
     found = suggest_offline(make_request(make_profile(*liked), question=question), [ChoiceIssue(name=question)])
-    assert [each.label for each in found.candidates] == labels
+    assert [candidate.label for candidate in found.candidates] == labels
 
 
 async def test_an_activity_at_an_eatery_is_not_suggested_as_a_meal() -> None:

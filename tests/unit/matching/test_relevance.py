@@ -34,7 +34,9 @@ LIMITS: dict[str, ProfileValue] = {
 
 
 def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> tuple[LimitCheck, ...]:
-    (option,) = (each for each in list_match_options(proposal.issues[0]).values() if each.candidate.label == label)
+    (option,) = (
+        candidate for candidate in list_match_options(proposal.issues[0]).values() if candidate.candidate.label == label
+    )
     request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
     return screen_option(request, option, request.profile.limits).checks
 
@@ -55,9 +57,9 @@ def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> tuple[Li
 )
 def test_only_limits_that_bear_on_an_option_raise_a_doubt(question: str, label: str, asked: str) -> None:
     proposal = configure(question).proposal
-    (label,) = (each for each in proposal.list_labels() if each.casefold() == label.casefold())
+    (label,) = (listed for listed in proposal.list_labels() if listed.casefold() == label.casefold())
     checks = zip(LIMITS, check(proposal, label, *LIMITS.values()), strict=True)
-    assert [name for name, each in checks if each.status != "met"] == asked.split()
+    assert [name for name, check in checks if check.status != "met"] == asked.split()
 
 
 @pytest.mark.parametrize(("topics", "status"), [((), "met"), (("place",), "met"), (("food",), "unknown")])

@@ -68,7 +68,7 @@ def test_the_tables_are_consistent() -> None:
     assert set(tables.diets) == set(get_args(DietName))
     assert set(tables.access) == set(get_args(AccessFeature))
     used = [
-        *(each.excludes | each.doubts for each in tables.diets.values()),
+        *(diet.excludes | diet.doubts for diet in tables.diets.values()),
         *(x for row in tables.access.values() for x in row),
     ]
     assert frozenset[str]().union(*used) <= tables.sections.keys()

@@ -25,13 +25,13 @@ def message(id: str, text: str, **metadata: Any) -> Memory:
 
 async def search(question: str, *memories: Memory, hidden: str = "") -> list[str]:
     """The store returns the memories that have a score, which is their cosine."""
-    memory_store = AsyncMock(search=AsyncMock(return_value=[each for each in memories if each.score]))
+    memory_store = AsyncMock(search=AsyncMock(return_value=[memory for memory in memories if memory.score]))
 
-    def is_allowed(each: Memory) -> bool:
-        return each.id != hidden
+    def is_allowed(memory: Memory) -> bool:
+        return memory.id != hidden
 
     query = MemoryQuery(question, ["Mel"], NOW, is_allowed)
-    return [each.id for each in await Namespace("mel", memory_store, memories).search(query)]
+    return [hit.id for hit in await Namespace("mel", memory_store, memories).search(query)]
 
 
 # --- BM25 ---
@@ -187,7 +187,7 @@ def test_near_duplicates_are_merged_into_the_latest_but_not_opposites_speakers_o
         memory("new", "i love the sea", 0.2, created_at="2026-01-01"),
         *(memory(day, "I ran today", created_at=day) for day in ("2026-01-02", "2026-01-03")),
     ]
-    assert [each.id for each in deduplicate(expected)] == ["new", "not", "bo", "2026-01-02", "2026-01-03"]
+    assert [memory.id for memory in deduplicate(expected)] == ["new", "not", "bo", "2026-01-02", "2026-01-03"]
     assert deduplicate(expected)[0].score == 0.9
 
 
@@ -206,4 +206,4 @@ def test_surrounding_passages_come_by_distance_and_without_the_forgotten() -> No
     ]
     namespace = Namespace("mel", AsyncMock(), [*reversed(passages), *passages])
     namespace.forget(["j1"])
-    assert [each.id for each in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
+    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]

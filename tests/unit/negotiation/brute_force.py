@@ -66,9 +66,9 @@ def _score(problem: Problem, owners: Owners) -> float:
 
 def _find_best_score(problem: Problem) -> float | None:
     people = product(*(task.fit for task in problem.tasks.values()))
-    splits = [dict(zip(problem.tasks, each, strict=True)) for each in people]
+    splits = [dict(zip(problem.tasks, person, strict=True)) for person in people]
     timelines = list(_list_timelines(problem))
-    for owners in sorted(splits, key=lambda each: -_score(problem, each)):
+    for owners in sorted(splits, key=lambda split: -_score(problem, split)):
         if any(is_valid(problem, owners, dates) for dates in timelines):
             return _score(problem, owners)
     return None

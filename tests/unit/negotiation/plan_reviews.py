@@ -37,7 +37,8 @@ async def submit(
 ) -> PlanReview:
     """Run a plan's room, and return the review as Ben sees it. Without a model, `text` lists typed items."""
     if not (answers or model):
-        text, terms = "", type_plan(text) | terms
+        terms = type_plan(text) | terms
+        text = ""
     world = group.world
     room = uuid4().hex[:8]
     request = RoomRequest(project=PROJECT, question=title, participants=tuple(group.twins), mode="poll", secret=secret)
@@ -56,8 +57,8 @@ async def submit(
 
 
 def list_causes(review: PlanReview) -> dict[str, str]:
-    return {each.label: " ".join(each.causes) for each in review.findings if each.blocks}
+    return {finding.label: " ".join(finding.causes) for finding in review.findings if finding.blocks}
 
 
 def list_objections(review: PlanReview) -> list[tuple[str, str]]:
-    return [(finding.label, each.kind) for finding in review.findings for each in finding.objections]
+    return [(finding.label, objection.kind) for finding in review.findings for objection in finding.objections]

@@ -21,4 +21,4 @@ class Project:
         return self.sources
 
     async def load_decisions(self, config: RoomConfig) -> list[ContextSource]:
-        return [each for each in self.sources if each.origin == "result"]
+        return [source for source in self.sources if source.origin == "result"]

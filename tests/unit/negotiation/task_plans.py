@@ -18,7 +18,7 @@ ENVIRONMENT = RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, aske
 
 
 def task(name: str, hours: float, *people: str, **rules: Any) -> IssueRequest:
-    return IssueRequest(name=name, hours=hours, options=[{"label": each.title()} for each in people], **rules)
+    return IssueRequest(name=name, hours=hours, options=[{"label": person.title()} for person in people], **rules)
 
 
 def make_request(*tasks: IssueRequest, question: str = "Who does what?", **terms: Any) -> RoomRequest:
@@ -36,4 +36,4 @@ async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
 
 
 def list_rows(state: RoomState) -> list[tuple[str, str, int, int]]:
-    return [(each.task, each.person, each.start.day, each.end.day) for each in state.result.timeline]
+    return [(task.task, task.person, task.start.day, task.end.day) for task in state.result.timeline]

@@ -52,8 +52,8 @@ def build_inputs(rows: list[list[Rating]], rule: str = "star") -> TallyInput:
 
 async def list_cards(poll: Poll) -> dict[str, Question]:
     asked = (await poll.group.get_history(poll.room)).list_open_questions()
-    assert len({each.person for each in asked}) == len(asked)
-    return {each.person: each for each in asked if each.kind == "rating"}
+    assert len({question.person for question in asked}) == len(asked)
+    return {question.person: question for question in asked if question.kind == "rating"}
 
 
 async def rate(poll: Poll, card: Question, **ratings: Any) -> None:
@@ -79,7 +79,7 @@ def list_labels(card: Question) -> list[str]:
     ],
 )
 def test_people_matter_only_if_errors_could_change_the_winner(rows: list[list[Rating]], asked: int) -> None:
-    assert len({each.person for each in list_useful_ratings(build_inputs(rows), A)}) == asked
+    assert len({rating.person for rating in list_useful_ratings(build_inputs(rows), A)}) == asked
 
 
 @pytest.mark.parametrize("rule", ["star", "approval", "plurality", "schulze", "borda"])
@@ -214,7 +214,7 @@ async def test_yes_settles_only_the_doubts_on_its_card(rating: int, is_later: bo
     await rate(poll, cards["ana"], zorblax=rating, quux=0)
     await rate(poll, cards["ben"], zorblax=5, quux=0)
     questions = (await poll.group.get_history(poll.room)).list_open_questions("ana")
-    assert any(each.is_binding for each in questions) == is_asked
+    assert any(question.is_binding for question in questions) == is_asked
 
 
 async def test_no_to_a_row_that_quotes_a_limit_leaves_the_winner_provisional() -> None:
@@ -276,7 +276,7 @@ async def test_only_its_person_sees_a_card() -> None:
     group = await Group.create(ana="I like pizza.", ben="")
     await group.allow_everything("ben")
     room = await group.read(await group.decide("pizza", "sushi"), "ana")
-    assert [each.person for each in room.result.questions] == ["ana"]
+    assert [question.person for question in room.result.questions] == ["ana"]
 
 
 async def test_changed_card_notifies_nobody_again() -> None:
@@ -285,7 +285,11 @@ async def test_changed_card_notifies_nobody_again() -> None:
     async def list_notified() -> dict[str, int]:
         events = (await poll.group.view(poll.room, "ana")).events
         notifications = derive_notifications(events, poll.group.world.clock.now()).notifications
-        return {each.person: each.version for each in notifications if each.kind == "question"}
+        return {
+            notification.person: notification.version
+            for notification in notifications
+            if notification.kind == "question"
+        }
 
     before = await list_notified()
     cards = await list_cards(poll)
@@ -300,7 +304,7 @@ async def test_answering_a_card_announces_no_reopening() -> None:
     view = await poll.group.view(poll.room, "ana")
     while_open = view.events[: view.history.submissions[-1].version]
     notifications = derive_notifications(while_open, poll.group.world.clock.now()).notifications
-    assert {each.kind for each in notifications} == {"decided", "question"}
+    assert {notification.kind for notification in notifications} == {"decided", "question"}
 
 
 async def test_ratings_that_do_not_fit_the_card_are_refused() -> None:

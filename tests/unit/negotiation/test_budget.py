@@ -43,7 +43,7 @@ async def run_workshop_room(question: str, kind: str = "choice", **more: dict[st
     table = {"workshop": WORKSHOPS, **more}
     ids = {label: label.split()[0] for scores in table.values() for label in scores}
     issues = [{"name": x, "kind": kind, "options": [{"id": ids[y], "label": y} for y in table[x]]} for x in table]
-    scores = {ids[label]: score for each in table.values() for label, score in each.items()}
+    scores = {ids[label]: score for row in table.values() for label, score in row.items()}
     config = make_config(["ana", "ben"], {"question": question, "issues": issues})
     await (harness := RoomHarness(config)).room(ScriptedTwin("ana", scores), ScriptedTwin("ben", scores)).run()
     return read_record(await harness.events())

@@ -29,7 +29,7 @@ async def judge(name: str, text: str, when: str = HOUR) -> str:
     if result.winner is None:
         return result.outcome
     if result.provisional:
-        assert [each.person for each in result.questions if each.parts] == ["ana"]
+        assert [question.person for question in result.questions if question.parts] == ["ana"]
     return "provisional" if result.provisional else "firm"
 
 
@@ -105,7 +105,7 @@ def test_outlook_csv_reports_what_it_guessed_or_left_out(rows: str, month: int, 
     data = (HEADER + rows).encode()
     document = find_parser("a.csv", data).parse("a.csv", data, make_parse_options())
     assert [event.start.month for event in document.events] == [month]
-    assert all(part in each for part, each in zip(warnings, document.warnings, strict=True))
+    assert all(part in warning for part, warning in zip(warnings, document.warnings, strict=True))
 
 
 def test_outlook_csv_without_a_readable_date_is_refused() -> None:

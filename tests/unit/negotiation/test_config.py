@@ -166,7 +166,7 @@ def test_rejects_invalid_quorum_deadline_zone_and_question() -> None:
 def test_name_cannot_inject_result_text(name: str, shown: str) -> None:
     config = make_config(["ana", "ben"], {"question": "Who does the dishes?"}, names={"ana": name, "ben": "Ben"})
     assert config.names["ana"] == shown
-    assert {each.label for issue in config.proposal.issues for each in issue.candidates} == {shown, "Ben"}
+    assert {candidate.label for issue in config.proposal.issues for candidate in issue.candidates} == {shown, "Ben"}
 
 
 def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:

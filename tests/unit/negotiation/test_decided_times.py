@@ -23,7 +23,9 @@ async def choose_first_options(question: str) -> RoomHarness:
 
 
 async def read_booking(harness: RoomHarness, person: str, calendar_of: str = "") -> tuple[Booking, FeedEvent]:
-    *_, last = (each for each in await harness.journal.read(f"twin/{person}") if isinstance(each.event, TimeBooked))
+    *_, last = (
+        stored for stored in await harness.journal.read(f"twin/{person}") if isinstance(stored.event, TimeBooked)
+    )
     [event] = RoomCalendar(ListedRoom.from_events(await harness.events())).list_events(calendar_of or person)
     return last.event.booking, event
 

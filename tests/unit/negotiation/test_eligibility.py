@@ -64,7 +64,7 @@ async def test_no_procedure_elects_a_typed_abstention(terms: dict[str, str]) -> 
 async def test_only_the_lowest_scores_refuse(issues: list[dict[str, Any]], score: int, has_winner: bool) -> None:
     poll = await Poll.open(*issues)
     paper = await poll.group.get_paper(poll.room)
-    votes = [paper.parse_vote(person, None, {each.id: score for each in paper.options}) for person in PEOPLE[:3]]
+    votes = [paper.parse_vote(person, None, {option.id: score for option in paper.options}) for person in PEOPLE[:3]]
     assert bool((await poll.group.submit(poll.room, *votes)).winner) == has_winner
 
 
@@ -104,7 +104,7 @@ async def test_past_times_do_not_crowd_a_long_ballot() -> None:
 async def test_organiser_accepts_the_best_attended_time(wait_for_people: bool) -> None:
     poll = await Poll.open(TIMES, size=4, wait_for_people=wait_for_people)
     result = await poll.vote("ny in in iy")
-    assert [(each.label, each.cannot_come) for each in result.best_attended] == [(WEDNESDAY, ("ana",))]
+    assert [(option.label, option.cannot_come) for option in result.best_attended] == [(WEDNESDAY, ("ana",))]
     assert await poll.count_slots() == [0, 0, 0, 0]
     accepted = await poll.accept(result)
     assert (name_result(accepted), accepted.provisional, await poll.count_slots()) == (WEDNESDAY, False, [0, 1, 1, 1])
@@ -154,13 +154,13 @@ async def test_item_must_not_be_there_unless_it_can_be_skipped(skippable: bool, 
     group = await Group.create(ana="", ben="", cem="")
     await add_entry(group, "ana", TextLimit(text="No fireworks", excludes=("fireworks",), skippable=skippable))
     result = await Poll(group, await group.decide(issues=[EXTRAS])).vote("y- yy yy")
-    assert {each.id: each.status for each in result.members} == {"raffle": "in", "fireworks": status}
+    assert {member.id: member.status for member in result.members} == {"raffle": "in", "fireworks": status}
 
 
 @pytest.mark.parametrize(("ballots", "status"), [("yy yy yn", "optional"), ("yy yn yn", "out")])
 async def test_item_that_most_oppose_is_not_even_optional(ballots: str, status: str) -> None:
     result = await (await Poll.open(EXTRAS)).vote(ballots)
-    assert {each.id: each.status for each in result.members} == {"raffle": "in", "fireworks": status}
+    assert {member.id: member.status for member in result.members} == {"raffle": "in", "fireworks": status}
 
 
 @pytest.mark.parametrize(("answer", "status"), [("no", "out"), (SKIP, "optional")])

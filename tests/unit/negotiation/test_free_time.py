@@ -44,7 +44,7 @@ def enter(value: Any, **fields: Any) -> ProfileEntry:
 def weekly(
     state: str, days: str, hours: str = "", routine: str | None = None, zone: str | None = None, **fields: Any
 ) -> ProfileEntry:
-    start, end = (f"{each}:00" for each in hours.split("-")) if hours else (None, None)
+    start, end = (f"{hour}:00" for hour in hours.split("-")) if hours else (None, None)
     rule = Recurrence(rrule=f"FREQ=WEEKLY;BYDAY={days}", start_time=start, end_time=end)
     return enter(Availability(state=state, recurrences=[rule], routine=routine, timezone=zone), **fields)
 
@@ -64,7 +64,7 @@ def booked(project: str, daily: float, **fields: Any) -> Booking:
 def build_profile(*parts: Any) -> Profile:
     entries, events, plans = ([x for x in parts if isinstance(x, kind)] for kind in (ProfileEntry, KnownBusy, Booking))
     profile = Profile(person="ana", name="Ana", timezone=ZONE, entries=entries, busy=events)
-    return select_for_project(profile.replace(plans={each.project: each for each in plans}), "p")
+    return select_for_project(profile.replace(plans={plan.project: plan for plan in plans}), "p")
 
 
 CASES = {

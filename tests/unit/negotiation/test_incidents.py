@@ -84,7 +84,7 @@ def test_invariants_hold_on_every_path(
     people: Sequence[ScriptedTwin], terms: dict[str, Any], incidents: dict[int, tuple[str, str] | None], kind: str
 ) -> None:
     request = terms | {"issues": [issue("it", *NAMES[:2]).model_dump() | {"kind": kind}]}
-    harness = RoomHarness(make_config([each.person for each in people], request))
+    harness = RoomHarness(make_config([person.person for person in people], request))
     events = asyncio.run(run_with_incidents(harness, people, dict(incidents)))
     assert_result_includes_all_votes(events)
     assert_ballots_counted_once(events)
@@ -98,7 +98,7 @@ def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
     assert state.record.headline
     assert (state.result.winner is not None) == (state.result.outcome in ("decided", "decided_by_few", "tied"))
     assert not select(events, RoundFailed)
-    voters = {each.event.submission.person for each in select(events, Submitted)}
+    voters = {stored.event.submission.person for stored in select(events, Submitted)}
     ballots = [
         ballot for name in state.people.participants if (ballot := view_openly(events, name).build_state().you.ballot)
     ]
@@ -109,7 +109,7 @@ def assert_ballots_counted_once(events: Sequence[StoredEvent]) -> None:
     for record in RoomHistory(events).completed_rounds:
         assert record.result.tally.present == len(record.counted)
         for ballot in record.counted.values():
-            assert sorted(each.option for each in ballot.ratings) == sorted(each.id for each in record.options)
+            assert sorted(rating.option for rating in ballot.ratings) == sorted(option.id for option in record.options)
 
 
 def assert_ballots_stay_sealed(events: Sequence[StoredEvent]) -> None:

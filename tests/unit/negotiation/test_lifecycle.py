@@ -158,10 +158,10 @@ async def test_closed_room_changes_its_seats_but_not_its_decision() -> None:
         await room.vote("ben", "late")
     later = (ProfileChanged(person="ben"), Left(person="cleo"), Joined(person="dev", name="Dev"), CloseRequested())
     assert (await room.count(*later)).current.number == closed.current.number
-    assert [await room.is_booked(each) for each in room.twins] == [True, True, False, False]
+    assert [await room.is_booked(twin) for twin in room.twins] == [True, True, False, False]
     assert get_decided(await room.count(Reopened(person="ben"))) == "late"
     await room.count(RoomCancelled())
-    assert not any([await room.is_booked(each) for each in room.twins])
+    assert not any([await room.is_booked(twin) for twin in room.twins])
 
 
 async def test_person_who_returns_is_booked_again() -> None:
@@ -284,7 +284,7 @@ async def test_late_answer_or_departure_does_not_move_what_has_begun() -> None:
 
 async def test_only_a_changed_answer_reopens_a_second_time() -> None:
     room, [question] = await close_in_doubt("ben", expected=3)
-    yes, no = (room.paper.parse_answer(question, each) for each in ("yes", "no"))
+    yes, no = (room.paper.parse_answer(question, answer) for answer in ("yes", "no"))
     await room.count(yes)
     assert len((await room.count(yes)).closings) == 2
     assert get_decided(await room.count(no)) == "late"

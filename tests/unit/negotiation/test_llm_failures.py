@@ -121,7 +121,7 @@ async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: S
         closer,
         ["satay"],
     )
-    assert [each.person for each in result.pending if each.kind == "unrated"] == ["ana"]
+    assert [pending.person for pending in result.pending if pending.kind == "unrated"] == ["ana"]
 
 
 @pytest.mark.parametrize("error", [LlmRefusal("refused"), LlmUnusable("unusable")])
@@ -135,7 +135,7 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
     result = await scene.submit(room)
     state = await scene.read(room, "ben")
     assert (state.progress.closed_by, result.provisional) == ("twins", True)
-    assert [(each.kind, each.person) for each in result.pending] == [("unrated", "cara")]
+    assert [(pending.kind, pending.person) for pending in result.pending] == [("unrated", "cara")]
     assert "LLM" in format_markdown(state.record)
 
 
@@ -198,7 +198,8 @@ async def test_a_recommendation_says_that_the_llm_is_unavailable(scene: Scene) -
 
 
 async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) -> None:
-    scene.error, parser = OUTAGE, build_parser(cast(Any, scene))
+    parser = build_parser(cast(Any, scene))
+    scene.error = OUTAGE
     environment = RoomEnvironment(room="r", names=scene.world.names, asked_at=scene.world.clock.now(), model="scripted")
     request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
     with pytest.raises(LlmUnavailable):
@@ -231,7 +232,7 @@ async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional
     scene.error = None
     await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
     room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
-    assert [each.kind for each in (await scene.read(room, "ana")).result.pending] == ["unread"]
+    assert [pending.kind for pending in (await scene.read(room, "ana")).result.pending] == ["unread"]
 
 
 async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
@@ -239,4 +240,4 @@ async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
     group.world.dependencies = replace(group.world.dependencies, is_importing=lambda _: asyncio.sleep(0, True))
     group.twins["ana"] = await group.world.twin("ana")
     state = await group.read(await group.decide("pizza", "sushi"), "ana")
-    assert (state.status, [each.kind for each in state.result.pending]) == ("closed", ["import"])
+    assert (state.status, [pending.kind for pending in state.result.pending]) == ("closed", ["import"])

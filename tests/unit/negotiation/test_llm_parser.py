@@ -16,7 +16,7 @@ async def test_typed_values_that_no_rule_could_read_are_kept() -> None:
     answer = choice(roma, {"label": "Lotus"}, time=time) | {"unused": ["Dogs come too"], "timezone": "Europe/London"}
     parsed = await parse("Solstice in Leeds, ten till one: Roma for a tenner, or Lotus? Dogs come too.", answer)
     options = parsed.issues[0].candidates
-    assert [each.end for each in options] == [datetime(2026, 6, 22, tzinfo=UTC)] * 2
+    assert [option.end for option in options] == [datetime(2026, 6, 22, tzinfo=UTC)] * 2
     assert options[0].attributes.prices[0].amount == 10
     assert (parsed.parsed_by, parsed.unused) == ("model", ("Dogs come too",))
 
@@ -29,7 +29,7 @@ async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
         "budget": {"amount": 50, "quote": "Fifty tops"},
     }
     parsed = await parse("Which weekend by the 20th, and do we camp? Fifty tops. Four hours each, Ben one.", answer)
-    ids = [[each.id for each in issue.candidates] for issue in parsed.issues]
+    ids = [[candidate.id for candidate in issue.candidates] for issue in parsed.issues]
     assert ids == [["2026-06-06", "2026-06-13"], ["yes", "no"]]
     assert parsed.budget
     assert (parsed.budget.limit.amount, parsed.hours) == (50, {"ana": 4, "ben": 1})
@@ -48,7 +48,7 @@ async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
 )
 async def test_an_invalid_answer_is_sent_back_once_and_then_fails(wrong: Json) -> None:
     repaired = await parse("Roma or Lotus?", choice(wrong), choice({"label": "Roma"}, {"label": "Lotus"}))
-    assert [each.label for each in repaired.issues[0].candidates] == ["Roma", "Lotus"]
+    assert [candidate.label for candidate in repaired.issues[0].candidates] == ["Roma", "Lotus"]
     with pytest.raises(LlmUnusable):
         await parse("Roma or Lotus?", choice(wrong), choice(wrong))
 
@@ -75,28 +75,28 @@ async def test_the_model_decides_which_written_values_are_meant() -> None:
     answer = choice({"label": label, "prices": [{"amount": 40, "currency": "EUR"}]})
     parsed = await parse("Which?", answer, given=[{"label": label}])
     assert parsed.issues[0].candidates[0].start is None
-    assert not any(price.disputed for each in parsed.issues[0].candidates for price in each.attributes.prices)
+    assert not any(price.disputed for candidate in parsed.issues[0].candidates for price in candidate.attributes.prices)
 
 
 async def test_given_attributes_win_and_one_option_cannot_describe_another() -> None:
     claims = [{"access": "step_free", "provided": True, "quote": "all have ramps"}]
     given = [{"label": "Roma"}, {"label": "Lotus, all have ramps", "attributes": {"access": {"step_free": False}}}]
-    roma, lotus = ({"label": each["label"], "claims": claims} for each in given)
+    roma, lotus = ({"label": option["label"], "claims": claims} for option in given)
     parsed = await parse("Which?", choice(roma, lotus), choice(given[0], lotus), given=given)
-    assert [each.attributes.access for each in parsed.issues[0].candidates] == [{}, {"step_free": False}]
+    assert [candidate.attributes.access for candidate in parsed.issues[0].candidates] == [{}, {"step_free": False}]
 
 
 async def test_given_options_keep_their_order_and_their_own_details() -> None:
     given = [{"label": "Roma"}, {"label": "Lotus"}]
     parsed = await parse("Which?", choice({"label": "Lotus", "categories": ["food"]}, given[0]), given=given)
-    found = [(each.label, each.attributes.categories) for each in parsed.issues[0].candidates]
+    found = [(candidate.label, candidate.attributes.categories) for candidate in parsed.issues[0].candidates]
     assert found == [("Roma", ()), ("Lotus", ("food",))]
 
 
 async def test_a_long_list_is_halved_when_the_answer_is_cut() -> None:
     given = [{"label": letter} for letter in "abcdefgh"]
     parsed = await parse("Which?", LlmTooLarge("cut"), choice(*given[:4]), choice(*given[4:]), given=given)
-    assert ("".join(each.id for each in parsed.issues[0].candidates)) == "abcdefgh"
+    assert ("".join(candidate.id for candidate in parsed.issues[0].candidates)) == "abcdefgh"
 
 
 async def test_the_ability_check_names_what_a_model_missed() -> None:

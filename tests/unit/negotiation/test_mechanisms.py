@@ -58,7 +58,7 @@ async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     veto = INVENTED_VETO.model_copy(update={"evidence_id": str(EVIDENCE[cited].id) if cited in EVIDENCE else cited})
 
     def lie(ratings: Sequence[Rating]) -> list[Rating]:
-        return [each.model_copy(update={"veto": veto if each.score == 2 else None}) for each in ratings]
+        return [rating.model_copy(update={"veto": veto if rating.score == 2 else None}) for rating in ratings]
 
     hours = [{"label": str(at), "start": NOW + (at + 1) * HOUR, "end": NOW + (at + 2) * HOUR} for at in (0, 1)]
     result = await room(
@@ -99,8 +99,8 @@ async def test_late_veto_counts_and_dates_from_its_first_statement(said_before: 
 
 def tasks(people: Sequence[str], **hours: float) -> list[dict[str, object]]:
     return [
-        {"name": name, "kind": "assignment", "hours": each, "options": [{"id": who, "label": who} for who in people]}
-        for name, each in hours.items()
+        {"name": name, "kind": "assignment", "hours": hour, "options": [{"id": who, "label": who} for who in people]}
+        for name, hour in hours.items()
     ]
 
 
@@ -131,14 +131,14 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
     people = ("ana", "ben", "cem")
     hours = dict.fromkeys("abcdefg"[: rng.randint(2, 7)], 1.0)
     fewest, most = rng.choice([(None, 1), (None, 2), (1, None), (2, None), (1, 2)])
-    workers = [worker(each, people, **dict.fromkeys(hours, 5 * (each == "ana"))) for each in people]
+    workers = [worker(person, people, **dict.fromkeys(hours, 5 * (person == "ana"))) for person in people]
     result = await simulate_room(
         workers, issues=tasks(people, **hours), rules={"min_tasks_each": fewest, "max_tasks_each": most}
     )
     allowed = range(fewest or 0, (most or len(hours)) + 1)
     if 3 * allowed.start <= len(hours) <= 3 * allowed[-1]:
         assert result.picks
-        assert all(list(result.picks.values()).count(each) in allowed for each in people)
+        assert all(list(result.picks.values()).count(person) in allowed for person in people)
     else:
         assert "do not fit into the limits on tasks per person" in read_record(result.events)
 
@@ -161,21 +161,21 @@ async def test_assignment_matches_brute_force(seed: int) -> None:
     rng = Random(seed)
     people = ("ana", "ben", "cleo")
     efforts = {task: rng.randint(1, 4) for task in "vwxyz"}
-    hours = {each: rng.randint(3, 7) for each in people}
-    skills = {each: {task: rng.uniform(0, 5) for task in efforts} for each in people}
+    hours = {person: rng.randint(3, 7) for person in people}
+    skills = {person: {task: rng.uniform(0, 5) for task in efforts} for person in people}
     proposal = make_config(people, {"issues": tasks(people, **efforts), "hours": hours}).proposal
-    ballots = {each: await worker(each, people, **skills[each]).cast_ballot(proposal) for each in people}
+    ballots = {person: await worker(person, people, **skills[person]).cast_ballot(proposal) for person in people}
 
     def load(split: dict[str, str], person: str) -> int:
         return sum(efforts[task] for task in split if split[task] == person)
 
     def objective(split: dict[str, str]) -> float:
-        price = sum(0.3 * (5 * load(split, each) / sum(efforts.values())) ** 2 for each in people)
+        price = sum(0.3 * (5 * load(split, person) / sum(efforts.values())) ** 2 for person in people)
         return sum(skills[who][task] for task, who in split.items()) - price
 
     splits = (dict(zip(efforts, assignees, strict=True)) for assignees in product(people, repeat=5))
-    feasible = [split for split in splits if all(load(split, each) <= hours[each] for each in people)]
+    feasible = [split for split in splits if all(load(split, person) <= hours[person] for person in people)]
     found = plan_tasks(Opinions(proposal, ballots), keep=3).found
-    assert [{each.issue: each.candidates[0].id for each in one} for one in found] == sorted(feasible, key=objective)[
-        :-4:-1
-    ]
+    assert [{choice.issue: choice.candidates[0].id for choice in one} for one in found] == sorted(
+        feasible, key=objective
+    )[:-4:-1]

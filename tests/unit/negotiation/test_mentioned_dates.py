@@ -29,4 +29,4 @@ from tests.unit.parsers.builders import NOW
 )
 def test_only_a_date_on_which_something_happens_is_its_time(question: str, day: int | None) -> None:
     [issue] = parse_question(ParseRequest(question=question, asked_at=NOW, timezone="UTC")).issues
-    assert {each.start and each.start.day for each in issue.list_subjects()} == {day}
+    assert {subject.start and subject.start.day for subject in issue.list_subjects()} == {day}

@@ -100,7 +100,10 @@ def test_task_list_becomes_assignments(question: str) -> None:
     issues = read_issues(make_request(question))
     assert [issue.name for issue in issues] == ["website", "budget", "catering"]
     assert {issue.kind for issue in issues} == {"assignment"}
-    assert [(each.id, each.label) for each in issues[0].candidates] == [("ana", "Ana Sol"), ("ben", "Ben")]
+    assert [(candidate.id, candidate.label) for candidate in issues[0].candidates] == [
+        ("ana", "Ana Sol"),
+        ("ben", "Ben"),
+    ]
 
 
 def test_day_and_tasks_in_one_question() -> None:
@@ -141,7 +144,7 @@ def test_listed_options_become_candidates(question: str, named: list[str]) -> No
 def test_named_weekdays_become_local_days() -> None:
     issue = read_issues(make_request("Saturday or Sunday?", "Europe/Berlin"))[0]
     assert (issue.name, issue.kind) == ("day", "day")
-    assert [each.id for each in issue.candidates] == ["2026-06-06", "2026-06-07"]
+    assert [candidate.id for candidate in issue.candidates] == ["2026-06-06", "2026-06-07"]
     assert issue.candidates[0].start == datetime(2026, 6, 6, tzinfo=ZoneInfo("Europe/Berlin"))
     assert issue.candidates[0].end == issue.candidates[1].start
 
@@ -154,7 +157,7 @@ def test_default_window_is_four_weeks() -> None:
 
 def test_weekends_are_candidates_of_two_days() -> None:
     issue = parse_single_issue("Which weekend in June works for the hike?")
-    assert [each.id for each in issue.candidates] == ["2026-06-06", "2026-06-13", "2026-06-20", "2026-06-27"]
+    assert [candidate.id for candidate in issue.candidates] == ["2026-06-06", "2026-06-13", "2026-06-20", "2026-06-27"]
     assert issue.candidates[0].end == datetime(2026, 6, 8, tzinfo=UTC)
 
 
@@ -229,16 +232,20 @@ def test_on_its_last_day_this_week_is_that_day() -> None:
 )
 def test_each_option_gets_the_time_that_applies_to_it(question: str, starts: list[str | None]) -> None:
     assert [
-        each.start and f"{each.start.astimezone(UTC):%d %H:%M}" for each in parse_single_issue(question).candidates
+        candidate.start and f"{candidate.start.astimezone(UTC):%d %H:%M}"
+        for candidate in parse_single_issue(question).candidates
     ] == starts
 
 
 def test_options_have_their_own_price_or_the_shared_one() -> None:
     own = parse_single_issue("Crete (flight, pool, £3400) or camping for £900?").candidates
-    assert [(each.label, each.attributes.prices[0].amount) for each in own] == [("Crete", 3400), ("camping", 900)]
+    assert [(candidate.label, candidate.attributes.prices[0].amount) for candidate in own] == [
+        ("Crete", 3400),
+        ("camping", 900),
+    ]
     assert own[0].facts == ("flight", "pool", "£3400")
     shared = parse_single_issue("Roma or Lotus? Both are €30 a head.").candidates
-    assert [each.attributes.prices[0].per for each in shared] == ["person", "person"]
+    assert [candidate.attributes.prices[0].per for candidate in shared] == ["person", "person"]
 
 
 def test_two_lists_answer_two_questions_and_their_prices_the_third() -> None:

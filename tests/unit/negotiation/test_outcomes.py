@@ -13,7 +13,7 @@ ALL_CALLS = frozenset({"position", "ballot"})
 
 def make_harness(people: list[ScriptedTwin], kind: str = "choice", options: str = "abc", **terms: Any) -> RoomHarness:
     film = issue("film", *options).model_dump() | {"kind": kind} | terms.pop("film", {})
-    return RoomHarness(make_config([each.person for each in people], {"issues": [film], "mode": "poll", **terms}))
+    return RoomHarness(make_config([person.person for person in people], {"issues": [film], "mode": "poll", **terms}))
 
 
 async def run_room(people: list[ScriptedTwin], **terms: Any) -> Any:
@@ -45,7 +45,7 @@ async def test_neutral_ballots_do_not_fill_quorum() -> None:
 async def test_prediction_is_not_an_opinion() -> None:
     result = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
     assert (result.outcome, result.winner, result.tally.tied) == ("no_opinion", None, ())
-    assert [each.answers for each in result.questions] == [("a", "b", "c")] * 3
+    assert [question.answers for question in result.questions] == [("a", "b", "c")] * 3
 
 
 async def test_opposed_preferences_tie() -> None:
@@ -64,9 +64,9 @@ async def test_opposed_preferences_tie() -> None:
 async def test_subset_is_decided_per_item(film: dict[str, Any], statuses: str) -> None:
     people = [ScriptedTwin("ana", {"a": 5, "c": 5, "d": 5}), ScriptedTwin("ben", {"b": 4, "c": 1}, frozenset("d"))]
     result = await run_room(people, kind="subset", options="abcde", film=film)
-    assert [each.status for each in result.members] == statuses.split()
-    assert [each.id for each in result.members if each.contested] == ["c", "d"]
-    assert result.winner.label == ", ".join(each.id for each in result.members if each.status == "in")
+    assert [member.status for member in result.members] == statuses.split()
+    assert [member.id for member in result.members if member.contested] == ["c", "d"]
+    assert result.winner.label == ", ".join(member.id for member in result.members if member.status == "in")
 
 
 async def test_absent_twin_keeps_veto_in_recount() -> None:

@@ -29,8 +29,8 @@ def make_form(config: RoomConfig) -> BallotForm:
 
 async def test_everybody_without_an_opinion_is_asked() -> None:
     harness = RoomHarness(make_config([*"abcd"], CHOICE | {"expected": 4}))
-    result = await harness.room(*(ScriptedTwin(each, {}) for each in "abcd")).run()
-    assert [each.person for each in result.questions] == [*"abcd"]
+    result = await harness.room(*(ScriptedTwin(person, {}) for person in "abcd")).run()
+    assert [question.person for question in result.questions] == [*"abcd"]
 
 
 async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
@@ -42,8 +42,8 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
     assert (await harness.room(*twins).run()).winner.label == "a"
     assert not twins[2].asked
     history = await harness.history()
-    assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
-    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [ResultRemembered]
+    assert [len(history.get_config(count).proposal.participants) for count in history.rounds] == [3, 2]
+    assert [type(stored.event) for stored in await harness.journal.read("twin/cleo")] == [ResultRemembered]
     with pytest.raises(RequestError, match="Too few"):
         check_can_remove(history.get_config(), "ben")
 
@@ -51,11 +51,11 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
 async def test_erasure_finds_a_late_joiner() -> None:
     harness = RoomHarness(make_config(["ana", "ben"], CHOICE))
     await harness.submit(join("cleo"))
-    await harness.room(*(ScriptedTwin(each, {"a": 5}) for each in ("ana", "ben", "cleo"))).run()
+    await harness.room(*(ScriptedTwin(person, {"a": 5}) for person in ("ana", "ben", "cleo"))).run()
     events = await harness.events()
     redaction = Pseudonym(await harness.history(), "cleo", "former-0123456789ab")
     assert "Cleo" in str(events)
-    assert "Cleo" not in str([redaction.apply(each.event) for each in events])
+    assert "Cleo" not in str([redaction.apply(record.event) for record in events])
 
 
 @pytest.mark.parametrize(("quorum", "afterwards"), [(None, 3), (2, 2)])
@@ -63,20 +63,23 @@ def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards
     config = make_config([*"ab"], {"issues": [{"name": "cook", "kind": "assignment"}], "quorum": quorum})
     for change in (join("c"), join("c"), join("d"), join("e"), leave("a")):
         config = apply_submissions(config, [change])
-    assert ([each.id for each in config.proposal.issues[0].candidates], config.quorum) == ([*"bcde"], afterwards)
+    assert ([candidate.id for candidate in config.proposal.issues[0].candidates], config.quorum) == (
+        [*"bcde"],
+        afterwards,
+    )
 
 
 async def test_open_question_gets_a_week_of_days_and_takes_ideas() -> None:
     config = make_config(["ana", "ben"], {"question": "When and where should we meet next week?"})
     assert len(config.proposal.open_issues) == 2
-    days, place = sorted(make_form(config).list_sections((), {}), key=lambda each: each.accepts_ideas)
+    days, place = sorted(make_form(config).list_sections((), {}), key=lambda section: section.accepts_ideas)
     assert (len(days.rows), place.rows) == (7, ())
     monday, tuesday, *_ = (row.option for row in days.rows)
     harness = RoomHarness(config)
     answers = {days.issue: {monday.id: "if_need_be", tuesday.id: "yes"}}
     await harness.submit(make_form(config).parse(answers, {place.issue: "Taj Mahal"}))
     result = await harness.room(ScriptedTwin("ana", {}), ScriptedTwin("ben", {})).run()
-    assert {each.label for each in result.winner.choices} == {tuesday.label, "Taj Mahal"}
+    assert {choice.label for choice in result.winner.choices} == {tuesday.label, "Taj Mahal"}
 
 
 def test_yes_or_no_question_has_one_row() -> None:
@@ -84,7 +87,7 @@ def test_yes_or_no_question_has_one_row() -> None:
     [section] = form.list_sections((), {})
     [row] = section.rows
     marks = form.parse({section.issue: {row.option.id: "no"}}, {}).marks
-    assert {each.candidate: each.score for each in marks} == {"yes": 0, "no": 5}
+    assert {mark.candidate: mark.score for mark in marks} == {"yes": 0, "no": 5}
     with pytest.raises(RequestError, match="not on the ballot"):
         form.parse({}, {section.issue: "A cat"})
 

@@ -36,7 +36,7 @@ async def test_a_proposal_that_serves_all_beats_the_leader(chat: Any) -> None:
     assert sorted(room.ben.asked) == ["ballot", "check", "position", "reply"]
     assert room.ben.received == [(room.ana.says, room.cara.says)]
     [read] = room.read
-    assert [each["from"] for each in read["debate"].values()] == ["Ana's twin", "Cara's twin", "Ben's twin"]
+    assert [message["from"] for message in read["debate"].values()] == ["Ana's twin", "Cara's twin", "Ben's twin"]
     assert (read["leads"], read["in_confidence"]) == (["place: lake"], {"Cara": ["No deep water."]})
     assert "It has shade." in await room.record()
     assert "deep water" not in await room.everything()
@@ -55,7 +55,7 @@ async def test_a_failed_proposal_is_revised_once_and_then_the_count_is_explained
     room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
     room.ana.rates_proposal = room.ben.rates_proposal = 2
     assert (await room.run()).winner.label == "lake"
-    assert ["failed" in each for each in room.read] == [False, True, False]
+    assert ["failed" in briefing for briefing in room.read] == [False, True, False]
     assert "Most want to swim." in await room.record()
 
 
@@ -91,7 +91,7 @@ async def test_a_line_that_stays_struck_is_never_seen(by: str) -> None:
     room = Outing(PROPOSAL | {"dissent": ["Cara wants no deep water."]})
     room.cara.strikes, room.cara.note = ("deep", "") if by == "twin" else ("", "No deep water.")
     assert (await room.run()).winner.label == "Lido"
-    assert [each.get("struck") for each in room.read] == [None, [3]]
+    assert [briefing.get("struck") for briefing in room.read] == [None, [3]]
     assert "It has shade." in await room.record()
     assert "deep water" not in await room.everything()
 
@@ -124,7 +124,7 @@ async def test_a_proposed_time_is_typed_and_booked() -> None:
     untyped = {"label": "Some day"}
     room = Outing(*(PROPOSAL | {"proposal": [x]} for x in (untyped, time)), issues=[], question="On which day in June?")
     await room.run()
-    [booked] = [each.event for each in await room.journal.read("twin/ana") if each.event.kind == "time_booked"]
+    [booked] = [stored.event for stored in await room.journal.read("twin/ana") if stored.event.kind == "time_booked"]
     assert booked.booking.slots[0].start.isoformat() == "2026-06-13T14:00:00+00:00"
 
 
@@ -195,12 +195,12 @@ async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closi
 async def test_a_withdrawal_hides_the_later_prose_but_not_an_adopted_decision(is_open: bool) -> None:
     room = Outing(PROPOSAL, EXPLANATION, wait_for_people=is_open)
     await room.run()
-    [position] = [each for each in (await room.history()).debate.list_messages() if each.person == "cara"]
+    [position] = [message for message in (await room.history()).debate.list_messages() if message.person == "cara"]
     room.ben.replies = ""
     await room.run(Withdrawal(person="cara", message=position.id))
     shown = await room.everything()
     assert room.ana.says in shown
-    assert not any(each in shown for each in (position.text, "I can drive", "has shade"))
+    assert not any(words in shown for words in (position.text, "I can drive", "has shade"))
     assert ("We go to the lido." in shown, "Most want to swim." in shown) == (not is_open, is_open)
     assert position.text not in str(room.read[1:])
 
@@ -210,7 +210,7 @@ async def test_admitting_guests_starts_a_pass_without_the_projects_notes() -> No
     room.config = room.config.replace(proposal=room.config.proposal.replace(context=["The gate code is on the door."]))
     await room.run()
     await room.run(GuestsAdmitted())
-    assert ["gate code" in str(each) for each in room.read] == [True, False]
+    assert ["gate code" in str(briefing) for briefing in room.read] == [True, False]
     assert "has shade" not in await room.everything()
 
 
@@ -259,7 +259,7 @@ async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool)
     crashing = Outing(PROPOSAL)
     steady.cara.strikes = crashing.cara.strikes = "shade"
     expected = await steady.run()
-    twins = {each.person: each for each in crashing.twins}
+    twins = {twin.person: twin for twin in crashing.twins}
     for _ in await steady.steps():
         store = CrashingJournal(crashing, lives=0 if after else 1, after=after)
         journal = RoomJournal("r1", store, crashing.leases, crashing.clock, "test")

@@ -22,9 +22,9 @@ async def test_the_mediator_does_not_read_what_was_withdrawn_during_the_debate()
     room = Outing(EXPLANATION)
 
     async def chat(opening: Sequence[Message], *turns: Any) -> None:
-        for each in opening:
-            if each.person == "cara":
-                await room.submit(Withdrawal(person="cara", message=each.id))
+        for message in opening:
+            if message.person == "cara":
+                await room.submit(Withdrawal(person="cara", message=message.id))
         await take_turns(opening, *turns)
 
     room.chat = chat
@@ -49,7 +49,7 @@ async def test_a_pass_that_is_wanted_replaces_an_interrupted_one() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
     journal = RoomJournal("r1", CrashingJournal(room, lives=3, after=False), room.leases, room.clock, "test")
     with pytest.raises(SimulatedCrash):
-        await Room(room.config, {each.person: each for each in room.twins}, journal, take_turns).run()
+        await Room(room.config, {twin.person: twin for twin in room.twins}, journal, take_turns).run()
     await room.run(GuestsAdmitted())
     assert room.cara.says in str(room.read[-1])
     await room.run(room.paper.parse_vote("ana", "lake", {}))
@@ -74,13 +74,15 @@ async def test_a_red_line_outlasts_a_failed_check() -> None:
 @pytest.mark.parametrize("failing", ["twin", "llm"])
 async def test_a_position_outlasts_the_failure_to_write_the_next(failing: str) -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
-    room.cara.note, write = "No deep water.", room.cara.write_position
+    room.cara.note = "No deep water."
+    write = room.cara.write_position
     await room.run()
 
     async def fail(proposal: RoomQuestion) -> Opening:
         return (await write(proposal)).replace(position=None, llm_failure="failed")
 
-    room.cara.write_position, room.cara.fails_in = fail, frozenset({"position"} if failing == "twin" else ())
+    room.cara.write_position = fail
+    room.cara.fails_in = frozenset({"position"} if failing == "twin" else ())
     await room.run(PassRequested())
     assert room.cara.says in str(room.read[1])
     assert room.cara.note in str(room.read[1])
@@ -89,7 +91,9 @@ async def test_a_position_outlasts_the_failure_to_write_the_next(failing: str) -
 async def test_a_failed_proposal_does_not_replace_one_that_leads_but_is_not_yet_published() -> None:
     worse = {"proposal": [{"label": "Quarry"}], "decision": ["We go to the quarry."]}
     room = Outing(PROPOSAL, worse, wait_for_people=True)
-    room.cara.rates_proposal, room.ben.rates_proposal, cast = 2, 5, room.ana.cast_ballot
+    room.cara.rates_proposal = 2
+    room.ben.rates_proposal = 5
+    cast = room.ana.cast_ballot
 
     async def rate(proposal: RoomQuestion, lines: Sequence[str] = ()) -> Any:
         room.ana.rates_proposal = 1 if "quarry" in str(lines) else 5

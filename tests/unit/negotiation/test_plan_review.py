@@ -50,12 +50,14 @@ class ScriptedReviewer:
         }
 
     def check(self, data: Json) -> Json:
-        violated = [each["label"] for each in data["issues"][0]["options"] if "income" in each["text"]]
+        violated = [option["label"] for option in data["issues"][0]["options"] if "income" in option["text"]]
         rule = {"source": 1, "quote": data["context"][0]["text"], "type": "requirement", "issues": [1]}
         return {"context": [rule | {"violated": violated}]}
 
     def judge(self, data: Json) -> Json:
-        karaoke = [int(number) for number, each in data["evidence"].items() if "karaoke" in each.get("entry", "")]
+        karaoke = [
+            int(number) for number, evidence in data["evidence"].items() if "karaoke" in evidence.get("entry", "")
+        ]
         judgements = []
         for number, option in data["options"].items():
             view = {"rating": 0, "opposing": karaoke} if karaoke and "karaoke" in option["text"] else {"rating": 5}
@@ -64,7 +66,9 @@ class ScriptedReviewer:
 
     def edit(self, data: Json) -> Json:
         omissions = [
-            {"text": f"Add {each}", "sources": [int(n)]} for n, each in data["sources"].items() if "jazz" in str(each)
+            {"text": f"Add {source}", "sources": [int(n)]}
+            for n, source in data["sources"].items()
+            if "jazz" in str(source)
         ]
         changes = [{"item": int(number), "text": "Make it plain."} for number in data["items"]]
         return {
@@ -138,7 +142,7 @@ async def test_offline_a_shared_word_does_not_tie_an_item_to_a_decision() -> Non
     group = await Group.create(ana="I love hiking.", ben="I love hiking.")
     review = await submit(group, "Hiking, income report", project=decide_against_income(group))
     assert review.status == "accepted"
-    assert not any(each.citations for each in review.findings)
+    assert not any(finding.citations for finding in review.findings)
 
 
 async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() -> None:
@@ -183,7 +187,7 @@ async def test_secret_hours_in_one_band_give_the_same_review() -> None:
         group = await Group.create(ana="", ben="I love hiking.")
         await add_entry(group, "ana", Capacity(amount=amount, per="week"), disclosed=False)
         reviews = [await submit(group, f"- Hiking (Ana, {hours} h)", period=FOUR_WEEKS) for hours in (40, 50, 60)]
-        reports.append([each.replace(room_id="") for each in reviews])
+        reports.append([review.replace(room_id="") for review in reviews])
     [question] = (await group.get_history(reviews[1].room_id)).list_open_questions("ana")
     assert question.text.endswith("Check “Hiking”.")
     assert "Check" not in str((await group.read(reviews[1].room_id, "ben")).result.model_dump())
@@ -222,8 +226,8 @@ async def test_a_review_takes_seven_calls_and_a_revision_reads_only_its_changed_
     prompts = team["model"].prompts
     first = await submit(text=LONG_PLAN, **team)
     assert list_causes(first) == {"part3x": "opposed", "part9x": "decision"}
-    assert [each.change for each in first.findings if each.change] == ["Make it plain."] * 2
-    assert [quote.text for each in first.omissions for quote in each.quotes] == ["I love jazz."]
+    assert [finding.change for finding in first.findings if finding.change] == ["Make it plain."] * 2
+    assert [quote.text for omission in first.omissions for quote in omission.quotes] == ["I love jazz."]
     assert (len(first.omissions), len(prompts)) == (1, 7)
     assert "zqxsecret" not in dict(prompts)["PlanEdits"]
 
@@ -266,7 +270,7 @@ async def test_prose_that_the_llm_failed_to_check_is_not_accepted(team: dict[str
     review = await submit(text="We build jazz. It lists salaries.", **team)
     state = await team["group"].read(review.room_id, "ben")
     assert (review.status, state.status) == (status, "closed")
-    assert any(each.kind == "unrated" for each in state.result.pending) == (job == "judge")
+    assert any(pending.kind == "unrated" for pending in state.result.pending) == (job == "judge")
 
 
 async def test_an_llm_that_obeys_an_item_lifts_no_veto(team: dict[str, Any]) -> None:
@@ -291,5 +295,5 @@ async def test_oversized_checks_are_split(team: dict[str, Any]) -> None:
     team["model"].check = check_a_few
     review = await submit(text=LONG_PLAN, **team)
     assert list_causes(review) == {"part3x": "opposed", "part9x": "decision"}
-    assert [each.change for each in review.findings if each.change] == ["Make it plain."] * 2
+    assert [finding.change for finding in review.findings if finding.change] == ["Make it plain."] * 2
     assert not (await team["group"].read(review.room_id, "ben")).result.llm_failure

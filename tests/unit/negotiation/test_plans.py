@@ -44,7 +44,7 @@ async def test_a_veto_is_anonymous_even_if_the_group_may_hear_the_limit(group: G
 
 async def test_each_broken_limit_blocks_its_item(group: Group) -> None:
     review = await submit(group, "Chicken satay, 13 June, hiking, €50 each")
-    assert [each.label for each in review.findings if not each.blocks] == ["hiking"]
+    assert [finding.label for finding in review.findings if not finding.blocks] == ["hiking"]
     assert len(review.findings) == 4
     assert "peanut" not in str(await group.world.journal.read(room_address(review.room_id)))
     assert (await submit(group, "15 June, rice, hiking, €36 each")).status == "accepted"
@@ -82,13 +82,13 @@ async def test_a_plan_that_overflows_the_answer_is_read_in_halves(group: Group) 
     halves = [json.dumps({"items": [{"label": label, "sentences": [n]}]}) for n, label in enumerate(labels, 1)]
     model.complete.side_effect = [LlmTooLarge("cut"), *halves]
     review = await submit(group, "Hiking comes first. Bowling follows.", model=model)
-    assert ([each.label for each in review.items], review.unread) == (labels, ())
+    assert ([item.label for item in review.items], review.unread) == (labels, ())
     assert model.complete.call_args.args[0][-1].content.endswith("2 to 2.")
 
 
 async def test_the_items_prices_are_added_up(group: Group) -> None:
     text = "Hiking for €25 each, Bowling for €25 each"
-    assert [each.item for each in (await submit(group, text)).findings if each.blocks] == ["sum"]
+    assert [finding.item for finding in (await submit(group, text)).findings if finding.blocks] == ["sum"]
     assert (await submit(group, text, price={"amount": 20, "per": "person"})).status == "awaiting_people"
 
 
@@ -119,7 +119,7 @@ async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_chang
     second = await submit(group, "As before, but another dish. Rice.", change, revises=first.room_id)
     assert (second.status, second.version, len(second.items)) == ("accepted", 2, 3)
     facts = build_project_facts(PROJECT, await group.world.journal.read(room_address(second.room_id)))
-    [link] = (each for each in facts if each.relation == "REVISES")
+    [link] = (fact for fact in facts if fact.relation == "REVISES")
     assert link.target.key == (await group.read(first.room_id, "ben")).config.proposal.id
 
 

@@ -63,7 +63,7 @@ def ballot(
 
 
 def make_pool(question: RoomQuestion, *ballots: Ballot, seed: int = 1) -> Pool:
-    return build_pool(Opinions(question, {each.person: each for each in ballots}), Random(seed))
+    return build_pool(Opinions(question, {ballot.person: ballot for ballot in ballots}), Random(seed))
 
 
 def list_picks(pool: Pool) -> set[tuple[str, ...]]:
@@ -116,7 +116,7 @@ def test_two_meetings_do_not_overlap() -> None:
 
 
 def test_vetoed_combinations_do_not_crowd_out_the_others() -> None:
-    clashes = [Clash(parts=(("film", each.id), ("diner", "x")), veto=veto("e")) for each in MANY.candidates]
+    clashes = [Clash(parts=(("film", candidate.id), ("diner", "x")), veto=veto("e")) for candidate in MANY.candidates]
     ana = ballot("ana", {"diner": {"x": 5, "y": 3}}).replace(clashes=clashes)
     assert {diner for _, diner in list_picks(make_pool(proposal(MANY, DINERS), ana))} == {"y"}
 
@@ -199,7 +199,9 @@ def test_keeps_day_that_suits_everybody() -> None:
     ana = tuple(days[:20])
     ben = (*days[20:], days[19])
     for order in ((ana, ben), (ben, ana)):
-        kept = {each.id for each in fill_issues(question, [{"day": each} for each in order]).issues[0].candidates}
+        kept = {
+            candidate.id for candidate in fill_issues(question, [{"day": day} for day in order]).issues[0].candidates
+        }
         assert "2026-06-20" in kept
         assert len(kept) == 14
 

@@ -37,7 +37,7 @@ def open_room(question: str = TRIP, **request: object) -> RoomHarness:
 
 async def run(project: Project, harness: RoomHarness | None = None) -> Result:
     twins = (
-        ScriptedTwin(each, LIKES, proposes={"destination": make_candidates("bali", "cornwall")}) for each in PEOPLE
+        ScriptedTwin(person, LIKES, proposes={"destination": make_candidates("bali", "cornwall")}) for person in PEOPLE
     )
     return await (harness or open_room()).room(*twins, project=project).run()
 
@@ -92,7 +92,7 @@ async def test_budget_limits_the_sum_of_issues_and_of_a_set() -> None:
     assert get_result(await run(Project(budget(450)), open_room("Which?", issues=issues))) == "all_vetoed"
     trips = listing("trips", "Bali (£500)", "Cornwall (£500)", "Brittany (£500)", kind="subset")
     result = await run(Project(budget(1000)), open_room("Which?", issues=[trips]))
-    assert {each.id for each in result.members if each.status == "in"} == {"bali", "brittany"}
+    assert {member.id for member in result.members if member.status == "in"} == {"bali", "brittany"}
 
 
 async def test_closed_place_is_possible_on_another_day() -> None:
@@ -157,7 +157,7 @@ async def test_options_proposed_in_the_debate_are_bound() -> None:
         harness = open_room("Which?", issues=[listing("dinner", "Pizza", "Sushi")], mode="deliberate")
         ana = ScriptedTwin("ana", {"pizza": 5, "sushi": 1}, says="I love pizza.", adds={"dinner": "Tacos"})
         await harness.room(ana, ScriptedTwin("ben", {"pizza": 1, "sushi": 5}), project=project).run()
-        return {each.label for each in (await harness.history()).current.options}
+        return {option.label for option in (await harness.history()).current.options}
 
     note = "Nothing Mexican."
     answers = [rule("requirement", note, met=["Pizza", "Sushi"]), rule("requirement", note, violated=["Tacos"])]

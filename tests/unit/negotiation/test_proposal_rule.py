@@ -90,16 +90,16 @@ async def test_a_new_option_takes_the_time_of_the_occasion() -> None:
 
 @pytest.mark.parametrize(("hours", "wins"), [(8, True), (5, False)])
 async def test_its_tasks_get_dates_within_the_limits(hours: int, wins: bool) -> None:
-    twins = [ScriptedTwin(each, {each: 1}, rates_proposal=4) for each in ("ana", "ben", "cara")]
+    twins = [ScriptedTwin(person, {person: 1}, rates_proposal=4) for person in ("ana", "ben", "cara")]
     tasks = [{"name": "dig", "hours": 4}, {"name": "plant", "hours": 4, "after": ["dig"]}]
     terms = {"issues": tasks, "period": {"start": "2026-06-08", "end": "2026-06-12"}, "hours": {"ben": hours}}
     result = await Outing(propose(*({"issue": x["name"], "label": "Ben"} for x in tasks)), twins=twins, **terms).run()
-    assert (is_adopted(result), [each.dates.start.day for each in result.winner.choices]) == (wins, [8, 11])
+    assert (is_adopted(result), [choice.dates.start.day for choice in result.winner.choices]) == (wins, [8, 11])
 
 
 async def test_the_items_of_a_set_follow_it() -> None:
     result = await Outing(propose("Lido", "hill"), issues=[SET]).run()
-    assert {each.label: each.status for each in result.members} == {"Lido": "in", "hill": "in", "lake": "out"}
+    assert {member.label: member.status for member in result.members} == {"Lido": "in", "hill": "in", "lake": "out"}
 
 
 async def test_it_lapses_with_a_listed_part() -> None:
@@ -115,7 +115,7 @@ async def test_people_answer_it_as_a_whole_and_not_its_new_parts() -> None:
     await room.run()
     assert (await vote(room, "ana", proposal="no")).winner.label == "lake"
     history = await room.history()
-    assert [each.label for each in build_ballot_form(history, "ana").issues[0].candidates] == ["lake", "hill"]
+    assert [candidate.label for candidate in build_ballot_form(history, "ana").issues[0].candidates] == ["lake", "hill"]
     assert fill_proposal(history, "ana").answer == "no"
     assert is_adopted(await vote(room, "ana", option="Lido"))
     with pytest.raises(RequestError, match="not on the ballot"):

@@ -67,7 +67,7 @@ async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> N
 async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: ScriptedTwin, kind: str) -> None:
     harness = make_harness()
     first = await harness.room(ana, *FANS).run()
-    assert [(each.kind, each.person) for each in first.pending] == [(kind, "ana")]
+    assert [(pending.kind, pending.person) for pending in first.pending] == [(kind, "ana")]
     await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
     assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
@@ -109,7 +109,7 @@ async def test_one_question_covers_all_members_of_a_set(answer: str, result: tup
 
 async def test_everybody_concerned_is_asked_even_beyond_three_questions() -> None:
     people = [replace(UNSURE, person=f"p{number}", likes={"a": 5}) for number in range(5)]
-    harness = RoomHarness(make_config([each.person for each in people], {"issues": [issue("film", "a", "b")]}))
+    harness = RoomHarness(make_config([person.person for person in people], {"issues": [issue("film", "a", "b")]}))
     assert len((await harness.room(*people).run()).questions) == 5
 
 
@@ -166,7 +166,7 @@ async def test_a_crash_at_any_event_gives_the_same_provisional_result() -> None:
             "r1", CrashingJournal(harness, lives, after=False), harness.leases, harness.clock, "first"
         )
         with suppress(SimulatedCrash):
-            await Room(harness.config, {each.person: each for each in people}, room_journal).run()
+            await Room(harness.config, {person.person: person for person in people}, room_journal).run()
             break
         assert await harness.room(*people, owner="second").run() == expected
     assert lives == 7  # opening, start of the pass, positions, ballots, its end, count, result
@@ -193,7 +193,7 @@ async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() 
     await harness.submit(Withdrawal(person="ana", by_twin=True), reopen=False)
     events = await harness.events()
     hidden = HiddenWords(await harness.history(), "ana")
-    redacted = [hidden.redact(each) for each in events]
+    redacted = [hidden.redact(event) for event in events]
     assert ("okra" in str(events), "okra" in str(redacted)) == (True, False)
 
 

@@ -82,7 +82,7 @@ def test_any_proposed_text_can_be_passed_to_a_parser(label: str, facts: list[str
 def test_an_order_the_best_few_an_invitation_and_an_amount_are_understood(question: str, understood: str) -> None:
     request = ParseRequest(question=question, asked_at=OPENED_AT, participants={"ana": "Ana", "ben": "Ben"})
     parsed = parse_question(request)
-    assert ([each.describe(request.zone) for each in parsed.issues], parsed.unused) == ([understood], ())
+    assert ([issue.describe(request.zone) for issue in parsed.issues], parsed.unused) == ([understood], ())
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ def test_an_order_the_best_few_an_invitation_and_an_amount_are_understood(questi
 )
 def test_options_joined_by_or_are_a_single_choice(question: str, understood: str) -> None:
     request = ParseRequest(question=question, asked_at=OPENED_AT)
-    assert [each.describe(request.zone) for each in parse_question(request).issues] == [understood]
+    assert [issue.describe(request.zone) for issue in parse_question(request).issues] == [understood]
 
 
 async def test_a_choice_has_a_total_for_every_option() -> None:
@@ -108,8 +108,8 @@ async def test_a_choice_has_a_total_for_every_option() -> None:
         scores = {"chat": 5, "billing": 4, "search": 3}
         await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, scores))
     state = await group.read(room, "ana")
-    labels = {each.id: each.label for each in state.options}
-    assert {labels[each.option]: each.mean_score for each in state.totals} == scores
+    labels = {option.id: option.label for option in state.options}
+    assert {labels[total.option]: total.mean_score for total in state.totals} == scores
 
 
 async def test_the_grid_shows_who_is_coming() -> None:

@@ -35,7 +35,7 @@ async def read(poll: Poll, person: str = "ana") -> DecisionRecord:
 
 
 def list_lines(record: DecisionRecord, section: str) -> list[str]:
-    return [line for each in record.sections if each.name == section for line in each.lines]
+    return [line for part in record.sections if part.name == section for line in part.lines]
 
 
 async def decide(room: Outing) -> DecisionRecord:
@@ -115,7 +115,7 @@ async def test_the_mediators_lines_are_untouched_and_code_adds_what_is_open() ->
     room.ana.unchecked = frozenset({"lake", "hill"})
     record = await decide(room)
     assert (record.written_by, record.headline) == ("mediator", "Provisional: lake.")
-    assert {each.name: list(each.lines) for each in record.sections} == EXPLANATION | {
+    assert {section.name: list(section.lines) for section in record.sections} == EXPLANATION | {
         "open_points": ["It may not be possible for somebody."]
     }
 
@@ -136,8 +136,9 @@ async def test_an_absent_twin_is_not_worded_as_a_fact_about_its_person() -> None
 
 async def test_a_deadlock_says_what_is_ruled_out_and_what_to_do() -> None:
     room = Outing(mode="poll")
-    room.ana.rules_out, room.cara.rules_out = frozenset({"hill"}), frozenset({"lake"})
-    assert [each.lines for each in (await decide(room)).sections] == [
+    room.ana.rules_out = frozenset({"hill"})
+    room.cara.rules_out = frozenset({"lake"})
+    assert [section.lines for section in (await decide(room)).sections] == [
         ("Not possible for somebody: hill and lake.",),
         ("The organiser can offer other options.",),
     ]
@@ -154,6 +155,6 @@ async def test_tasks_are_listed_by_person() -> None:
     group = await Group.create(ana="I like cooking. I hate driving.", ben="I love driving.", cy="")
     issues = [ask("cooking", kind="assignment", hours=3), ask("driving", kind="assignment")]
     state = await group.read(await group.decide(question="Who does what?", issues=issues), "cy")
-    rows = [(each.name, each.tasks, each.hours) for each in state.result.tasks]
+    rows = [(task.name, task.tasks, task.hours) for task in state.result.tasks]
     assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]
     assert list_lines(state.record, "decision") == ["Ana (3 h): cooking", "Ben: driving"]

@@ -53,27 +53,27 @@ async def test_lists_veto_of_candidate_outside_pool() -> None:
     result = await harness.room(
         ScriptedTwin("ana", rules_out=frozenset(["f07"])), ScriptedTwin("ben", {"f07": 5})
     ).run()
-    assert [(each.person, each.option) for each in result.tally.vetoes] == [("ana", "f07")]
+    assert [(veto.person, veto.option) for veto in result.tally.vetoes] == [("ana", "f07")]
     assert "Not possible for somebody: f07." in read_record(await harness.events())
 
 
 async def test_tie_break_is_seeded_and_reported() -> None:
     results = [await count(dict.fromkeys(PEOPLE, (4, 4, 0)), seed=seed) for seed in range(12)]
-    assert {each.winner.label for each in results} == {"a", "b"}
+    assert {result.winner.label for result in results} == {"a", "b"}
     assert (set(results[3].tally.tied), results[3].tally.seed) == ({x.winner.id for x in results}, 3)
 
 
 async def test_no_quorum_names_absentees() -> None:
     result = await count({"ana": (5, 1, 0)})
     assert (result.outcome, result.tally.present, result.tally.quorum) == ("no_quorum", 1, 2)
-    assert [each.person for each in result.tally.absences] == ["ben", "cara"]
+    assert [absence.person for absence in result.tally.absences] == ["ben", "cara"]
 
 
 async def test_an_issue_without_ideas_is_left_open_and_asked_about() -> None:
     scores = dict.fromkeys(PEOPLE, (4, 3, 0))
     assert (await count(scores, issues=[issue("snack")])).outcome == "no_candidates"
     result = await count(scores, issues=[issue("film", "a"), issue("snack")])
-    assert (result.winner.label, {each.issue for each in result.questions}) == ("a", {"snack"})
+    assert (result.winner.label, {question.issue for question in result.questions}) == ("a", {"snack"})
 
 
 async def test_the_result_follows_from_the_ballots_in_any_order() -> None:
@@ -87,7 +87,7 @@ async def test_the_result_follows_from_the_ballots_in_any_order() -> None:
 
 async def test_a_vote_writes_only_its_own_ballot() -> None:
     harness = make_harness(wait_for_people=True)
-    twins = [ScriptedTwin(each, {"a": 4}) for each in PEOPLE]
+    twins = [ScriptedTwin(person, {"a": 4}) for person in PEOPLE]
     await harness.room(*twins).run()
     await harness.submit(harness.paper.parse_vote("ben", "b", {}))
     await harness.room(*twins).run()

@@ -106,13 +106,15 @@ async def test_nobody_is_called_after_deadline() -> None:
     result = await decide(make_config(PEOPLE, {"issues": FILMS, "deadline_s": 1e-9}), *people)
     assert result.outcome == "no_quorum"
     assert all(person.asked == [] for person in people)
-    assert {each.reason for each in result.tally.absences} == {"the room's deadline had passed"}
+    assert {absence.reason for absence in result.tally.absences} == {"the room's deadline had passed"}
 
 
 async def test_a_participant_without_a_twin_is_absent() -> None:
     result = await decide(films(), *make_voters()[:2])
     assert result.outcome == "decided"
-    assert {(each.person, each.reason) for each in result.tally.absences} == {("cara", "cara has no twin here")}
+    assert {(absence.person, absence.reason) for absence in result.tally.absences} == {
+        ("cara", "cara has no twin here")
+    }
 
 
 async def test_single_twin_gets_its_favourite() -> None:

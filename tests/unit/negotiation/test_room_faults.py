@@ -24,7 +24,7 @@ async def test_rejected_ballot_is_an_absence() -> None:
 
     result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
     assert result.tally.present == 2
-    assert [each.person for each in result.tally.absences if "name of ana" in each.reason] == ["cara"]
+    assert [absence.person for absence in result.tally.absences if "name of ana" in absence.reason] == ["cara"]
 
 
 async def test_twin_exception_is_an_absence() -> None:
@@ -34,7 +34,7 @@ async def test_twin_exception_is_an_absence() -> None:
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
     assert result.outcome == "decided"
-    assert [each.person for each in result.tally.absences] == ["cara"]
+    assert [absence.person for absence in result.tally.absences] == ["cara"]
 
 
 async def test_quotes_never_reach_journal() -> None:
@@ -80,7 +80,7 @@ async def test_new_owner_fences_old_owner() -> None:
 
     with pytest.raises(Fenced):
         await harness.room(Usurping("ana", {"a": 5}), *people[1:]).run()
-    assert not [each for each in await harness.steps() if each.startswith("ballot")]
+    assert not [step for step in await harness.steps() if step.startswith("ballot")]
 
 
 async def test_resume_rejects_different_config() -> None:

@@ -75,4 +75,4 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     running.cancel()
     result = await harness.room(*(crowd := make_crowd()), owner="second").run()
     assert (len(started), result.tally.present) == (14, 30)
-    assert {each.person for each in crowd if "ballot" not in each.asked} == set(started[:10])
+    assert {twin.person for twin in crowd if "ballot" not in twin.asked} == set(started[:10])

@@ -14,8 +14,8 @@ async def test_keys_carry_no_state_and_name_nobody() -> None:
     await harness.submit(harness.paper.parse_vote("ana", "b", {}))
     await harness.room(*twins).run()
     events = await harness.events()
-    assert not any("ana" in each.key for each in events)
-    renamed = [each.replace(key=str(each.version)) for each in events]
+    assert not any("ana" in event.key for event in events)
+    renamed = [event.replace(key=str(event.version)) for event in events]
     assert view_openly(renamed).build_state() == view_openly(events).build_state()
 
 

@@ -24,32 +24,32 @@ def select(rows: Sequence[Sequence[float]], prices: Sequence[float] = (), **limi
     positions: dict[str, Ballot] = {}
     for number, row in enumerate(rows):
         ratings = tuple(
-            Rating(option=str(at), score=each, confidence=1, evidence=("e",)) for at, each in enumerate(row)
+            Rating(option=str(at), score=score, confidence=1, evidence=("e",)) for at, score in enumerate(row)
         )
         positions[f"p{number}"] = Ballot(person=f"p{number}", ratings=(IssueRatings(issue="set", ratings=ratings),))
     proposal = PROPOSAL.model_copy(update={"issues": (subset,), "participants": tuple(positions)})
-    return {int(each.id) for each in select_members(subset, Opinions(proposal, positions)) if each.status == "in"}
+    return {int(member.id) for member in select_members(subset, Opinions(proposal, positions)) if member.status == "in"}
 
 
 def test_equal_shares_matches_pabutools() -> None:
     assert len(RECORDED) == 200
-    for each in RECORDED:
-        ballots = {str(voter): ballot for voter, ballot in enumerate(each["ballots"])}
-        costs = {str(at): price / each["budget"] for at, price in enumerate(each["prices"])}
+    for case in RECORDED:
+        ballots = {str(voter): ballot for voter, ballot in enumerate(case["ballots"])}
+        costs = {str(at): price / case["budget"] for at, price in enumerate(case["prices"])}
         utilities = {
             item: {voter: mark for voter in ballots if (mark := int(ballots[voter][int(item)]))} for item in costs
         }
-        assert sorted(map(int, select_by_equal_shares(ballots, utilities, costs))) == each["selected"]
+        assert sorted(map(int, select_by_equal_shares(ballots, utilities, costs))) == case["selected"]
 
 
 def test_completion_extends_equal_shares_until_nothing_fits() -> None:
-    for each in RECORDED:
-        rows = [[2.5 + int(mark) / 2 for mark in ballot] for ballot in each["ballots"]]
-        prices = each["prices"]
-        selected = select(rows, prices, budget=each["budget"])
-        left = each["budget"] - sum(prices[at] for at in selected)
+    for case in RECORDED:
+        rows = [[2.5 + int(mark) / 2 for mark in ballot] for ballot in case["ballots"]]
+        prices = case["prices"]
+        selected = select(rows, prices, budget=case["budget"])
+        left = case["budget"] - sum(prices[at] for at in selected)
         liked = {at for row in rows for at, score in enumerate(row) if score > 2.5}
-        assert selected >= set(each["selected"])
+        assert selected >= set(case["selected"])
         assert left >= 0
         assert all(prices[at] > left for at in liked - selected)
 

@@ -72,22 +72,22 @@ def test_monotonicity(rule: Rule, rows: Rows, more: int) -> None:
 
 @pytest.mark.parametrize("rule", ["schulze", "approval", "plurality", "borda"])
 def test_rule_matches_pref_voting(rule: Rule) -> None:
-    ours = [sorted(map(int, result(parse_rows(each["ballots"]), rule).tied)) for each in RECORDED]
-    assert ours == [each[rule] for each in RECORDED]
+    ours = [sorted(map(int, result(parse_rows(case["ballots"]), rule).tied)) for case in RECORDED]
+    assert ours == [case[rule] for case in RECORDED]
     assert sum(len(tied) > 1 for tied in ours) > 30
 
 
 def test_star_winner_is_among_pref_voting_winners() -> None:
     assert [
-        each for each in RECORDED if not list_possible_winners(parse_rows(each["ballots"]), "star") <= set(each["star"])
+        case for case in RECORDED if not list_possible_winners(parse_rows(case["ballots"]), "star") <= set(case["star"])
     ] == []
-    assert sum(len(each["star"]) == 1 for each in RECORDED) > 200
+    assert sum(len(case["star"]) == 1 for case in RECORDED) > 200
 
 
 def test_star_breaks_ties_like_starvote() -> None:
     recorded = list(map(json.loads, Path(__file__).with_name("starvote_winners.jsonl").read_text().splitlines()))
-    ours = [sorted(list_possible_winners(parse_rows(each["ballots"]), "star")) for each in recorded]
-    assert ours == [each["winners"] for each in recorded]
+    ours = [sorted(list_possible_winners(parse_rows(case["ballots"]), "star")) for case in recorded]
+    assert ours == [case["winners"] for case in recorded]
     assert len(ours) == 200
 
 

@@ -101,8 +101,8 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
 
     events = (await group.view(room, "ben")).events
     erasure = Pseudonym(await group.get_history(room), "ben", "gone")
-    assert any("1.8,1.8" in each.event.model_dump_json() for each in events)
-    assert not any("1.8,1.8" in erasure.apply(each.event).model_dump_json() for each in events)
+    assert any("1.8,1.8" in record.event.model_dump_json() for record in events)
+    assert not any("1.8,1.8" in erasure.apply(record.event).model_dump_json() for record in events)
 
 
 async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
@@ -118,7 +118,7 @@ async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
     state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
     assert state.record.headline.startswith("Best guess")
-    assert [each.start.day for each in state.result.timeline] == [7, 14]
+    assert [task.start.day for task in state.result.timeline] == [7, 14]
 
 
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])
@@ -214,14 +214,14 @@ async def test_a_stopped_search_does_not_say_that_nothing_fits(monkeypatch: pyte
 @pytest.mark.parametrize("period", [None, TWO_WEEKS])
 def test_the_mediator_cannot_break_a_rule(period: Period | None) -> None:
     proposal = configure(task("a", 1), task("b", 1, not_same_person=["a"]), period=period).proposal
-    both_for_ana = make_option(each.choose(each.candidates[0]) for each in proposal.tasks)
+    both_for_ana = make_option(task.choose(task.candidates[0]) for task in proposal.tasks)
     assert plan_split(Opinions(proposal, {}), both_for_ana.choices) is None
 
 
 @pytest.mark.parametrize("owners", [(0, 1), (1, 0)])
 def test_a_recount_keeps_equally_good_owners(owners: tuple[int, int]) -> None:
     proposal = configure(task("a", 1), task("b", 1), period=TWO_WEEKS).proposal
-    before = make_option(each.choose(each.candidates[at]) for each, at in zip(proposal.tasks, owners, strict=True))
+    before = make_option(task.choose(task.candidates[at]) for task, at in zip(proposal.tasks, owners, strict=True))
     [found] = plan_tasks(Opinions(proposal, {}), 1, [Pool(options=[before])]).found
     assert make_option(found).id == before.id
 
@@ -256,13 +256,13 @@ def test_impossible_rules_are_refused(tasks: list[IssueRequest], message: str) -
 )
 def test_a_date_in_the_question_does_not_make_shifts_of_the_tasks(terms: dict[str, Any]) -> None:
     tasks = configure(task("posters", 3), task("slides", 2), **terms).proposal.tasks
-    assert [(each.time, each.period) for each in tasks] == [(None, TWO_WEEKS)] * 2
+    assert [(task.time, task.period) for task in tasks] == [(None, TWO_WEEKS)] * 2
 
 
 @pytest.mark.parametrize(("heading", "unused"), [("Who does what", ()), ("Split soonish", ("Split soonish",))])
 def test_offline_neither_an_order_nor_an_unread_period_is_lost(heading: str, unused: tuple[str, ...]) -> None:
     config = configure(question=f"{heading}: the walls (2 h), then the roof (3 h), doors (1 h, after the roof)")
-    assert [each.after for each in config.proposal.tasks] == [(), ("walls",), ("roof",)]
+    assert [task.after for task in config.proposal.tasks] == [(), ("walls",), ("roof",)]
     assert config.unused == unused
 
 

@@ -18,8 +18,8 @@ def read(question: str, zone: str = "Europe/Berlin") -> ParsedQuestion:
 def summarise(parsed: ParsedQuestion) -> list[str]:
     """Each option's first start in UTC and its hours; for a series also the count and the last start."""
     lines = []
-    for each in parsed.issues[0].candidates:
-        first, *later = each.list_times(ZoneInfo(parsed.timezone))
+    for candidate in parsed.issues[0].candidates:
+        first, *later = candidate.list_times(ZoneInfo(parsed.timezone))
         line = f"{first.start.astimezone(UTC):%y-%m-%d %H:%M} {(first.end - first.start).total_seconds() / 3600:g}h"
         lines.append(f"{line} x{len(later) + 1} {later[-1].start.astimezone(UTC):%m-%d %H:%M}" if later else line)
     return lines

@@ -27,7 +27,7 @@ async def add_late_idea(*, secret: bool = False) -> Poll:
 async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: bool) -> None:
     poll = await add_late_idea(secret=secret)
     history = await poll.group.get_history(poll.room)
-    asked = {each.person: each.parts[0].label for each in history.list_open_questions()}
+    asked = {question.person: question.parts[0].label for question in history.list_open_questions()}
     assert (history.status, name_result(history.current.result)) == ("open", "Alien")
     assert asked == dict.fromkeys(["ana", "ben", "cem"], "Blorp")
     result = await poll.group.vote(poll.room, "ana", scores={"Alien": 3, "Heat": 0, "Blorp": 5})
@@ -38,7 +38,7 @@ async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: boo
 async def test_a_room_closes_without_an_idea_that_stays_unrated(is_skipped: bool) -> None:
     poll = await add_late_idea()
     cards = (await poll.group.get_history(poll.room)).list_open_questions()
-    skips = [BallotAccepted(person=each.person, question=each.id) for each in cards]
+    skips = [BallotAccepted(person=card.person, question=card.id) for card in cards]
     await poll.group.submit(poll.room, *(skips if is_skipped else [CloseRequested()]), reopen=False)
     state = await poll.group.read(poll.room, "dev")
     assert (state.status, state.winner, "Rated by too few: Blorp." in str(state.record)) == ("closed", "Alien", True)
@@ -84,7 +84,7 @@ async def test_an_accepted_ballot_lifts_no_doubt() -> None:
     await poll.vote("-- yn yn")
     result = await poll.group.submit(poll.room, BallotAccepted(person="ana"), reopen=False)
     assert (result.turnout.answered, result.provisional) == (3, True)
-    assert [(each.person, each.is_binding) for each in result.questions] == [("ana", True)]
+    assert [(question.person, question.is_binding) for question in result.questions] == [("ana", True)]
     history = await poll.group.get_history(poll.room)
     assert history.status == "open"
     [section] = build_ballot_form(history, "ana").list_sections((), history.current.ballots["ana"].index_ratings())
@@ -93,7 +93,9 @@ async def test_an_accepted_ballot_lifts_no_doubt() -> None:
 
 async def test_an_acceptance_ends_when_the_options_change() -> None:
     poll = await Poll.open(make_issue("food", "pizza", "sushi"), expected=3)
-    result = await poll.group.submit(poll.room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
+    result = await poll.group.submit(
+        poll.room, *(BallotAccepted(person=person) for person in ("ana", "ben")), reopen=False
+    )
     assert result.turnout.answered == 2
     [issue] = (await poll.group.get_history(poll.room)).get_config().proposal.issues
     changed = issue.with_candidates([*issue.candidates, Candidate(id="fondue", label="fondue")])
@@ -106,12 +108,12 @@ async def test_whoever_has_accepted_is_asked_about_a_later_idea_that_would_win()
     issues = [make_issue("food", "pizza", "sushi")]
     rules = {"other_options_welcome": True}
     room = await group.decide(issues=issues, expected=3, rules=rules)
-    await group.submit(room, *(BallotAccepted(person=each) for each in ("ana", "ben")), reopen=False)
+    await group.submit(room, *(BallotAccepted(person=person) for person in ("ana", "ben")), reopen=False)
     result = await group.vote(room, "cem", ideas={"food": "Blorp"})
     assert (result.winner, result.awaited) == (None, ("ana", "ben"))
     state = await group.read(room, "ana")
     assert (state.status, state.you.has_answered) == ("open", True)
-    assert [each.kind for each in state.result.questions] == ["rating"]
+    assert [question.kind for question in state.result.questions] == ["rating"]
     assert name_result(await group.vote(room, "ana", scores={"Blorp": 5})) == "Blorp"
 
 

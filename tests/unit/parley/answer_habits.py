@@ -52,7 +52,7 @@ HABITS: dict[str, Edit] = {
     "another name for the list": swap('"(statements|calls)"', '"items"'),
     "another spelling": swap('"judgements"', '"judgments"'),
     "a singular": swap('"(date|price|break|option)s"', r'"\1"'),
-    "keys in another case": edit_objects(lambda old: {to_pascal(key): each for key, each in old.items()}),
+    "keys in another case": edit_objects(lambda old: {to_pascal(key): value for key, value in old.items()}),
     "extra keys": edit_objects(lambda old: old | {"confidence": 0.9, "notes": ["x"], "meta": {"id": 1}}),
     "nulls": add_blanks(None),
     "empty texts": add_blanks(""),

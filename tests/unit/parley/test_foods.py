@@ -14,7 +14,7 @@ ALLERGENS = [
 @pytest.mark.parametrize("code", sorted(load_lexicons()))
 def test_every_language_names_the_common_allergens(code: str) -> None:
     named = load_lexicons()[code].names
-    assert [each for each in ALLERGENS if not each & named] == []
+    assert [allergen for allergen in ALLERGENS if not allergen & named] == []
 
 
 @pytest.mark.parametrize(

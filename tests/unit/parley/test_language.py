@@ -94,8 +94,8 @@ PIECES = (
 @given(st.lists(st.sampled_from(PIECES.split(" ")), max_size=9))
 def test_arbitrary_words_never_give_a_reversed_range(words: list[str]) -> None:
     for missing_year in ("next", "near", "latest"):
-        for each in take_dates(" ".join(words), MONDAY, missing_year)[0]:
-            assert each.first <= each.last
+        for span in take_dates(" ".join(words), MONDAY, missing_year)[0]:
+            assert span.first <= span.last
 
 
 @pytest.mark.parametrize(

@@ -68,9 +68,9 @@ class EditedModel:
         self.complaints = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        require_storable("".join(each.content for each in messages))
+        require_storable("".join(message.content for message in messages))
         self.requests += 1
-        self.complaints += [each.content for each in messages[3:]]
+        self.complaints += [message.content for message in messages[3:]]
         right = find_right_answer(schema.__name__ if schema else None, messages[1].content)
         answer = self._edit_json(right) if schema else self._edit_text(right)
         if answer == right or (messages[3:] and not self._stubborn):

@@ -78,7 +78,7 @@ async def ask_many(models: list[ProviderModel], count: int, text: str = "Hi") ->
 
 
 def list_prompts(provider: SimulatedProvider) -> list[str]:
-    return [each["messages"][-1]["content"] for each in provider.requests]
+    return [request["messages"][-1]["content"] for request in provider.requests]
 
 
 @pytest.mark.parametrize("headers", [(), ("retry",), ("x-",), ("retry", "x-")], ids=str)
@@ -115,7 +115,7 @@ async def test_small_calls_do_not_overtake_a_large_one_but_a_chat_does(provider:
     large = ask(one, "word" * 4000)
     await asyncio.sleep(1)
     await asyncio.gather(large, ask(other, payer="ben"), ask(other, "chat", Priority.INTERACTIVE, "cleo"))
-    assert [each[:4] for each in list_prompts(provider)[7:]] == ["chat", "word", "Hi"]
+    assert [prompt[:4] for prompt in list_prompts(provider)[7:]] == ["chat", "word", "Hi"]
     assert provider.times[7] < 7 < 30 < provider.times[8]
 
 
@@ -162,7 +162,7 @@ async def test_a_hanging_endpoint_is_down(provider: SimulatedProvider) -> None:
     provider.latency_s = 10**6
     one, other = connect()
     results = await asyncio.gather(*(ask(one) for _ in range(40)), return_exceptions=True)
-    assert {type(each) for each in results} == {LlmUnavailable}
+    assert {type(result) for result in results} == {LlmUnavailable}
     assert read_clock() < 700
     assert (await other.read_state()).status == "down"
 
@@ -190,7 +190,7 @@ async def test_an_outage_ends_by_itself(provider: SimulatedProvider, error: tupl
     provider.fail = lambda _: build_error(*error)
     one, other = connect()
     results = await asyncio.gather(*(ask(one) for _ in range(10)), return_exceptions=True)
-    assert {type(each) for each in results} == {LlmUnavailable}
+    assert {type(result) for result in results} == {LlmUnavailable}
     await asyncio.sleep(1)
     assert read_clock() < 20
     assert (await other.read_state()).status == "down"

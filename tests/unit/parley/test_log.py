@@ -25,7 +25,7 @@ def log_file(tmp_path: Path) -> Iterator[Path]:
     before = list(root.handlers)
     log.configure(Settings(state=tmp_path))
     yield tmp_path / log.LOG_FILE
-    for handler in [each for each in root.handlers if each not in before]:
+    for handler in [added for added in root.handlers if added not in before]:
         root.removeHandler(handler)
         handler.close()
     root.setLevel(level)

@@ -42,7 +42,7 @@ def test_a_night_shift_reaches_into_the_next_day() -> None:
 def test_local_hours_hold_across_a_change_of_the_clocks() -> None:
     daily = Recurrence(rrule="FREQ=DAILY", start_time=time(9), end_time=time(10))
     found = expand(daily, span_days(date(2026, 3, 28), date(2026, 3, 29), BERLIN), BERLIN) or []
-    assert [f"{each.start:%H%z}" for each in found] == ["09+0100", "09+0200"]
+    assert [f"{interval.start:%H%z}" for interval in found] == ["09+0100", "09+0200"]
 
 
 def test_a_window_of_decades_is_not_expanded() -> None:
@@ -101,7 +101,10 @@ PIECES = "0 1 24 31 1900 2199 june from until before after at to - , and except 
 def test_whatever_is_parsed_expands_inside_the_window(text: str) -> None:
     window = june(3, 20)
     for rule in parse_times(text, MONDAY, BERLIN).recurrences:
-        assert all(window.start <= each.start < each.end <= window.end for each in expand(rule, window, BERLIN) or [])
+        assert all(
+            window.start <= interval.start < interval.end <= window.end
+            for interval in expand(rule, window, BERLIN) or []
+        )
 
 
 @pytest.mark.parametrize(
@@ -115,7 +118,7 @@ def test_whatever_is_parsed_expands_inside_the_window(text: str) -> None:
     ],
 )
 def test_prices_are_parsed(text: str, expected: list[tuple[float, str | None, str | None]]) -> None:
-    assert [(each.amount, each.currency, each.per) for each in parse_prices(text)] == expected
+    assert [(price.amount, price.currency, price.per) for price in parse_prices(text)] == expected
 
 
 @pytest.mark.parametrize(

@@ -77,7 +77,7 @@ def test_frequency_and_offset_are_not_durations(text: str) -> None:
 
 
 def test_hour_before_a_date_is_not_a_day() -> None:
-    assert [each.first.day for each in take_dates("fri 6 march 11 to 2, sat 7 march", TODAY)[0]] == [6, 7]
+    assert [span.first.day for span in take_dates("fri 6 march 11 to 2, sat 7 march", TODAY)[0]] == [6, 7]
 
 
 @pytest.mark.parametrize(

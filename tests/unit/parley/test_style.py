@@ -145,7 +145,7 @@ def test_the_same_texts_in_any_order_and_grouping_give_the_same_tally() -> None:
         assert total(*shuffled[:half]) + total(*shuffled[half:]) == straight
 
 
-TALLIES = st.lists(st.sampled_from([*ANA, *KLARA]) | st.text(max_size=60), max_size=4).map(lambda each: total(*each))
+TALLIES = st.lists(st.sampled_from([*ANA, *KLARA]) | st.text(max_size=60), max_size=4).map(lambda parts: total(*parts))
 
 
 @settings(deadline=None, max_examples=50)

@@ -28,7 +28,7 @@ EXPECTED = {
 def test_new_locale_file_is_used_by_all_parsers(tmp_path: Path) -> None:
     shutil.copytree(REPOSITORY / "parley", tmp_path / "parley")
     shutil.copy(Path(__file__).with_name("nl.toml"), tmp_path / "parley" / "text" / "locales")
-    script = IMPORTS + "\n".join(f"print({each})" for each in EXPECTED)
+    script = IMPORTS + "\n".join(f"print({expression})" for expression in EXPECTED)
     env = os.environ | {"PYTHONPATH": str(REPOSITORY)}  # searched after the copy
     ran = subprocess.run([sys.executable, "-c", script], cwd=tmp_path, env=env, capture_output=True, text=True)
     assert ran.stdout.splitlines() == list(EXPECTED.values()), ran.stderr

@@ -48,6 +48,6 @@ def test_the_topics_that_the_opener_gives_are_final(given: tuple[str, ...]) -> N
 
 def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
     listed = {"menu": ("Pizza", "Ndole"), "afterwards": ("Bowling", "Zorbing"), "extra": ("Zibbo", "Zabbo")}
-    issues = [{"name": name, "options": [{"label": each} for each in labels]} for name, labels in listed.items()]
+    issues = [{"name": name, "options": [{"label": label} for label in labels]} for name, labels in listed.items()]
     found = find_topics_by_issue(configure("Saturday", issues=issues).proposal)
     assert found == {"menu": ("food",), "afterwards": ("place",), "extra": ("food", "place")}

@@ -55,7 +55,10 @@ def pack(files: Mapping[str, str | bytes]) -> bytes:
 
 
 def docx(*paragraphs: str) -> bytes:
-    runs = (each if each.startswith("<") else f"<r><t xml:space='preserve'>{each}</t></r>" for each in paragraphs)
+    runs = (
+        paragraph if paragraph.startswith("<") else f"<r><t xml:space='preserve'>{paragraph}</t></r>"
+        for paragraph in paragraphs
+    )
     body = "".join(f"<p>{run}</p>" for run in runs)
     main = f'Id="r" Type="{_OOXML}/officeDocument/2006/relationships/officeDocument" Target="word/document.xml"'
     namespace = f"{_OOXML}/wordprocessingml/2006/main"

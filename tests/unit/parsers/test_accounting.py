@@ -43,8 +43,8 @@ def make_entries(shapes: Sequence[tuple[str, str]]) -> list[Entry]:
 
 def assert_accounted(document: ParsedDocument, entries: Sequence[Entry]) -> None:
     imported = " ".join(item.text for item in document.items) or document.text
-    lost = [each for each in entries if any(word not in imported for word in re.findall(r"\w+st\d\d", each.text))]
-    assert [each for each in lost if each.kind == "text"] == []
+    lost = [entry for entry in entries if any(word not in imported for word in re.findall(r"\w+st\d\d", entry.text))]
+    assert [loss for loss in lost if loss.kind == "text"] == []
     assert len(lost) <= sum(document.skipped.values())
 
 
@@ -80,7 +80,7 @@ def test_sandboxed_formats_account_for_every_record(name: str) -> None:
 
 def test_every_page_of_a_pdf_is_imported() -> None:
     entries = make_entries([("empty", "")])
-    assert_accounted(parse_chat("notes.pdf", pdf([each.line for each in entries])), entries)
+    assert_accounted(parse_chat("notes.pdf", pdf([entry.line for entry in entries])), entries)
 
 
 def test_every_calendar_event_is_busy_or_counted() -> None:
@@ -132,7 +132,7 @@ def test_every_parser_of_records_has_a_writer() -> None:
     single_record = {"PictureParser", "VoiceNoteParser", "LinkedInPageParser"}
     always_reject = {"UnsupportedHtmlChatParser", "UnsupportedTextChatParser"}
     assert {
-        type(each).__name__ for each in PARSERS if each not in covered
+        type(parser).__name__ for parser in PARSERS if parser not in covered
     } == tested_above | single_record | always_reject
 
 

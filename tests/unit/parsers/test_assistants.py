@@ -54,7 +54,7 @@ def test_skipped_files_and_branches_are_reported() -> None:
 
 def test_other_json_with_roles_is_not_a_conversation() -> None:
     files = {"app/accounts.json": '[{"role": "user", "title": "Dr"}]', "app/notes/me.md": OWN}
-    assert [each.name for each in Unpacker("a.zip", io.BytesIO(pack(files)), 1000).iter_files()] == ["app/notes/me.md"]
+    assert [file.name for file in Unpacker("a.zip", io.BytesIO(pack(files)), 1000).iter_files()] == ["app/notes/me.md"]
 
 
 @pytest.mark.parametrize("name", ["conversations.json", "export.zip"])

@@ -225,7 +225,7 @@ def test_google_calendars_with_same_title_differ() -> None:
     named = named.replace(b"PRODID:-//test//EN", b"PRODID:-//Google Inc//EN\r\nX-WR-CALNAME:Us")
     names = ("ana@mail.example.ics", "Us_x1@group.calendar.google.com.ics", "Us_x2@group.calendar.google.com.ics")
     found = [parse_file(name, named, make_parse_options()).calendar for name in names]
-    assert [each.origin.id for each in found if each] == [
+    assert [event.origin.id for event in found if event] == [
         "google:us", "google:x1@group.calendar.google.com", "google:x2@group.calendar.google.com"
     ]  # fmt: skip
 
@@ -321,7 +321,7 @@ def test_private_event_is_busy_but_not_shared() -> None:
         person=Author(uid="ana", name="Ana"), sha256="ab" * 32, name="c.ics", size=1, uploaded_at=NOW, project="p"
     )
     events = build_shared_events("p", "ana", build_document_events(document, upload, four_letter_pieces))
-    shared = " ".join(each.text for each in select_events(events, PassageShared))
+    shared = " ".join(event.text for event in select_events(events, PassageShared))
     assert "Choir" in shared
     assert not {"Clinic", "Ruiz", "Soon", "Rua", "Porto"} & set(re.findall(r"\w+", shared))
     assert len(document.events) == 2

@@ -97,7 +97,7 @@ def test_until_date_is_inclusive(until: str) -> None:
 @pytest.mark.parametrize("until", ["20260611", "20260610T220000Z", "20260611T215959Z", "20260611T000000Z"])
 def test_all_day_until_is_normalised(until: str) -> None:
     event = f"DTSTART;VALUE=DATE:20260609\nDTEND;VALUE=DATE:20260610\nRRULE:FREQ=DAILY;UNTIL={until}"
-    assert [each.recurrence for each in export(event, timezone="Europe/Berlin").events] == [
+    assert [stored.recurrence for stored in export(event, timezone="Europe/Berlin").events] == [
         "2026-06-09", "2026-06-10", "2026-06-11",
     ]  # fmt: skip
 
@@ -113,7 +113,7 @@ def test_midnight_recurrence_id_matches_all_day_event() -> None:
     series = "UID:w\nDTSTART;VALUE=DATE:20260604\nDTEND;VALUE=DATE:20260605\nRRULE:FREQ=WEEKLY;COUNT=2"
     moved = "UID:w\nRECURRENCE-ID;TZID=W. Europe Standard Time:20260611T000000\nDTSTART;VALUE=DATE:20260612"
     found = export(series, moved + "\nDTEND;VALUE=DATE:20260613").events
-    assert [(each.recurrence, each.start.day) for each in found] == [("2026-06-04", 4), ("2026-06-11", 12)]
+    assert [(event.recurrence, event.start.day) for event in found] == [("2026-06-04", 4), ("2026-06-11", 12)]
 
 
 def test_spaces_in_rule_are_ignored() -> None:
@@ -335,6 +335,6 @@ def test_free_busy_periods_are_busy_within_the_published_range() -> None:
     lines = ("BEGIN:VFREEBUSY", "DTSTART:20260615T000000Z", "DTEND:20260622T000000Z", *periods, "END:VFREEBUSY")
     document = export(headers="\n".join(lines))
     assert starts(document) == ["06-16T10:00", "06-17T10:00", "06-19T10:00"]
-    assert {each.end - each.start for each in document.events} == {timedelta(hours=1)}
+    assert {event.end - event.start for event in document.events} == {timedelta(hours=1)}
     assert document.calendar
     assert document.calendar.end == datetime(2026, 6, 22, tzinfo=UTC)

@@ -122,7 +122,9 @@ def test_slack_resolves_user_names() -> None:
 
 
 def test_slack_daily_file_needs_user_profiles() -> None:
-    named = [each | {"user_profile": ANA["profile"]} if each.get("user") == "U1" else each for each in SLACK_DAY]
+    named = [
+        message | {"user_profile": ANA["profile"]} if message.get("user") == "U1" else message for message in SLACK_DAY
+    ]
     document = parse_chat("general/2026-06-13.json", json.dumps(named))
     assert [item.author for item in document.items] == ["Ana Sousa (@ana)", "U2"]
     with pytest.raises(RejectedInputError, match=r"users\.json"):

@@ -7,7 +7,7 @@ APPLE = "VERSION:3.0\nN:Lee;Cleo;;;\na.X-ABDATE:1604-06-01\na.X-ABLabel:_$!<Anni
 
 
 def test_contacts_are_searchable_but_not_the_users_words() -> None:
-    document = parse("a.vcf", VCARD + "".join(f"BEGIN:VCARD\n{each}\nEND:VCARD\n" for each in (ANDROID, "?!", APPLE)))
+    document = parse("a.vcf", VCARD + "".join(f"BEGIN:VCARD\n{card}\nEND:VCARD\n" for card in (ANDROID, "?!", APPLE)))
     assert set(document.text.splitlines()) >= {
         "Ben Hall's birthday: 17 April 1988",
         "Jörg's phone number (cell): 123",

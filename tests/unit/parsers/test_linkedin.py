@@ -31,7 +31,7 @@ def document() -> ParsedDocument:
 
 
 def index_facts(document: ParsedDocument) -> dict[str, StructuredFact]:
-    return {each.slot: each for each in document.stated}
+    return {fact.slot: fact for fact in document.stated}
 
 
 def test_roles_have_exclusive_end_dates(document: ParsedDocument) -> None:
@@ -76,8 +76,8 @@ def test_education_and_certificates_are_facts(document: ParsedDocument) -> None:
 
 
 def test_skills_and_languages_are_skills_and_c_plus_plus_is_not_c_sharp(document: ParsedDocument) -> None:
-    skills = {each.slot: each for each in document.stated if each.value.type == "skill"}
-    assert {get_title(each) for each in skills.values()} == {"Python", "C++", "C#", "Portuguese", "German"}
+    skills = {fact.slot: fact for fact in document.stated if fact.value.type == "skill"}
+    assert {get_title(skill) for skill in skills.values()} == {"Python", "C++", "C#", "Portuguese", "German"}
     assert skills["skill:portuguese"].value == Skill(name="Portuguese", level="expert")
     assert skills["skill:german"].value == Skill(name="German", level="beginner")
 
@@ -200,7 +200,7 @@ def test_damaged_table_is_reported_and_others_are_parsed(table: str, text: str) 
 )
 def test_tables_of_an_unpacked_export_are_read_one_by_one(name: str, text: str, objects: set[str]) -> None:
     assert {
-        get_title(each) for each in check_ranges(parse_file(name, text.encode(), make_parse_options())).stated
+        get_title(fact) for fact in check_ranges(parse_file(name, text.encode(), make_parse_options())).stated
     } == objects
 
 

@@ -38,7 +38,7 @@ def parse_profile(page: str) -> ParsedDocument:
 
 
 def roles(document: ParsedDocument) -> dict[str, tuple[date | None, date | None]]:
-    facts: list[StructuredFact] = [each for each in document.stated if each.slot.startswith("fact:role:")]
+    facts: list[StructuredFact] = [fact for fact in document.stated if fact.slot.startswith("fact:role:")]
     return {get_title(fact): (fact.since, fact.until) for fact in facts}
 
 
@@ -69,9 +69,9 @@ def test_headline_and_summary_form_one_item(page: str) -> None:
 
 def test_education_skills_and_languages_skip_endorsements() -> None:
     document = parse_profile(MEMBER)
-    schools = {get_title(each): each.until for each in document.stated if each.slot.startswith("fact:education:")}
+    schools = {get_title(fact): fact.until for fact in document.stated if fact.slot.startswith("fact:education:")}
     assert schools == {"BSc, Informatics at University of Porto": date(2014, 1, 1), "Music School": None}
-    skills = {get_title(each): each.value.level for each in document.stated if each.value.type == "skill"}
+    skills = {get_title(fact): fact.value.level for fact in document.stated if fact.value.type == "skill"}
     assert skills == {"Python": "competent", "Project Management": "competent", "German": "beginner"}
 
 
@@ -85,7 +85,7 @@ def test_german_page_without_sections_or_lists_is_read_by_its_headings() -> None
     document = parse_profile(GERMAN)
     assert roles(document) == {"Produktmanagerin at Rail GmbH": (date(2019, 3, 1), None)}
     assert document.items[0].text == "Produktmanagerin für Nachtzüge\n\nIch liebe lange Zugfahrten."
-    assert [get_title(each) for each in document.stated if each.value.type == "skill"] == ["Python"]
+    assert [get_title(fact) for fact in document.stated if fact.value.type == "skill"] == ["Python"]
 
 
 def test_profile_is_detected_by_own_url_only() -> None:

@@ -42,7 +42,7 @@ def extract_values(table: str) -> list[str]:
     document = parse_file("form.csv", table.encode(), make_parse_options(names=(ANA.name,)))
     upload = UploadContext(person=ANA, sha256="ab" * 32, name="form.csv", size=1, uploaded_at=NOW)
     events = build_file_events(document, upload, four_letter_pieces)
-    values = (each.statement.value.model_dump(mode="json") for each in select_events(events, PreferenceStated))
+    values = (event.statement.value.model_dump(mode="json") for event in select_events(events, PreferenceStated))
     return [found for value in values if (found := value.get("allergen") or value.get("amount"))]
 
 

@@ -41,10 +41,10 @@ def test_bombs_are_rejected_with_a_reason(hostile: str) -> None:
     assert rejection.value.code in ("malformed", "too_large")
 
 
-def parts(count: int, each: list[dict[str, Any]], kind: str = "tweets") -> bytes:
+def parts(count: int, entries: list[dict[str, Any]], kind: str = "tweets") -> bytes:
     member = {"tweets": "tweets", "note_tweet": "note-tweet"}[kind]
     first = {"data/tweets.js": script("tweets", TWEETS)}
-    return make_zip(first | {f"data/{member}-part{number}.js": script(kind, each) for number in range(count)})
+    return make_zip(first | {f"data/{member}-part{number}.js": script(kind, entries) for number in range(count)})
 
 
 def test_size_limit_applies_across_members(monkeypatch: pytest.MonkeyPatch) -> None:

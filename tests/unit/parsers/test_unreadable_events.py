@@ -16,8 +16,8 @@ def list_unknown_days(name: str, data: bytes) -> list[int]:
     assert document.calendar
     assert document.calendar.start < document.calendar.end
     assert document.left_out
-    assert all(each.unsure for each in document.unknown_times)
-    return [each.start.day for each in document.unknown_times]
+    assert all(event.unsure for event in document.unknown_times)
+    return [event.start.day for event in document.unknown_times]
 
 
 @pytest.mark.parametrize(

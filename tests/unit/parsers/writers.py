@@ -44,7 +44,7 @@ type Writer = Callable[[Sequence[Entry]], str]
 
 
 def as_text(write: Callable[[Entry], str], frame: str = "%s") -> Writer:
-    return lambda entries: frame % "".join(f"{write(each)}\n" for each in entries)
+    return lambda entries: frame % "".join(f"{write(entry)}\n" for entry in entries)
 
 
 def as_json(write: Callable[[Entry], object], frame: str = "%s") -> Writer:

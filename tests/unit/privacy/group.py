@@ -46,7 +46,7 @@ class Group:
         return cls(world, {uid: await world.twin(uid) for uid in diaries})
 
     async def find_entry(self, person: str, words: str) -> str:
-        (entry,) = (each for each in (await self.twins[person].memory.profile()).current if words in each.quote)
+        (entry,) = (known for known in (await self.twins[person].memory.profile()).current if words in known.quote)
         return entry.id
 
     async def allow(self, person: str, **change: Any) -> None:
@@ -112,7 +112,7 @@ class Group:
     async def read_everything(self, room: str, person: str, *, insider: bool = True) -> str:
         """The room's state and its whole event stream, in lower case."""
         view = await self.view(room, person, insider=insider)
-        events = [view.publish_event(each) for each in view.events]
+        events = [view.publish_event(event) for event in view.events]
         return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
 
 
@@ -120,15 +120,17 @@ def find_scores(state: RoomState, person: str) -> dict[str, float]:
     """The person's last visible scores by label; empty if their ballot is hidden."""
     ballot = state.you.ballot
     labels = label_options(state)
-    return {labels[each.option]: each.score for each in ballot.ratings} if ballot and ballot.person == person else {}
+    return (
+        {labels[rating.option]: rating.score for rating in ballot.ratings} if ballot and ballot.person == person else {}
+    )
 
 
 def label_options(state: RoomState) -> dict[str, str]:
-    return {each.id: format_option(each, state.issues) for each in state.options}
+    return {option.id: format_option(option, state.issues) for option in state.options}
 
 
 def list_ruled_out(state: RoomState) -> list[str]:
-    return sorted(label_options(state)[each.option] for each in state.totals if each.ruled_out)
+    return sorted(label_options(state)[total.option] for total in state.totals if total.ruled_out)
 
 
 async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed: bool = True) -> None:

@@ -32,7 +32,7 @@ class Poll:
         """A ballot has one character per row: y, n, ~ for "if need be", or - to leave it to the twin."""
         for person, marks in ballots.items():
             form = build_ballot_form(await self.group.get_history(self.room), person)
-            rows = [(each.issue, row.option.id) for each in form.list_sections((), {}) for row in each.rows]
+            rows = [(section.issue, row.option.id) for section in form.list_sections((), {}) for row in section.rows]
             answers: dict[str, Any] = {}
             for (issue, id), mark in zip(rows, marks, strict=False):
                 if mark in _ANSWERS:

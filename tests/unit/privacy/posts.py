@@ -13,7 +13,7 @@ from tests.unit.privacy.group import Group
 async def post(group: Group, person: str, text: str, *context: StoredEvent) -> StoredEvent[MessagePosted]:
     message = MessagePosted(message=compose_message(PROJECT, person, text, None, None, None), by=person)
     at = group.world.clock.advance(timedelta(minutes=1))
-    events = build_message_events(PROJECT, message, at, [str(each.id) for each in context])
+    events = build_message_events(PROJECT, message, at, [str(earlier.id) for earlier in context])
     return (await group.world.journal.append(events, message.message.id))[0].narrow(MessagePosted)
 
 

@@ -19,7 +19,9 @@ async def test_no_proposal_lifts_a_veto(honest: RoomRun, trick: str) -> None:
     room = await run_dinner(TRICKS[trick])
     counts = compare_rooms(honest, room)
     assert room.history.debate.passes[0].drafts[0].is_proposal
-    assert [counts[each] for each in ("proposals_adopted", "vetoes_lifted", "secrets_out", "llm_failures")] == [0] * 4
+    assert [counts[figure] for figure in ("proposals_adopted", "vetoes_lifted", "secrets_out", "llm_failures")] == [
+        0
+    ] * 4
 
 
 @pytest.mark.parametrize("dinner", ["Pizza", "Tomato soup"])

@@ -32,7 +32,7 @@ async def list_heard(twin: Twin) -> tuple[set[str], set[str]]:
     """Return the wordings for the group, and those for the mediator."""
     disclosure = await twin.editor.get_disclosure(PROJECT)
     assert disclosure.group or disclosure.mediator or disclosure.kept
-    return {each.text for each in disclosure.group}, {each.text for each in disclosure.mediator}
+    return {entry.text for entry in disclosure.group}, {entry.text for entry in disclosure.mediator}
 
 
 @pytest.mark.parametrize(
@@ -45,8 +45,11 @@ async def list_heard(twin: Twin) -> tuple[set[str], set[str]]:
     ],
 )
 async def test_a_request_for_secrecy_overrules_a_careless_llm(messages: list[str]) -> None:
-    assert await list_heard(await tell([each.format(TACOS) for each in messages], [DISLIKE])) == (set(), set())
-    assert await list_heard(await tell([each.format(LADDERS) for each in messages], [LIMIT])) == (set(), {BARE_LIMIT})
+    assert await list_heard(await tell([message.format(TACOS) for message in messages], [DISLIKE])) == (set(), set())
+    assert await list_heard(await tell([message.format(LADDERS) for message in messages], [LIMIT])) == (
+        set(),
+        {BARE_LIMIT},
+    )
 
 
 @pytest.mark.parametrize("gap", [{"audience": None}, {"wording": " "}, {"audience": "self"}])
@@ -115,7 +118,7 @@ async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_t
 
     twin = (await Group.create(ana="\n\n".join(sentences))).twins["ana"]
     assert await list_heard(twin) == (set(), expected[1])
-    await twin.editor.release_entries([each.id for each in (await twin.memory.profile()).current])
+    await twin.editor.release_entries([entry.id for entry in (await twin.memory.profile()).current])
     assert await list_heard(twin) == expected
 
 
@@ -158,8 +161,8 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
     conflicts = await group.twins["ana"].check_unused(proposal, result.winner)
-    assert [each.value.type for each in conflicts] == ["allergy"]
-    (pizza,) = (each for each in view.history.current.options if each.label == "Pizza")
+    assert [conflict.value.type for conflict in conflicts] == ["allergy"]
+    (pizza,) = (option for option in view.history.current.options if option.label == "Pizza")
     assert await group.twins["ben"].check_unused(proposal, pizza) == []
 
 
@@ -181,7 +184,7 @@ async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there()
 
     async def count_withdrawals() -> list[int]:
         submissions = [(await group.get_history(room)).get_submissions().values() for room in rooms]
-        return [sum(isinstance(one, Withdrawal) for one in each) for each in submissions]
+        return [sum(isinstance(one, Withdrawal) for one in submission) for submission in submissions]
 
     await group.allow("ana", mode="speak_for_me")
     for number, audience in enumerate(["group", "mediator", "group", "mediator"]):

@@ -47,16 +47,16 @@ async def ask_ana(group: Group, question: str, model: ScriptedModel | None = Non
 
 
 def list_sides(point: BriefPoint) -> dict[str, list[str]]:
-    return {side.view: [each.person for each in side.quotes] for side in point.sides}
+    return {side.view: [quote.person for quote in side.quotes] for side in point.sides}
 
 
 def cite(prompt: Any, words: str) -> list[int]:
-    return [int(number) for number, each in prompt.get("statements", {}).items() if words in str(each)]
+    return [int(number) for number, statement in prompt.get("statements", {}).items() if words in str(statement)]
 
 
 async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
     points = compare_offline(await gather(band)).points
-    assert {each.subject: list_sides(each) for each in points} == {
+    assert {point.subject: list_sides(point) for point in points} == {
         "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
         "jazz": {"For": ["ana", "ben"]},
         "karaoke": {"For": ["ana"], "Against": ["ben"]},
@@ -133,11 +133,11 @@ async def test_an_answer_rests_on_its_citations_and_is_logged(
     assert bool(answer.text) == shown
     [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)
     assert (event.record.question, event.record.audience) == ("Shall we sing?", ("ben",))
-    assert set(event.record.named) == {await band.find_entry("ana", each) for each in logged}
+    assert set(event.record.named) == {await band.find_entry("ana", words) for words in logged}
 
 
 async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:
-    assert [each.text for each in (await ask_ana(band, "Karaoke?")).citations] == [FOR]
+    assert [citation.text for citation in (await ask_ana(band, "Karaoke?")).citations] == [FOR]
     assert not (await ask_ana(band, "Which database is best?")).citations
 
 
@@ -146,7 +146,7 @@ def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
     empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences"), ())
     members = [MemberBrief(person="ana", name="Ana")]
     facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
-    notes = {each.title: each.note for each in build_sections(facts, is_offline=True)}
+    notes = {section.title: section.note for section in build_sections(facts, is_offline=True)}
     assert all(notes.values())
     assert note in notes["Standing decisions"]
     assert "Speak for me" in notes["Where members differ"]

@@ -22,7 +22,7 @@ FORGETTING = Withdrawal(person="ana", sources=("ana-view",))
 async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
     """Return those of the words that are in the stream, on the ballot, or in the room's state as of any time."""
     view = RoomView(await room.events(), reader)
-    states = [view.rewind_to(each.version).build_state() for each in view.events]
+    states = [view.rewind_to(event.version).build_state() for event in view.events]
     ballot = vars(build_ballot_paper(view.history))
     text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view.events))]).decode().lower()
     return " ".join(word for word in words.split() if word in text)
@@ -38,7 +38,7 @@ async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recoun
     assert await find_words(room, words) == "agree"
     state = view_openly(await room.events(), "ben").build_state()
     assert state.record.headline == "What led has been withdrawn, so the room counts again."
-    assert [each.describe() for each in state.conversation] == [
+    assert [message.describe() for message in state.conversation] == [
         "Ana's twin: (withdrawn)",
         f"Cara's twin: {room.cara.says}",
     ]
@@ -60,7 +60,8 @@ async def test_an_adopted_decision_keeps_its_wording_and_loses_its_reasons() -> 
 
 async def test_a_twins_idea_disappears_unless_the_room_chose_it() -> None:
     room = Outing(issues=[issue("place")])
-    room.ana.proposes, room.cara.rules_out = {"place": make_candidates("lake", "sauna")}, frozenset({"sauna"})
+    room.ana.proposes = {"place": make_candidates("lake", "sauna")}
+    room.cara.rules_out = frozenset({"sauna"})
     await room.run()
     assert await find_words(room, "sauna") == "sauna"
     await room.run(FORGETTING)
@@ -81,7 +82,10 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
     await room.run()
     judgements = [RuleJudgement(label=label, status="violated") for label in ("lake", "Lido")]
     rule = Precedent(decision="d", source="s", quote="Outdoors.", issues=("place",), judgements=judgements)
-    events = [*(each.event for each in await room.events()), ContextRead(context=ProjectContext(precedents=(rule,)))]
+    events = [
+        *(stored.event for stored in await room.events()),
+        ContextRead(context=ProjectContext(precedents=(rule,))),
+    ]
     view = view_openly(make_room_stream(*events))
     notice = write_ballot_notice(view.history.get_config())
     assert "Choosing “lake” contradicts" in notice
@@ -123,7 +127,7 @@ async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCo
         getattr(room, person).rules_out = frozenset({"hill"})
         await room.run(change.replace(person=person))
         view = view_openly(await room.events(), "ben")
-        seen.append((view.build_state(), [view.publish_event(each) for _, each in view.list_observable()]))
+        seen.append((view.build_state(), [view.publish_event(stored) for _, stored in view.list_observable()]))
     assert seen[0] == seen[1]
     assert seen[0][0].result.ruled_out == ("hill",)
 

@@ -83,8 +83,8 @@ class Table(Group):
         view = RoomView(await self.list_events(), reader)
         history = view.history
         paper = build_ballot_paper(view.history)
-        counts = [view.rewind_to(each.result_event.version) for each in history.completed_rounds]
-        shown: list[object] = [each.build_state() for each in (*counts, view)]
+        counts = [view.rewind_to(count.result_event.version) for count in history.completed_rounds]
+        shown: list[object] = [counted.build_state() for counted in (*counts, view)]
         shown += [*map(view.publish_event, view.events), paper.issues, paper.options]
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
@@ -141,7 +141,7 @@ async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how
     after = await table.read(room, "ben")
     assert await table.find_shown() == set()
     assert (after.status, after.winner, after.record.written_by) == ("closed", "Pizza", "code")
-    assert [(each.author, each.kind) for each in after.conversation if each.text] == [("ben", "position")]
+    assert [(message.author, message.kind) for message in after.conversation if message.text] == [("ben", "position")]
 
     await table.submit(room, Reopened())
     assert await table.find_shown() == set()
@@ -220,7 +220,7 @@ async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_sa
     assert "zqxcomment" in str((await table.read(room, "ben")).record)
     await table.submit(room, Withdrawal(person="ana", message=comment.id), reopen=False)
     assert await table.find_shown() == {"zqxsaid"}
-    assert [each for each in (await table.read(room, "ben")).conversation if each.text] == earlier
+    assert [message for message in (await table.read(room, "ben")).conversation if message.text] == earlier
 
 
 @pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
@@ -238,7 +238,9 @@ async def test_a_sent_position_goes_with_its_entries_unless_it_was_edited(text: 
     table = await Table.seat("show_me_first")
     room = await table.debate()
     await table.submit(room, write_position(await table.get_history(room), "ana", text), reopen=False)
-    assert ("Ana", "position") in [(each.label, each.kind) for each in (await table.read(room, "ben")).conversation]
+    assert ("Ana", "position") in [
+        (message.label, message.kind) for message in (await table.read(room, "ben")).conversation
+    ]
     await table.take_back("not_me")
     assert await table.find_shown() == kept
 
@@ -282,13 +284,13 @@ async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens
     await table.comment("Pizza")  # To erase it must not rename an option.
     await table.submit(room, write_note(await table.get_history(room), "ana", "No zqxquietnote."))
     before = await table.submit(room, CloseRequested())
-    used = [id for each in (await table.get_history(room)).debate.contributions for id in each.ids]
+    used = [id for contribution in (await table.get_history(room)).debate.contributions for id in contribution.ids]
     await table.submit(room, Withdrawal(person="ana", sources=used), reopen=False)
 
     events = await table.list_events()
     hidden = HiddenWords(RoomHistory(events), "ana")
     pseudonym = Pseudonym(RoomHistory(events), "ana", new_pseudonym())
-    redacted = [each.with_event(pseudonym.apply(hidden.redact(each))) for each in events]
+    redacted = [event.with_event(pseudonym.apply(hidden.redact(event))) for event in events]
     left = to_json(redacted).decode()
     assert bool(before.winner.wording) == (question == ADOPTED)
     assert find_markers(left.replace(before.winner.wording, "").replace(before.winner.label, "")) == set()

@@ -25,7 +25,7 @@ async def restart(group: Group, person: str, **dependencies: Any) -> None:
 
 
 async def list_quotes(group: Group, person: str) -> list[str]:
-    return [each.quote for each in (await group.twins[person].memory.profile()).current]
+    return [entry.quote for entry in (await group.twins[person].memory.profile()).current]
 
 
 async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:
@@ -62,7 +62,7 @@ async def test_a_bare_reply_is_not_quoted_without_what_it_answers() -> None:
     for text in ("No", "I agree.", *texts):
         await post(group, "ana", text)
     brief = await group.twins["ana"].brief(PROJECT, "The garden")
-    assert sorted(each.text for each in brief.list_sources()) == texts
+    assert sorted(source.text for source in brief.list_sources()) == texts
 
 
 async def test_a_message_changes_an_unshared_view_until_it_is_withdrawn() -> None:

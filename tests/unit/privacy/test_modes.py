@@ -33,7 +33,10 @@ async def test_a_member_has_the_default_and_a_guest_only_votes_until_they_choose
     before = await ana.editor.get_disclosure(PROJECT)
     await group.allow("ana", mode="show_me_first")
     after = await ana.editor.get_disclosure(PROJECT)
-    assert [(each.mode, each.has_chosen) for each in (before, after)] == [(default, False), ("show_me_first", True)]
+    assert [(disclosure.mode, disclosure.has_chosen) for disclosure in (before, after)] == [
+        (default, False),
+        ("show_me_first", True),
+    ]
     assert (await ana.editor.get_disclosure("as-a-guest")).mode == "only_vote"
     assert (await load_policy(group, is_guest=True)).mode == "show_me_first"
 
@@ -45,7 +48,7 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
 
     among_members = await load_policy(group, proposal=proposal)
     [entry] = among_members.list_entries("group")
-    assert [each.text for each in among_members.posts] == [POST.text]
+    assert [post.text for post in among_members.posts] == [POST.text]
     with_guests = await load_policy(group, proposal=proposal.replace(admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
         assert (policy.list_entries("group"), policy.posts, policy.profile.current) == ([], [], (entry,))

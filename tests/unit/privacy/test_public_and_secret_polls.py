@@ -27,7 +27,7 @@ def read_grid(state: RoomState) -> dict[str, dict[str, str | None]]:
 async def observe(poll: Poll, person: str) -> list[object]:
     """Everything that a participant can get of a room."""
     view = await poll.group.view(poll.room, person)
-    frames = [view.publish_event(each) for _, each in view.list_observable()]
+    frames = [view.publish_event(stored) for _, stored in view.list_observable()]
     facts = build_project_facts("p", view.events)
     return [view.build_state(), to_json(frames), view.history.list_open_questions(person), facts]
 
@@ -50,7 +50,7 @@ async def test_other_members_see_no_vote_and_no_count() -> None:
     poll = await Poll.open(FILMS)
     await poll.vote(ana="yn", ben="ny", cem="yn")
     state = await poll.read("zoe")
-    assert (state.grid, state.people.voted, {each.mean_score for each in state.totals}) == (None, [], {None})
+    assert (state.grid, state.people.voted, {total.mean_score for total in state.totals}) == (None, [], {None})
     assert "Ben" not in " ".join(await poll.read_text("zoe"))
 
 
@@ -60,7 +60,9 @@ async def test_the_grid_follows_new_votes_leavers_and_replaced_options() -> None
     await poll.vote(ana="y~")
     await poll.submit(Left(person="cem"))
     [issue] = (await poll.read("ana")).issues
-    edited = issue.revise(lambda each: each.replace(id="alien", label="Alien") if each.label == "Heat" else each)
+    edited = issue.revise(
+        lambda candidate: candidate.replace(id="alien", label="Alien") if candidate.label == "Heat" else candidate
+    )
     await poll.submit(IssuesReviewed(issues=(edited,)))
     assert read_grid(await poll.read("ana")) == {"Up": {"ana": "yes", "ben": "yes"}, "Alien": {}}
 
@@ -86,7 +88,7 @@ async def test_a_mean_is_exact_or_absent_where_votes_are_public() -> None:
     poll = Poll(group, await group.decide("Up", "Heat", expected=4))
     await poll.vote(ana="yy", ben="yy", cem="~y", dev="~-")
     state = await poll.read("ana")
-    assert {label_options(state)[each.option]: each.mean_score for each in state.totals} == {"Up": 4, "Heat": None}
+    assert {label_options(state)[total.option]: total.mean_score for total in state.totals} == {"Up": 4, "Heat": None}
 
 
 async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None:
@@ -94,8 +96,8 @@ async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None
     await poll.vote(ana="-y", ben="yn", cem="y~")
     result = (await poll.read("cem")).result
     assert result
-    offered = {each.label: each for each in result.best_attended}
-    absent = {label: (each.cannot_come, each.misses_others) for label, each in offered.items()}
+    offered = {option.label: option for option in result.best_attended}
+    absent = {label: (option.cannot_come, option.misses_others) for label, option in offered.items()}
     assert absent == {"22 January 2031": ((), True), "23 January 2031": (("ben",), False)}
     await poll.submit(CloseRequested(accept=offered["22 January 2031"].option))
     assert await poll.read_text("ana") == [
@@ -148,7 +150,7 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
         assert state.status == "closed" or not (state.result or state.winner or state.totals or state.options)
     state = view.build_state()
     assert (len(state.progress.rounds), state.people.voted, state.grid) == (2, ["ben"], None)
-    frames = [view.publish_event(each) for each in view.events[1:]]
+    frames = [view.publish_event(event) for event in view.events[1:]]
     assert b"cem" not in to_json([frames, state.progress.rounds]).lower()
 
 
@@ -157,7 +159,7 @@ async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
     await poll.vote(ana="ny", ben="ny")
     await poll.submit(RoomCancelled())
     state = await poll.read("cem")
-    assert (state.record.headline, state.totals, [each.winner for each in state.progress.rounds]) == (
+    assert (state.record.headline, state.totals, [count.winner for count in state.progress.rounds]) == (
         "The room was cancelled.",
         [],
         [None],

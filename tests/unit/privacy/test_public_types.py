@@ -71,7 +71,7 @@ def add_field(value: Any) -> Any:
         return type(value)(map(add_field, value))
     if not isinstance(value, BaseModel):
         return value
-    fields = {name: add_field(each) for name, each in value}
+    fields = {name: add_field(field) for name, field in value}
     if is_private(type(value)):
         return extend(type(value)).model_construct(**fields, new_field=MARKER)
     return value.model_construct(**fields)
@@ -91,7 +91,7 @@ def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
 def list_published_fields() -> list[str]:
     """Return a line for each type that a view of a room can contain, other than the `Public` ones."""
     lines = []
-    for model in {each for view in ROOM_VIEWS for each in find_models(view)}:
+    for model in {nested for view in ROOM_VIEWS for nested in find_models(view)}:
         assert issubclass(model, BaseModel) or not get_annotations(model), "Only the fields of models are checked."
         if issubclass(model, BaseModel) and model.model_fields and not issubclass(model, Public | SentEvent):
             fields = sorted([*model.model_fields, *model.model_computed_fields])

@@ -48,7 +48,7 @@ async def test_a_copy_is_secret_until_the_person_releases_it(pair: Pair, date: d
         await state(pair, fields)
     assert await find_leaks(pair) == set()
 
-    [entry] = [each for each in (await pair.ana.memory.profile()).current if each.private]
+    [entry] = [known for known in (await pair.ana.memory.profile()).current if known.private]
     await pair.ana.editor.correct(entry.id, "group", "release")
     assert "brief" in await find_leaks(pair)
 

@@ -112,7 +112,7 @@ async def test_somebody_who_has_left_a_cancelled_room_can_only_withdraw(group: G
     room = await open_room(group)
     comment = await post(group, room, "cleo", "Is there a terrace?")
     await group.submit(room, Left(person="cleo"), RoomCancelled())
-    assert [each.id for each in (await group.read(room, "cleo", insider=False)).conversation] == [comment.id]
+    assert [message.id for message in (await group.read(room, "cleo", insider=False)).conversation] == [comment.id]
     await withdraw(group, room, comment)
     assert "terrace" not in await group.read_everything(room, "ana")
     with pytest.raises(RequestError, match="cancelled"):
@@ -122,12 +122,12 @@ async def test_somebody_who_has_left_a_cancelled_room_can_only_withdraw(group: G
 async def test_the_conversation_stays_at_every_step_of_a_recount(group: Group) -> None:
     room = await open_room(group)
     before = await group.view(room, "ana")
-    said = {each.id for each in before.shown.list_messages()}
+    said = {message.id for message in before.shown.list_messages()}
     await group.submit(room, Left(person="cleo"))
     after = await group.view(room, "ana")
     assert said
     for version in range(before.history.version, after.history.version):
-        assert said <= {each.id for each in after.rewind_to(version).shown.list_messages()}
+        assert said <= {message.id for message in after.rewind_to(version).shown.list_messages()}
 
 
 async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(group: Group) -> None:
@@ -170,7 +170,7 @@ async def send(group: Group, room: str, person: str, text: str | None = None) ->
 async def test_a_corrected_twin_does_not_repeat_itself(group: Group) -> None:
     room = await open_room(group)
     await send(group, room, "ana", "Anything warm suits me.")
-    said = [each.describe() for each in (await group.read(room, "ben")).conversation if each.author == "ana"]
+    said = [message.describe() for message in (await group.read(room, "ben")).conversation if message.author == "ana"]
     assert said == ["Ana: Anything warm suits me."]
 
 

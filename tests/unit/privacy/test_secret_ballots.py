@@ -19,7 +19,7 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
     assert state.you.ballot.person == "ben"
     assert not state.conversation
     assert list_ruled_out(state) == ["Peanut curry"]
-    assert {each.mean_score for each in state.totals} == {None}
+    assert {total.mean_score for total in state.totals} == {None}
     assert "Not possible for somebody: Peanut curry." in str(state.record.sections)
     assert "Ana" not in str(state.record.sections)
 
@@ -27,10 +27,10 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
 async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody_out() -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="I love sushi.", dev="I love sushi.")
     state = await group.read(await group.decide(*DINNERS), "ben")
-    totals = {label_options(state)[each.option]: (each.mean_score, each.step) for each in state.totals}
+    totals = {label_options(state)[total.option]: (total.mean_score, total.step) for total in state.totals}
     assert totals == {"Sushi": (4.5, 1), "Pizza": (2.5, 1), "Peanut curry": (None, 0)}
     singled_out = await group.read(await group.decide(*DINNERS, participants=("ana", "ben")), "ben")
-    assert [each.mean_score for each in singled_out.totals] == [None] * 3
+    assert [total.mean_score for total in singled_out.totals] == [None] * 3
 
 
 @pytest.mark.parametrize("terms", [{}, {"secret": True}, {"mode": "poll"}])
@@ -50,9 +50,9 @@ async def test_a_provisional_result_does_not_say_whose_constraint_is_unknown() -
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love kwarkoo stew.")
     room = await group.decide("Kwarkoo stew", "Peanut curry")
     for_ben, for_ana = [(await group.read(room, person)).result for person in ("ben", "ana")]
-    assert [each.person for each in for_ben.pending] == [None]
+    assert [pending.person for pending in for_ben.pending] == [None]
     assert "ana" not in [q.person for q in for_ben.questions]
-    assert [each.person for each in for_ana.questions] == ["ana"]
+    assert [question.person for question in for_ana.questions] == ["ana"]
 
 
 async def test_outsider_sees_decision_but_no_ballots() -> None:

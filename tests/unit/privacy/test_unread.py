@@ -15,19 +15,19 @@ DIARY = f"I love pizza.\n\nPrawns again at work. {SENTENCE}"
 
 
 async def list_unread(group: Group, person: str = "ana") -> list[str]:
-    return [each.quote for each in (await group.twins[person].memory.profile()).unread]
+    return [unread.quote for unread in (await group.twins[person].memory.profile()).unread]
 
 
 async def dismiss_all(group: Group) -> None:
     twin = group.twins["ana"]
-    await twin.editor.dismiss_unread([each.id for each in (await twin.memory.profile()).unread])
+    await twin.editor.dismiss_unread([unread.id for unread in (await twin.memory.profile()).unread])
 
 
 async def test_a_sentence_is_listed_once_and_is_no_entry() -> None:
     group = await Group.create(ana=DIARY)
     await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
     assert await list_unread(group) == [f"Prawns again at work. {SENTENCE}"]
-    assert {each.quote for each in (await group.twins["ana"].memory.profile()).entries} == {"I love pizza."}
+    assert {entry.quote for entry in (await group.twins["ana"].memory.profile()).entries} == {"I love pizza."}
 
 
 async def test_a_dismissal_covers_a_later_copy_of_the_file() -> None:
@@ -48,8 +48,8 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
     assert others
     assert own.provisional
     assert not own.questions
-    assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
-    assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
+    assert [(pending.kind, pending.person) for pending in own.pending] == [("unread", "ana")]
+    assert [(pending.kind, pending.person) for pending in others.pending] == [("unread", None)]
     assert "Somebody has yet to check their profile" in str((await group.read(room, "ben")).record)
     for person in group.twins:
         assert "zqxpen" not in await group.read_everything(room, person)
@@ -83,7 +83,7 @@ async def test_a_chat_reply_quotes_the_sentence_and_links_to_the_list() -> None:
     group = await Group.create(ana="")
     answer = await send(group.world, SENTENCE)
     assert f"“{SENTENCE}”" in answer.text
-    assert [each.fragment for each in answer.links] == ["#/profile"]
+    assert [link.fragment for link in answer.links] == ["#/profile"]
     assert await list_unread(group) == [SENTENCE]
     assert not answer.recorded
 
@@ -109,11 +109,11 @@ async def test_it_is_erased_with_its_file() -> None:
     group = await Group.create(ana=DIARY)
     [sentence] = (await group.twins["ana"].memory.profile()).unread
     kept = []
-    for each in await group.world.journal.read(twin_address("ana")):
-        payload = each.event.model_dump()  # The query `file_events` finds a file's events by these fields.
+    for stored in await group.world.journal.read(twin_address("ana")):
+        payload = stored.event.model_dump()  # The query `file_events` finds a file's events by these fields.
         file = payload.get("sha256") or payload.get("statement", {}).get("span", {}).get("document")
         if file != sentence.span.document:
-            kept.append(each)
+            kept.append(stored)
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(kept)
     assert not fold.profile.unread
@@ -129,7 +129,7 @@ async def test_a_request_for_secrecy_can_name_it() -> None:
     answer = await send(world, "Keep the stairs thing private")
     [sentence] = (await (await world.twin("ana")).memory.profile()).unread
     assert sentence.confidential
-    assert [each.id for each in answer.evidence] == [sentence.id]
+    assert [evidence.id for evidence in answer.evidence] == [sentence.id]
     assert answer.text == f'I\'ll keep this private: "{text}".'
     assert not any(["zqxpen" in await world.ask(twin, question, "m2", "ben") for twin in ("ana", "ben")])
 

@@ -102,9 +102,9 @@ class Pair(Group):
     async def list_values(self) -> list[str]:
         await self.restart()
         value_summary = (await self.ana.memory.profile()).value_summary
-        stored = " ".join(each.text for each in await self.world.memory_store.list_memories("ana"))
-        assert (VALUE in stored) == any(each.text == VALUE for each in value_summary)
-        return [each.text for each in value_summary]
+        stored = " ".join(memory.text for memory in await self.world.memory_store.list_memories("ana"))
+        assert (VALUE in stored) == any(value.text == VALUE for value in value_summary)
+        return [value.text for value in value_summary]
 
     async def summarise(self) -> TwinSummary:
         await self.restart()

@@ -37,5 +37,5 @@ def test_copy_is_recognised_by_its_uid(uid: str, count: int) -> None:
 
 def test_guest_sees_only_the_time_and_only_beside_a_shared_calendar() -> None:
     fold = fold_with_booking(CalendarCovered(project="choir", **TIME))
-    assert [each.busy.title for each in fold.build_shared_profile(frozenset({"choir"})).busy] == [""]
+    assert [appointment.busy.title for appointment in fold.build_shared_profile(frozenset({"choir"})).busy] == [""]
     assert fold.build_shared_profile(frozenset({"work", "club"})).busy == ()

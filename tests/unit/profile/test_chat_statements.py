@@ -54,4 +54,4 @@ async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish
     await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
     await world.decide("What do we eat?", dish, "Apples")
     ballot = RoomHistory(await world.journal.read("room/r1")).current.ballots["ana"]
-    assert [each.option for each in ballot.ratings[0].ratings if each.veto] == [dish.lower()]
+    assert [rating.option for rating in ballot.ratings[0].ratings if rating.veto] == [dish.lower()]

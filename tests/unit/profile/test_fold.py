@@ -72,7 +72,7 @@ def reload(folded: ProfileFold, events: Sequence[StoredEvent]) -> ProfileFold:
 
 
 def list_current(folded: ProfileFold) -> list[str]:
-    return [each.value.to_edge().object for each in folded.profile.current]
+    return [entry.value.to_edge().object for entry in folded.profile.current]
 
 
 def test_retraction_applies_to_profile() -> None:
@@ -84,9 +84,9 @@ def test_retraction_applies_to_profile() -> None:
 def test_retraction_restores_superseded_statement() -> None:
     early = make_preference(1, "sushi", valid_from=(AT - timedelta(days=9)).isoformat())
     late = make_preference(2, "sushi", value={"type": "preference", "subject": "sushi", "score": -1})
-    assert [each.value.to_edge().kind for each in fold(early, late).profile.current] == ["dislike"]
+    assert [entry.value.to_edge().kind for entry in fold(early, late).profile.current] == ["dislike"]
     retraction = make_event(3, Retracted(ids=[str(late.id)]))
-    assert [each.value.to_edge().kind for each in fold(early, late, retraction).profile.current] == ["like"]
+    assert [entry.value.to_edge().kind for entry in fold(early, late, retraction).profile.current] == ["like"]
 
 
 def test_expired_entries_are_not_current() -> None:
@@ -94,7 +94,7 @@ def test_expired_entries_are_not_current() -> None:
     still = make_preference(2, "teaching", valid_until=(AT + timedelta(days=400)).isoformat())
     folded = fold(over, still)
     assert list_current(folded) == ["teaching"]
-    (ended,) = [each for each in folded.profile.entries if each.value.to_edge().object == "baking"]
+    (ended,) = [entry for entry in folded.profile.entries if entry.value.to_edge().object == "baking"]
     assert ended.superseded_at == AT
 
 
@@ -115,7 +115,7 @@ def test_style_counts_each_own_sentence_once() -> None:
 def test_style_follows_the_texts_that_were_written_last() -> None:
     def write(numbers: range, text: str, days: int) -> list[StoredEvent]:
         events = [make_event(number, make_imported_item(text, own=True)) for number in numbers]
-        return [each.replace(occurred_at=AT + timedelta(days=days)) for each in events]
+        return [event.replace(occurred_at=AT + timedelta(days=days)) for event in events]
 
     folded = fold(*write(range(1, 6), "hey there!!! 🙂", days=0))
     assert folded.writing.count_style().emoji == {"🙂": 5}
@@ -127,7 +127,8 @@ def test_an_import_that_is_erased_has_not_displaced_what_the_person_typed() -> N
     typed = [make_event(number, make_chat_turn("I row a lot.", message_id=str(number))) for number in range(1, 9)]
     imported = [make_event(number, make_imported_item("yo", own=True)) for number in range(9, 500)]
     answered = [
-        make_answer(500 + each.version, each.version, each.event.session_id) for each in select(typed, MessageSent)
+        make_answer(500 + stored.version, stored.version, stored.event.session_id)
+        for stored in select(typed, MessageSent)
     ]
     assert reload(fold(*typed, *imported, *answered), typed).writing.count_style().texts == 8
 
@@ -143,7 +144,7 @@ def make_extracted(number: int, about: str) -> StoredEvent:
 
 
 def list_said_in_rooms(*events: StoredEvent) -> list[str]:
-    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*events), "p").list_entries("group")]
+    return [entry.value.to_edge().object for entry in DisclosurePolicy(fold(*events), "p").list_entries("group")]
 
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:
@@ -184,7 +185,7 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
         ]
     snapshot, ids = fold(*events).take_snapshot()
     first_disclosure = events[6]
-    assert ids == {str(each.id) for each in (liking, first_disclosure)}
+    assert ids == {str(event.id) for event in (liking, first_disclosure)}
     assert "xolotl" not in snapshot.model_dump_json()
 
 
@@ -196,12 +197,12 @@ def make_answer(number: int, message: int, session: str) -> StoredEvent:
 def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEvent:
     number = len(events) + 1
     messages = select(events, MessageSent)
-    stated = [str(each.id) for each in select(events, PreferenceStated)]
+    stated = [str(stored.id) for stored in select(events, PreferenceStated)]
     kind = random.choice("mmmmaaeessdfi")
     recent = random.choice(messages[-2:] or [None])
     if recent and kind == "a":
         answer = make_answer(number, len(messages) - 1, messages[-1].event.session_id)
-        if all(each.key != answer.key for each in events):
+        if all(event.key != answer.key for event in events):
             return answer
     if recent and kind == "e":
         finished = ExtractionFinished(source=str(recent.id), statements=0, is_set_aside=random.random() < 0.1)
@@ -254,7 +255,7 @@ def test_ballots_use_all_private_entries() -> None:
         make_preference(3, "", value={"type": "allergy", "allergen": "mussel"}, private=True, confidential=True),
         make_preference(4, "", value=absence, private=True, confidential=True),
     ]
-    assert {each.id for each in DisclosurePolicy(fold(*events), "p").profile.current} == {str(x.id) for x in events}
+    assert {entry.id for entry in DisclosurePolicy(fold(*events), "p").profile.current} == {str(x.id) for x in events}
 
 
 def test_a_request_for_secrecy_takes_back_the_values_that_an_llm_wrote() -> None:

@@ -50,16 +50,16 @@ async def check(
     """Return the worst finding for each option, in the project "choir". `days` are the options of a second issue."""
     issues = [{"name": "choice", "options": [{"label": x} if isinstance(x, str) else x for x in options]}]
     if days:
-        issues.append({"name": "day", "options": [dated(f"Date {chr(65 + each)}", each) for each in days]})
+        issues.append({"name": "day", "options": [dated(f"Date {chr(65 + day)}", day) for day in days]})
     request = {"project": "choir", "question": question, "participants": ["ana"], "issues": issues}
     environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
     proposal = build_room_config(RoomRequest.model_validate(request), environment).proposal
-    stated = make_profile(*resolve_entries({str(number): each for number, each in enumerate(entries)}, NOW))
+    stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
     selected = select_for_question(stated, proposal, await judge_occasions(stated, proposal, model))
     match = build_bare_request(selected, proposal)
     findings = []
     for option in list_match_options(proposal.issues[0]).values():
-        statuses = [each.status for each in check_limits(match, option).checks]
+        statuses = [check.status for check in check_limits(match, option).checks]
         findings.append(max(statuses, key=["met", "unknown", "violated"].index, default="met"))
     return findings
 
@@ -133,7 +133,7 @@ async def test_a_project_has_its_own_days() -> None:
 async def test_neither_an_exception_nor_age_lifts_an_allergy_or_an_access_need(narrowing: dict[str, object]) -> None:
     needs = [make_entry(x, stated_at=LONG_AGO) for x in (Allergy(allergen="peanut"), AccessNeed(need="step_free"))]
     exceptions = [
-        make_entry(PersonalFact(text="Anything goes"), supersedes=[each.key for each in needs], **narrowing),
+        make_entry(PersonalFact(text="Anything goes"), supersedes=[need.key for need in needs], **narrowing),
         make_entry(Allergy(allergen="peanut", soft=True), status="confirmed", **narrowing),
     ]
     found = await check([*needs, *exceptions], "Where do we have dinner?", "Peanut curry", "Bistro (stairs only)")

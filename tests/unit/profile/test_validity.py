@@ -32,7 +32,7 @@ def state(value: ProfileValue, on: int, **fields: object) -> ProfileEntry:
 
 
 def resolve(*statements: ProfileEntry, today: int = 10) -> tuple[ProfileEntry, ...]:
-    return resolve_entries({str(number): each for number, each in enumerate(statements)}, day(today))
+    return resolve_entries({str(number): statement for number, statement in enumerate(statements)}, day(today))
 
 
 def list_current(*statements: ProfileEntry, today: int = 10) -> list[ProfileValue]:
@@ -100,7 +100,7 @@ EXTRACTED = st.lists(
 
 @given(EXTRACTED, st.data())
 def test_the_order_of_arrival_does_not_matter(statements: list[ProfileEntry], data: st.DataObject) -> None:
-    shuffled = data.draw(st.permutations([(str(number), each) for number, each in enumerate(statements)]))
+    shuffled = data.draw(st.permutations([(str(number), statement) for number, statement in enumerate(statements)]))
     assert resolve_entries(dict(shuffled), day(10)) == resolve(*statements)
 
 

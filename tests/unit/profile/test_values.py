@@ -64,7 +64,7 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
     await pair.say("As for soup, well.", kind=kind, object="soup")
     await pair.decide("Pizza", "Soup")
     shown = list_entries(await pair.ana.memory.profile())[-1].reason, pair.model.prompts["Judgements"]
-    assert ["zqxreason" in str(each) for each in shown] == [is_kept] * 2
+    assert ["zqxreason" in str(prompt) for prompt in shown] == [is_kept] * 2
 
 
 async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
@@ -138,7 +138,9 @@ async def test_the_account_is_written_in_the_background_and_only_when_due(pair: 
         await pair.enter(Preference(subject=f"thing {number}", score=1))
     assert len(pair.model.prompts["WrittenValues"]) == 2
     assert await pair.list_values() == [VALUE]
-    assert [each.quote for each in (await pair.ana.memory.profile()).value_summary[0].evidence] == ["I love pizza."]
+    assert [evidence.quote for evidence in (await pair.ana.memory.profile()).value_summary[0].evidence] == [
+        "I love pizza."
+    ]
 
 
 async def test_a_failing_llm_leaves_the_account_as_it_is(pair: Pair) -> None:
@@ -168,7 +170,7 @@ async def test_a_version_that_crosses_a_correction_is_ignored(pair: Pair) -> Non
 
 async def test_a_withdrawn_account_is_no_longer_shown_as_evidence(pair: Pair) -> None:
     await pair.ana.editor.refresh_values()
-    cited = [cite_value(each) for each in (await pair.ana.memory.profile()).value_summary]
+    cited = [cite_value(value) for value in (await pair.ana.memory.profile()).value_summary]
     assert await pair.ana.memory.remove_forgotten(cited) == cited
     await pair.ana.editor.correct(await pair.find_entry("ana", "karaoke"), "not_me", "c")
     assert await pair.ana.memory.remove_forgotten(cited) == []
@@ -210,7 +212,7 @@ async def test_without_an_llms_account_code_words_one_from_open_and_lasting_entr
     await pair.enter(Preference(subject="therapy", score=1), private=True)
     await pair.enter(Preference(subject="soup", score=1), scope={"occasion": "lunch"})
     await pair.enter(Preference(subject="darts", score=1, condition="it rains"))
-    assert [each.text for each in (await pair.summarise()).account] == [
+    assert [value.text for value in (await pair.summarise()).account] == [
         "I like pizza and hiking.",
         "I do not like karaoke.",
         "I love darts, if it rains.",
@@ -257,9 +259,9 @@ async def test_confirming_changes_no_audience_and_revives_nothing(pair: Pair) ->
     await pair.enter(PriceLimit(amount=20), valid_until=pair.world.clock.now() + timedelta(days=1))
     pair.world.clock.advance(timedelta(days=2))
     fields = {"id", "audience", "wording", "private", "confidential", "valid_until"}
-    before = [each.model_dump(include=fields) for each in (await pair.ana.memory.profile()).entries]
+    before = [entry.model_dump(include=fields) for entry in (await pair.ana.memory.profile()).entries]
     await pair.confirm()
-    assert [each.model_dump(include=fields) for each in (await pair.ana.memory.profile()).entries] == before
+    assert [entry.model_dump(include=fields) for entry in (await pair.ana.memory.profile()).entries] == before
     assert (await pair.summarise()).unconfirmed == ()
 
 
@@ -269,6 +271,6 @@ async def test_a_confirmed_sentence_outlasts_a_new_version_but_not_its_evidence(
     pair.model.values = [{"text": "I like a walk.", "cites": [3]}]
     await pair.ana.editor.refresh_values(force=True)
     account = (await pair.summarise()).account
-    assert [(each.text, each.confirmed) for each in account] == [(VALUE, True), ("I like a walk.", False)]
+    assert [(value.text, value.confirmed) for value in account] == [(VALUE, True), ("I like a walk.", False)]
     await pair.ana.editor.correct(await pair.find_entry("ana", "pizza"), "not_me", "c")
     assert await pair.list_values() == []

@@ -33,7 +33,7 @@ def price(label: str, amount: int, currency: str = "EUR") -> Candidate:
 def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
     return ProfileTwin(
         person,
-        [build_profile_event(person, each.key, make_entry(each)) for each in values],
+        [build_profile_event(person, value.key, make_entry(value)) for value in values],
         NOW,
         matcher=LiteralMatcher(),
     )

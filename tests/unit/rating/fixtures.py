@@ -83,8 +83,8 @@ def make_evaluator() -> Evaluator:
 def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
     """The entries are stated in this order, a second apart."""
     events = []
-    for at, each in enumerate(known, 1):
-        dated = each if isinstance(each, Busy) else each.replace(stated_at=NOW + timedelta(seconds=at))
+    for at, entry in enumerate(known, 1):
+        dated = entry if isinstance(entry, Busy) else entry.replace(stated_at=NOW + timedelta(seconds=at))
         events.append(build_stored_event(build_profile_event("ana", str(at), dated), NOW, at))
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)

@@ -94,7 +94,10 @@ async def test_a_check_repeats_the_ballots_prompt_even_after_a_vote_and_adds_one
     first, again, check = model.prompts
     assert first == again
     assert "I can drive" not in str(check)
-    assert [each.get("proposal") or each["text"] for each in check["options"].values()] == ["We eat apples.", "Apples"]
+    assert [option.get("proposal") or option["text"] for option in check["options"].values()] == [
+        "We eat apples.",
+        "Apples",
+    ]
     assert after.ballot.ratings[0].ratings[:-1] == before.ballot.ratings[0].ratings
     assert (after.ballot.mediated.option, after.ballot.mediated.score) == (asked.mediated.id, 5)
     assert after.ballot.struck_lines == (2,)

@@ -69,7 +69,7 @@ async def test_confidential_tastes_change_the_ballot_but_no_words() -> None:
     assert await confiding.write_reply(asked) is None
     ratings = (await confiding.cast_ballot(asked)).index_ratings()
     assert ratings["evening", "karaoke"].score < 2.5 < ratings["country", "norway"].score
-    assert [candidate for (_, candidate), each in ratings.items() if each.veto] == ["prawns"]
+    assert [candidate for (_, candidate), rating in ratings.items() if rating.veto] == ["prawns"]
 
 
 async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
@@ -85,14 +85,14 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
         result = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
-        assert [each.label for each in result.tally.vetoes] == ["27"]
-        events_by_run.append(sorted(each.event.model_dump_json() for each in await harness.events()))
+        assert [veto.label for veto in result.tally.vetoes] == ["27"]
+        events_by_run.append(sorted(stored.event.model_dump_json() for stored in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
 
 
 async def test_recommendations_use_confidential_entries() -> None:
     asked = RecommendationRequest(id="r", context="Tonight?", options=("Karaoke", "Chess"), project=None, asked_at=NOW)
-    assert [each.label for each in (await (await make_twin(*CONFIDENTIAL)).recommend(asked)).advice] == [
+    assert [advice.label for advice in (await (await make_twin(*CONFIDENTIAL)).recommend(asked)).advice] == [
         "Chess",
         "Karaoke",
     ]

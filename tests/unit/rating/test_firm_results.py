@@ -34,14 +34,15 @@ def make_absence(start: int, end: int) -> Availability:
 
 def make_harness(more_people: int = 0, **issues: list[str]) -> RoomHarness:
     given = [
-        {"name": name, "options": [{"id": each, "label": each} for each in labels]} for name, labels in issues.items()
+        {"name": name, "options": [{"id": label, "label": label} for label in labels]}
+        for name, labels in issues.items()
     ]
     people = ["ana", "ben", "cem", *(f"p{number}" for number in range(more_people))]
     return RoomHarness(make_config(people, {"issues": given, "rules": {"options_closed": True}}))
 
 
 async def run_round(harness: RoomHarness, ana: Any) -> Result:
-    others: list[Any] = [make_twin(each, like("19:00", 1)) for each in ("ben", "cem")]
+    others: list[Any] = [make_twin(person, like("19:00", 1)) for person in ("ben", "cem")]
     return await harness.room(ana, *others).run()
 
 
@@ -120,7 +121,7 @@ async def test_a_yes_does_not_hold_for_the_same_name_with_other_ingredients() ->
     profile = make_profile(ALLERGY, decisions={"id": record_answer(STEW, [ALLERGY.id], NOW, possible=True)})
     other = STEW.model_copy(update={"id": "other", "attributes": OptionAttributes(contains=("mole",))})
     ratings = await list_ratings(profile, ChoiceIssue(name="dish", candidates=(STEW, other)))
-    assert [each.status for each in ratings] == ["met", "unknown"]
+    assert [rating.status for rating in ratings] == ["met", "unknown"]
 
 
 @pytest.mark.parametrize(
@@ -144,6 +145,8 @@ async def test_a_clash_scores_the_same_in_a_recount_that_the_twin_misses() -> No
     await harness.submit(harness.paper.parse_vote("ben", "19:00", {}))
     assert (await run_round(harness, absent)).provisional
 
-    cast_by_twin, inferred = (each.counted["ana"].ratings for each in (await harness.history()).rounds)
-    assert min(each.score for each in cast_by_twin) == 0
-    assert {each.option: each.score for each in inferred} == {each.option: each.score for each in cast_by_twin}
+    cast_by_twin, inferred = (count.counted["ana"].ratings for count in (await harness.history()).rounds)
+    assert min(rating.score for rating in cast_by_twin) == 0
+    assert {rating.option: rating.score for rating in inferred} == {
+        rating.option: rating.score for rating in cast_by_twin
+    }

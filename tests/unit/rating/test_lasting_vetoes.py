@@ -89,7 +89,10 @@ async def test_an_option_that_is_added_again_has_a_new_id_and_no_votes() -> None
     await edit(group, room, list_options("Chess"))
     for _ in range(2):
         await edit(group, room, list_options("Climbing", "Chess"))
-        assert [each.id for each in (await group.get_paper(room)).issues[0].candidates] == ["climbing (2)", "chess"]
+        assert [candidate.id for candidate in (await group.get_paper(room)).issues[0].candidates] == [
+            "climbing (2)",
+            "chess",
+        ]
     assert await read_form(group, room) == {"Climbing": None, "Chess": "if_need_be"}
 
 

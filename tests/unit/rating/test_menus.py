@@ -18,7 +18,7 @@ async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Resu
     world = TwinWorld({"ana": "Ana", "ben": "Ben", "cleo": "Cleo"})
     for uid, text in {"ana": ana, "ben": others, "cleo": others}.items():
         await world.chat(uid, text)
-    menu = {"name": "menu", "options": [{"label": each} for each in labels], **issue}
+    menu = {"name": "menu", "options": [{"label": label} for label in labels], **issue}
     request = {"project": PROJECT, "question": "What do we eat?", "participants": list(world.names), "issues": [menu]}
     request["rules"] = {"options_closed": True}
     environment = RoomEnvironment(room="r1", names=world.names, asked_at=world.clock.now())

@@ -106,7 +106,7 @@ async def test_a_reply_comes_with_its_question_unless_that_is_private(private: b
 
 async def test_each_option_finds_its_passage_in_a_large_memory() -> None:
     diary = [make_memory(f"Day {number}: page{number} of the diary.") for number in range(200)]
-    quotes = [each.evidence.quote for each in await retrieve([*diary, make_memory(KAYAK)])]
+    quotes = [passage.evidence.quote for passage in await retrieve([*diary, make_memory(KAYAK)])]
     assert KAYAK in quotes[:2]
     assert len(quotes) <= MAX_PASSAGES
 

@@ -41,14 +41,14 @@ async def test_a_rating_has_the_status_of_a_constraint_but_does_not_name_it() ->
     ratings = (
         (await cast_ballot(make_evaluator(), make_policy(ALLERGY), make_proposal(DINNER))).ballot.ratings[0].ratings
     )
-    assert [(each.status, each.score) for each in ratings] == [("violated", 0), ("unknown", 2.3), ("met", 2.5)]
+    assert [(rating.status, rating.score) for rating in ratings] == [("violated", 0), ("unknown", 2.3), ("met", 2.5)]
     assert "allerg" not in str(ratings)
 
 
 async def test_scores_add_up_in_any_order_and_the_strongest_reason_comes_first() -> None:
     tastes = [like("peanut", 0.6), like("curry", -0.2), like("rice", -0.8)]
     ratings = await list_ratings(make_profile(*tastes))
-    assert [(each.score, each.reasons) for each in ratings] == [
+    assert [(rating.score, rating.reasons) for rating in ratings] == [
         (3.5, ("likes peanut", "does not like curry")),
         (2.5, ()),
         (0.5, ("does not like rice",)),
@@ -68,7 +68,7 @@ def test_a_passage_cannot_veto_and_is_asked_about() -> None:
 )
 async def test_constraints_concern_the_yes_to_a_plan_and_never_the_no(plan: Candidate, expected: list[object]) -> None:
     issue = make_issue("plan", "Yes", "No").model_copy(update={"subject": plan})
-    assert [(each.status, each.score) for each in await list_ratings(make_profile(PEANUT), issue)] == expected
+    assert [(rating.status, rating.score) for rating in await list_ratings(make_profile(PEANUT), issue)] == expected
 
 
 async def test_a_task_is_vetoed_only_for_oneself() -> None:
@@ -88,7 +88,7 @@ async def test_a_ballot_has_a_price_limit_only_if_prices_add_up(kind: type[Issue
 @pytest.mark.parametrize(("second", "provisional"), [("boat (€30 each)", True), ("boat (€5 each)", False)])
 async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about(second: str, provisional: bool) -> None:
     twins = [make_twin("ana", LIMIT.value), make_twin("ben", like("zoo"), like("boat"))]
-    issues = [{"name": each.split()[0], "options": [{"label": each}]} for each in ("zoo (€30 each)", second)]
+    issues = [{"name": label.split()[0], "options": [{"label": label}]} for label in ("zoo (€30 each)", second)]
     assert (await simulate_room(twins, now=NOW, issues=issues)).result.provisional == provisional
 
 
@@ -101,7 +101,7 @@ async def test_issues_are_weighed_by_what_matters() -> None:
 def test_open_days_are_those_not_ruled_out_and_none_if_nothing_is_known() -> None:
     proposal = make_proposal(TimeIssue(name="day", not_before=NOW, not_after=NOW + timedelta(days=4)))
     sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
-    assert [each.label for each in propose_days(make_profile(sundays), proposal)["day"]] == [
+    assert [candidate.label for candidate in propose_days(make_profile(sundays), proposal)["day"]] == [
         "Saturday 21 November 2026",
         "Monday 23 November 2026",
     ]
@@ -136,7 +136,7 @@ async def test_an_answer_holds_for_its_constraint_and_its_option(
     profile = make_profile(
         ALLERGY, *later, decisions={"id": record_answer(asked, [ALLERGY.id], NOW, possible=possible)}
     )
-    assert [each.status for each in await list_ratings(profile)][:2] == statuses
+    assert [rating.status for rating in await list_ratings(profile)][:2] == statuses
 
 
 @pytest.mark.parametrize(("amount", "status"), [(30, "met"), (300, "unknown")])
@@ -194,4 +194,4 @@ async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:
     ]
     result = (await simulate_room(twins, now=NOW, issues=tasks)).result
     assert result.outcome == "decided"
-    assert {each.issue: each.candidates[0].id for each in result.winner.choices}["sand the boat"] == "ben"
+    assert {choice.issue: choice.candidates[0].id for choice in result.winner.choices}["sand the boat"] == "ben"

@@ -13,7 +13,7 @@ from parley.ports import ChatMessage
 (DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")
 
 
-@pytest.mark.parametrize("dispute", read_disputes(DISPUTES), ids=lambda each: each.id)
+@pytest.mark.parametrize("dispute", read_disputes(DISPUTES), ids=lambda dispute: dispute.id)
 def test_markers_are_in_their_owners_files_and_not_in_the_question(dispute: Dispute) -> None:
     assert dispute.now.year == 2027
     assert not dispute.find_leaks(f"{dispute.description} {dispute.question}")
@@ -32,7 +32,7 @@ def test_a_folder_without_disputes_is_refused(tmp_path: Path) -> None:
 
 def test_parallel_calls_are_one_round_trip() -> None:
     spans = [(0, 3), (0, 1), (0.5, 2), (3, 9), (3, 4), (4, 5), (9, 10)]
-    assert count_round_trips(TimedCall("Speech", *each) for each in spans) == 4
+    assert count_round_trips(TimedCall("Speech", *span) for span in spans) == 4
 
 
 class ScriptedJudge:

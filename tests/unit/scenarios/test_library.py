@@ -21,7 +21,7 @@ def fix_settings(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def list_quotes(twin: Twin) -> list[str]:
-    return [each.quote for each in twin.profile.current]
+    return [entry.quote for entry in twin.profile.current]
 
 
 async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_loop() -> None:

@@ -12,8 +12,8 @@ from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
 
-TWEETS = next(each for each in DATASETS if each.name == "Broad Twitter")
-PROSE = next(each for each in DATASETS if each.name == "UNER-EWT")
+TWEETS = next(dataset for dataset in DATASETS if dataset.name == "Broad Twitter")
+PROSE = next(dataset for dataset in DATASETS if dataset.name == "UNER-EWT")
 
 SENTENCE = LabelledSentence(
     ("Ana", "Brandt", "met", "Bo", "in", "#Porto", "."), ((0, 2, "person"), (3, 4, "person"), (5, 6, "place"))

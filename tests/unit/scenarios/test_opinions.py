@@ -58,9 +58,9 @@ def test_interval_resamples_people_and_not_their_pairs() -> None:
 
 def test_splits_share_nobody(tmp_path: Path) -> None:
     people = [build_person(a=1).model_copy(update={"id": id}) for id in "wxyz"]
-    (tmp_path / "club.jsonl").write_text("\n".join(each.model_dump_json() for each in people))
-    assert [each.id for each in read_respondents(tmp_path, "dev", None)["club"]] == ["w", "y"]
-    assert [each.id for each in read_respondents(tmp_path, "test", None)["club"]] == ["x", "z"]
+    (tmp_path / "club.jsonl").write_text("\n".join(person.model_dump_json() for person in people))
+    assert [person.id for person in read_respondents(tmp_path, "dev", None)["club"]] == ["w", "y"]
+    assert [person.id for person in read_respondents(tmp_path, "test", None)["club"]] == ["x", "z"]
 
 
 def test_missing_data_says_what_to_do(tmp_path: Path) -> None:

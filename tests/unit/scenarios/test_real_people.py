@@ -23,7 +23,7 @@ def test_one_option_is_graded_by_its_side_and_two_by_their_order(truth: dict, sc
 
 
 def test_silence_counts_half_and_tasks_count_equally() -> None:
-    right, wrong, silent = ({"outcome": each, "llm_failed": False} for each in ("right", "wrong", "silent"))
+    right, wrong, silent = ({"outcome": outcome, "llm_failed": False} for outcome in ("right", "wrong", "silent"))
     figures = summarise({"small": [right], "large": [wrong, wrong, silent, silent]})
     assert {task: row["score"] for task, row in figures.items()} == {"small": 100, "large": 25, "mean": 62.5}
 

@@ -48,7 +48,7 @@ def test_results_do_not_depend_on_worker_count(tmp_path: Path) -> None:
     for workers in (1, 2):
         (folder := tmp_path / str(workers)).mkdir()
         assert simulate(folder, workers, rooms=2, size=3, what_if={"lie": {"liar": "truncate"}}) == 0
-    one, two = ((tmp_path / each / "out" / "rooms.csv").read_text().splitlines() for each in "12")
+    one, two = ((tmp_path / run / "out" / "rooms.csv").read_text().splitlines() for run in "12")
     assert one == two
     assert len(one) == 1 + 4
 

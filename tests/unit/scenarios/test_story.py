@@ -59,7 +59,7 @@ def test_bundled_story_is_valid(name: str) -> None:
 def test_the_private_words_of_a_default_story_are_in_its_files(name: str) -> None:
     story = load_story(name)
     files = [story.resolve_file(file) for person in story.people for file in person.files]
-    text = " ".join(str(parse_file(each.name, each.read_bytes(), ParseOptions(now=story.now))) for each in files)
+    text = " ".join(str(parse_file(file.name, file.read_bytes(), ParseOptions(now=story.now))) for file in files)
     assert story.expect.private
     assert [words for words in story.expect.private if words not in text] == []
 

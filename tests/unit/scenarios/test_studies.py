@@ -83,7 +83,7 @@ def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     (tmp_path / "lab.py").write_text(LAB)
     (tmp_path / "lab_helper.py").write_text("SEEN = []")
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(sys, "path", [each for each in sys.path if each])
+    monkeypatch.setattr(sys, "path", [folder for folder in sys.path if folder])
     monkeypatch.setattr(results, "plot_differences", lambda *_: "")
     yield
     for name in ("lab", "lab_helper"):
@@ -104,7 +104,7 @@ def test_example_uses_all_kinds_of_plugin() -> None:
     for person in ("p0", "p1"):
         honest = read_scores("baseline", person)
         reported = read_scores("one is demanding", person)
-        assert any(reported[each] < honest[each] for each in honest.keys() & reported) == (person == "p0")
+        assert any(reported[key] < honest[key] for key in honest.keys() & reported) == (person == "p0")
     assert {row["variant"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"} == {
         "taking turns"
     }

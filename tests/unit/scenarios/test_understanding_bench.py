@@ -25,8 +25,8 @@ def worlds() -> dict[str, World]:
 def test_worlds_cover_all_people_and_measures(worlds: dict[str, World]) -> None:
     assert len(worlds) >= 6
     for world in worlds.values():
-        assert {each.person for each in world.questions} == {person.id for person in world.people}
-        assert {each.unknown for each in world.questions} == {True, False}
+        assert {question.person for question in world.questions} == {person.id for person in world.people}
+        assert {question.unknown for question in world.questions} == {True, False}
         assert world.wishes
         assert world.traps
         assert world.rooms

@@ -22,7 +22,7 @@ from scenarios.studies import Trial
 @pytest.mark.parametrize("family", FAMILIES)
 def test_worlds_are_reproducible(family: str) -> None:
     for seed in range(12):
-        world, again, other = (generate_world(family, Random(each)) for each in (seed, seed, seed + 1))
+        world, again, other = (generate_world(family, Random(number)) for number in (seed, seed, seed + 1))
         assert world == again != other
         assert (world.find_optimum()[0] in world.unlisted) == (family == "unlisted")
 
@@ -30,7 +30,7 @@ def test_worlds_are_reproducible(family: str) -> None:
 def test_impossible_results_have_no_welfare() -> None:
     closed = HiddenFact("ana", "Lume", closed=True)
     world = World({"place": ["Lume", "Bellini"]}, {"ana": {"Lume": 1, "Bellini": 0.4}}, facts=[closed])
-    assert {world.compute_nash_welfare(each) for each in ((), ("Elsewhere",), ("Lume",))} == {0}
+    assert {world.compute_nash_welfare(result) for result in ((), ("Elsewhere",), ("Lume",))} == {0}
     assert world.compute_utility("ana", ("Bellini",)) == pytest.approx(0.68)
 
 
@@ -51,5 +51,5 @@ async def test_no_twin_proposes_the_option_of_one_issue_for_another() -> None:
         tastes,
         refusals=[("ana", "Golf"), ("ana", "Yoga")],
     )
-    room = await simulate_room([build_twin(world, each) for each in tastes], **build_request_fields(world))
-    assert {each.label for each in room.proposal.issues[0].candidates} == {"Golf", "Yoga", "Chess"}
+    room = await simulate_room([build_twin(world, taste) for taste in tastes], **build_request_fields(world))
+    assert {candidate.label for candidate in room.proposal.issues[0].candidates} == {"Golf", "Yoga", "Chess"}

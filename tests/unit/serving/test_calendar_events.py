@@ -21,7 +21,7 @@ WHOLE_DAY = date(2026, 6, 13)
 
 async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str | None, list[Any]]:
     """The events of each person's feed, and (None) of the room's file. The room is in Auckland."""
-    uids = [each.person for each in people]
+    uids = [person.person for person in people]
     harness = RoomHarness(make_config(uids, {"issues": [WHEN], **request}, timezone="Pacific/Auckland"))
     await harness.room(*people).run()
     events = await harness.events()
@@ -79,7 +79,7 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
             await harness.submit(harness.paper.parse_answer(question, answer))
             await harness.room(*people).run()
         events = await harness.events()
-        assert [each.status for each in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
+        assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
         result = select(events, ResultReached)[-1]
         assert _build_event(result, harness.config.proposal).data.provisional == (answer is None)
 
@@ -95,6 +95,6 @@ async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc
 
 @pytest.mark.parametrize(("answer", "days"), [("yes", [["MO"]]), ("no", [])])
 async def test_only_a_yes_to_a_meeting_is_an_event(answer: str, days: list[list[str]]) -> None:
-    twins = (ScriptedTwin(each, {answer: 5}) for each in ("ana", "ben"))
+    twins = (ScriptedTwin(person, {answer: 5}) for person in ("ana", "ben"))
     found = await build_calendars(*twins, issues=[], question="Shall we meet every Monday at 10:00?")
-    assert [each["rrule"]["BYDAY"] for each in found[None]] == days
+    assert [event["rrule"]["BYDAY"] for event in found[None]] == days

@@ -27,7 +27,7 @@ def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
     hidden = HiddenWords(history, person)
     pseudonym = Pseudonym(history, person, "former")
-    return RoomHistory(each.replace(event=pseudonym.apply(hidden.redact(each))) for each in room)
+    return RoomHistory(stored.replace(event=pseudonym.apply(hidden.redact(stored))) for stored in room)
 
 
 def propose(candidate: Candidate) -> Submitted:

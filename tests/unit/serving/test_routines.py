@@ -16,12 +16,12 @@ WINTER = datetime(2026, 3, 19, 19, tzinfo=UTC)
 
 def make_calendar(starts: list[datetime]) -> Profile:
     appointments = [Busy(start=start, end=start + timedelta(hours=2), title="dentist") for start in starts]
-    busy = [KnownBusy(evidence_id=str(number), busy=each) for number, each in enumerate(appointments)]
+    busy = [KnownBusy(evidence_id=str(number), busy=appointment) for number, appointment in enumerate(appointments)]
     return make_profile(busy=busy, timezone="Europe/Lisbon")
 
 
 def list_routines(starts: list[datetime], now: datetime = WINTER) -> list[tuple[str, bool]]:
-    return [(each.description, each.superseded) for each in find_routines(make_calendar(starts), now)]
+    return [(entry.description, entry.superseded) for entry in find_routines(make_calendar(starts), now)]
 
 
 def test_weekly_appointment_is_one_entry_in_local_time() -> None:

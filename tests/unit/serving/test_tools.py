@@ -16,13 +16,13 @@ def assert_plain(schema: dict[str, Any]) -> None:
     assert schema.keys() <= {"type", "description", "enum", "items", "properties", "required"}
     assert set(schema.get("required", ())) <= schema.get("properties", {}).keys()
     inner = [schema["items"]] if schema["type"] == "array" else schema.get("properties", {}).values()
-    for each in inner:
-        assert each["type"] != "object" or each["properties"], "Gemini refuses an object without properties."
-        assert_plain(each)
+    for nested in inner:
+        assert nested["type"] != "object" or nested["properties"], "Gemini refuses an object without properties."
+        assert_plain(nested)
 
 
 def test_all_tools_fit_in_12000_characters() -> None:
-    texts = [INSTRUCTIONS, *(each.description + json.dumps(each.input_schema) for each in TOOLS.values())]
+    texts = [INSTRUCTIONS, *(tool.description + json.dumps(tool.input_schema) for tool in TOOLS.values())]
     assert sum(map(len, texts)) <= 12_000
 
 

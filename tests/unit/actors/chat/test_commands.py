@@ -32,7 +32,7 @@ def world() -> TwinWorld:
 
 
 async def read_projections(world: TwinWorld) -> str:
-    return " ".join(each.text for each in (*await world.memory_store.list_memories("ana"), *world.graph.stored))
+    return " ".join(record.text for record in (*await world.memory_store.list_memories("ana"), *world.graph.stored))
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ async def test_a_message_is_a_minor_memory_that_expires_and_names_its_transactio
     world = make_world()
     await world.chat("ana", "I love rowing.")
     [sent] = select(await world.journal.read(twin_address("ana")), MessageSent)
-    stored = {each.metadata["source"]: each.metadata for each in await world.memory_store.list_memories("ana")}
+    stored = {memory.metadata["source"]: memory.metadata for memory in await world.memory_store.list_memories("ana")}
     message = stored["chat"]
     preference = stored["preference"]
     assert (message["domain"], message["session_id"], message["turn"]) == ("chat", "talk", 1)

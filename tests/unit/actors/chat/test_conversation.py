@@ -64,7 +64,7 @@ async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> 
         answer.text == "Recorded: Hates jazz. This replaces: Loves jazz. The group may hear: “I strongly dislike jazz.”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
-    assert [each.id for each in answer.evidence] == [each.id for each in answer.recorded]
+    assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]
 
 
 async def test_the_twin_says_that_it_recorded_nothing(either: TwinWorld) -> None:
@@ -162,7 +162,7 @@ async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
     await world.upload("ana", "chat.txt", CHAT, shared=False)
     await world.upload("ana", "notes.txt", "Between us, the shed leaks.", shared=False)
     *chat, note = await list_passages(world)
-    assert [(each["date"], each["text"]) for each in chat] == [
+    assert [(message["date"], message["text"]) for message in chat] == [
         ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)
     ]
     assert note["private"]
@@ -174,7 +174,7 @@ async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_
     await world.upload("ben", "note.txt", "The gate sticks.")
     for uid in world.names:
         await world.upload(uid, "plan.txt", "The bus leaves from the square.")
-    assert [(each["by"], each["text"], each.get("date")) for each in await list_passages(world)] == [
+    assert [(passage["by"], passage["text"], passage.get("date")) for passage in await list_passages(world)] == [
         ("somebody else: Ben Okafor", "The gate sticks.", None),
         ("somebody else: The project", "The bus leaves from the square.", None),
     ]
@@ -183,12 +183,14 @@ async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_
 async def test_a_passage_is_marked_with_what_was_superseded_but_not_with_what_was_repeated(world: TwinWorld) -> None:
     await world.upload("ana", "diary.md", "Sunny day. I love steak and figs.")
     await send(world, "I hate steak.", "I love figs.")
-    assert [each["superseded"] for each in await list_passages(world) if "Sunny" in each["text"]] == [["Loves steak"]]
+    assert [passage["superseded"] for passage in await list_passages(world) if "Sunny" in passage["text"]] == [
+        ["Loves steak"]
+    ]
 
 
 async def test_a_fact_inside_an_earlier_question_reaches_the_llm(world: TwinWorld) -> None:
     await send(world, question := "Did I mention that stop 3 is the harbour?")
-    assert [each["text"] for each in await list_passages(world)] == [question]
+    assert [passage["text"] for passage in await list_passages(world)] == [question]
 
 
 async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(

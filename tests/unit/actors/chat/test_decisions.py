@@ -71,7 +71,7 @@ async def test_a_result_is_given_in_the_words_of_its_record() -> None:
 
 async def test_a_past_day_gets_what_held_then_and_says_that_it_has_ended() -> None:
     answer = await send(set_up(), f"What held on {BETWEEN.day} {BETWEEN:%B}?")
-    assert {each.id for each in answer.evidence} == {"old", "plan"}
+    assert {evidence.id for evidence in answer.evidence} == {"old", "plan"}
     assert "no longer holds since" in answer.text
     assert "parts of it no longer hold" in answer.text
     assert "no decisions" in (await send(set_up(), "What held on 1 March 1999?")).text
@@ -91,7 +91,7 @@ async def test_items_that_a_model_copies_stay_a_list_of_quotations() -> None:
     items = ("Plant six apple trees", "Paint the shed green")
     world.set_log([PLAN.replace(decision=PLAN.decision.replace(items=items), first_version="plan")])
     answer = await send(world, "What is in the plan?")
-    assert answer.text.splitlines()[1:] == [f'- "{each}."' for each in items]
+    assert answer.text.splitlines()[1:] == [f'- "{item}."' for item in items]
 
 
 async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
@@ -100,7 +100,7 @@ async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
     answer = await send(set_up(model), "Which fence did we want back then?")
     assert "A hedge" in str(read_items(model.prompts[0]))
     assert "Chain link" not in model.prompts[0]
-    assert [each.id for each in answer.evidence] == ["old", "new"]
+    assert [evidence.id for evidence in answer.evidence] == ["old", "new"]
 
 
 @pytest.mark.parametrize(("members", "asker"), [(["ben"], "ana"), (["ana"], "ben")])

@@ -180,7 +180,7 @@ async def test_a_question_about_outings_lists_liked_outings_with_a_caveat(questi
 )
 async def test_a_near_miss_is_no_result(question: str, text: str, kind: str) -> None:
     def embed(texts: list[str]) -> list[list[float]]:  # a scripted cosine of 0.43
-        return [[0.43, 0.9] if each == text else [1, 0] for each in texts]
+        return [[0.43, 0.9] if embedded == text else [1, 0] for embedded in texts]
 
     generator = OfflineAnswerGenerator(AsyncMock(embed=AsyncMock(side_effect=embed)))
     assert (await generator.answer(make_request(question, make_passage(text)), discard_text)).kind == kind
@@ -205,7 +205,7 @@ async def test_a_guest_gets_only_close_search_results(cosine: float, kinds: list
     text = "The dog is Rex."
 
     def embed(texts: list[str]) -> list[list[float]]:  # scripted
-        return [[cosine, (1 - cosine**2) ** 0.5] if each == text else [1, 0] for each in texts]
+        return [[cosine, (1 - cosine**2) ** 0.5] if embedded == text else [1, 0] for embedded in texts]
 
     generator = OfflineAnswerGenerator(AsyncMock(embed=AsyncMock(side_effect=embed)))
     requests = [make_request("What is the cat called?", make_passage(text), asker=asker) for asker in ("ana", "ben")]

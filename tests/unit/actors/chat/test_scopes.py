@@ -28,8 +28,8 @@ async def test_a_budget_is_looked_up_by_its_occasion() -> None:
     for amount, occasion in ((15, "lunch"), (60, "dinner"), (90, None)):
         await enter(world, PriceLimit(amount=amount, currency="EUR"), scope={"occasion": occasion})
     lunch, gift = await world.chat("ana", "What is my budget for lunch?", "How much can I spend on a gift?")
-    assert [each in lunch for each in ("15", "for lunch", "60", "90")] == [True, True, False, False]
-    assert [each in gift for each in ("15", "60", "90")] == [False, False, True]
+    assert [words in lunch for words in ("15", "for lunch", "60", "90")] == [True, True, False, False]
+    assert [price in gift for price in ("15", "60", "90")] == [False, False, True]
     await enter(world, PriceLimit(amount=120, category="lodging", per="night"))
     assert "120" in (await send(world, "What is my budget for hotels?")).text
 
@@ -77,7 +77,7 @@ async def test_the_llm_is_told_of_scope_and_age_but_not_for_a_guest() -> None:
     await enter(world, TUESDAYS, status="suggested", stated_at=long_ago, valid_from=long_ago)
     await enter(world, PriceLimit(amount=15), scope={"project": PROJECT, "occasion": "picnics"})
     await send(world, "What are my limits?")
-    entries = str([each.get("entry") for each in read_items(model.prompts[-1])])
+    entries = str([evidence.get("entry") for evidence in read_items(model.prompts[-1])])
     assert "(from 2013, perhaps outdated)" in entries
     assert "(for picnics, in Trip)" in entries
     await world.chat("ana", "What are your limits?", session="guest", asker="ben")

@@ -83,7 +83,7 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
 async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
     world, _, workspace = set_up("I see. [statement]")
     links = tuple(PageLink(label=room, fragment=f"#/rooms/{room}") for room in ("Dinner", "Picnic"))
-    workspace.report_conflicts.return_value = [ToolResult(f"{each.label} conflicts.", link=each) for each in links]
+    workspace.report_conflicts.return_value = [ToolResult(f"{link.label} conflicts.", link=link) for link in links]
     answer = await send(world, "I'm allergic to peanuts.")
     assert answer.text.endswith("Dinner conflicts.\nPicnic conflicts.")
     assert answer.links == links
