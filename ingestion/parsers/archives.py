@@ -35,10 +35,12 @@ class Archive:
             raise RejectedInputError(
                 "malformed", f"{name!r} is damaged: it cannot be read as a zip.", "Download it again."
             ) from cause
+
         if len(infos) > MAX_MEMBERS:
             raise RejectedInputError(
                 "too_large", f"{name!r} holds more than {MAX_MEMBERS:,} files.", "Send the parts you need."
             )
+
         self._infos = {info.filename.replace("\\", "/"): info for info in infos if not info.is_dir()}
         if self._infos and all(map(self._is_encrypted, self._infos)):
             raise RejectedInputError("encrypted", f"{name!r} is encrypted.", "Unpack it and upload what is inside.")
@@ -79,9 +81,8 @@ class Archive:
 
     def is_bomb(self, member: str) -> bool:
         """Return whether a member's compression ratio suggests a zip bomb."""
-        return self._infos[member].file_size > max(
-            _BLOCK_BYTES, self._infos[member].compress_size * MAX_COMPRESSION_RATIO
-        )
+        info = self._infos[member]
+        return info.file_size > max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO)
 
     def _is_encrypted(self, member: str) -> bool:
         return bool(self._infos[member].flag_bits & 0x1)
@@ -99,6 +100,7 @@ class Archive:
         """
         info = self._infos[member]
         max_size = min(limit, self._remaining_bytes, max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO))
+
         parts: list[bytes] = []
         size = 0
         with self.open(member) as file:

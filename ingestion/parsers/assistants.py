@@ -98,7 +98,7 @@ class AssistantTurns:
 
     def __init__(self, options: ParseOptions) -> None:
         self.title = ""
-        self.skipped = Counter[str]()
+        self.skipped: Counter[str] = Counter()
         self._options = options
         self._collector = MessageCollector()
 
@@ -112,13 +112,21 @@ class AssistantTurns:
         is_user = role.lower() in _USER_ROLES
         if not is_user and role.lower() not in _ASSISTANT_ROLES:
             self.skipped["System and tool messages"] += 1
-        elif not text.strip():
+            return
+        if not text.strip():
             self.skipped["Messages without text"] += 1
+            return
+
+        if is_user:
+            author = member
+            own = None if member else True
         else:
-            author, own = (member, None if member else True) if is_user else ("Assistant", False)
-            at = self._parse_time(time)
-            thread = clean_name(self.title)
-            self._collector.add(ExportedMessage(author, text, at, own=own, thread=thread, fallback_name="me"))
+            author = "Assistant"
+            own = False
+
+        at = self._parse_time(time)
+        thread = clean_name(self.title)
+        self._collector.add(ExportedMessage(author, text, at, own=own, thread=thread, fallback_name="me"))
 
     def build_document(self, name: str, media_type: str) -> ParsedDocument:
         """Return the document, or raise `RejectedInputError` if there are no turns.
@@ -130,6 +138,7 @@ class AssistantTurns:
         return document.with_skipped(self.skipped)
 
     def _parse_time(self, time: object) -> datetime | None:
+        """Parse ISO 8601, or Unix time in seconds or milliseconds. Return None if it is invalid."""
         try:
             number = float(str(time))
         except ValueError:
@@ -152,6 +161,7 @@ class AssistantTextParser:
         logo = _PERPLEXITY_LOGO.match(content)  # There, each question is a heading above its answer.
         pattern = _PERPLEXITY_QUESTION if logo else _find_role_pattern(content) or _ROLE_HEADING
         preamble, *parts = pattern.split(content[logo.end() if logo else 0 :])
+
         turns.skipped["Lines above the first turn"] = sum(bool(line.strip()) for line in preamble.splitlines())
         for user, text in zip(parts[::2], parts[1::2], strict=True):
             if logo:
@@ -161,9 +171,12 @@ class AssistantTextParser:
 
 
 def _find_role_pattern(text: str) -> re.Pattern[str] | None:
-    """Return the pattern that finds turns of both the user and the assistant."""
-    patterns = (_ROLE_HEADING, _ROLE_LABEL)
-    return next((each for each in patterns if len({bool(match["user"]) for match in each.finditer(text)}) == 2), None)
+    """Return the pattern that finds turns of both the user and the assistant, or None."""
+    for pattern in (_ROLE_HEADING, _ROLE_LABEL):
+        roles = {"user" if match["user"] else "assistant" for match in pattern.finditer(text)}
+        if len(roles) == 2:
+            return pattern
+    return None
 
 
 class CopilotParser:
@@ -199,6 +212,7 @@ class GeminiPageParser:
             if len(parts) == 1:
                 turns.skipped["Entries with no boundary between prompt and answer"] += 1
                 continue
+
             prompt, time, answer = parts
             with suppress(ValueError, OverflowError):
                 time = date_parser.parse(time, dayfirst="." in time or "/" in time[:3]).isoformat()
@@ -228,6 +242,7 @@ def html_to_text(markup: str) -> str:
 
 
 def _mark_line_ends(markup: str) -> str:
+    """Add a newline after each HTML tag that ends a line, so that the break survives once the tags are removed."""
     return _LINE_END.sub("\\g<0>\n", markup)
 
 
@@ -243,21 +258,23 @@ class AssistantJsonParser:
         """Parse each conversation as the user last saw it, without attachments, reasoning or tool calls."""
         turns = AssistantTurns(options)
         loaded = _load_conversations(name, data)
-        conversations = [(each, _list_messages(each, turns)) for each in loaded]
-        is_team = any(_TEAM_MEMBER in each for each in loaded) or len(_list_users(conversations)) > 1
+        conversations = [(conversation, _list_messages(conversation, turns)) for conversation in loaded]
+        is_team = any(_TEAM_MEMBER in conversation for conversation in loaded) or len(_list_users(conversations)) > 1
+
         for conversation, messages in conversations:
             if "header" in conversation:
-                answer = "".join(get_str(each, "html") for each in as_list(conversation.get("safeHtmlItem")))
-                _add_gemini_activity(
-                    turns, get_str(conversation, "title"), html_to_text(answer), conversation.get("time")
-                )
+                title = get_str(conversation, "title")
+                answer = "".join(get_str(part, "html") for part in as_list(conversation.get("safeHtmlItem")))
+                _add_gemini_activity(turns, title, html_to_text(answer), conversation.get("time"))
                 continue
+
             turns.title = str(get_first(conversation, "title", "name", "conversation.title") or "")
             turns.skipped["Conversations without readable messages"] += not messages
             for message in messages:
                 time = get_first(message, *_TIMES) or get_first(conversation, *_TIMES)
                 member = (_get_user(conversation, message) or "Unknown user") if is_team else ""
                 turns.add(_get_role(message), _read_message(message, turns), time, member)
+
         document = turns.build_document(name, "application/json")
         return document.replace(saved_by=split_author(get_str(loaded[0], _OWNER))[0])
 
@@ -273,11 +290,11 @@ def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | No
     Raises:
         RejectedInputError: If the file is not a complete list.
     """
-    batch = list[bytes]()
+    team = team or {}
+    batch: list[bytes] = []
     size = 1
     try:
-        team = team or {}
-        is_team = len(team) > 1 or len({_get_user(each, {}) for each in ijson.items(file, "item")} - {""}) > 1
+        is_team = len(team) > 1 or _has_several_users(file)
         file.seek(0)
         for conversation in ijson.items(file, "item", use_float=True):
             if is_team and isinstance(conversation, dict):
@@ -285,6 +302,7 @@ def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | No
                 conversation[_TEAM_MEMBER] = team.get(user, user)
             elif team and isinstance(conversation, dict):
                 [conversation[_OWNER]] = team.values()
+
             encoded = json.dumps(conversation).encode()
             if batch and size + len(encoded) >= limit:
                 yield b"[%s]" % b",".join(batch)
@@ -294,9 +312,16 @@ def split_conversations(file: BinaryIO, limit: int, team: Mapping[str, str] | No
             size += len(encoded) + 1
     except (ijson.JSONError, ValueError, RecursionError) as cause:
         raise RejectedInputError("malformed", "The export is not valid JSON.", "Download it again.") from cause
+
     if not batch:
         raise RejectedInputError("too_large", f"The export has more than {limit:,} bytes.", "Export less at once.")
     yield b"[%s]" % b",".join(batch)
+
+
+def _has_several_users(file: BinaryIO) -> bool:
+    """Return whether the conversations in a JSON list belong to more than one user. Reads the whole file."""
+    users = {_get_user(conversation, {}) for conversation in ijson.items(file, "item")}
+    return len(users - {""}) > 1
 
 
 def read_team(users: bytes) -> dict[str, str]:
@@ -308,9 +333,12 @@ def read_team(users: bytes) -> dict[str, str]:
 
 
 def _list_users(conversations: Sequence[tuple[Record, Sequence[Record]]]) -> set[str]:
+    """Return the names or IDs of everybody who wrote a prompt, given (conversation, messages) pairs."""
     users: set[str] = set()
     for conversation, messages in conversations:
-        users.update(_get_user(conversation, each) for each in messages if _get_role(each).lower() in _USER_ROLES)
+        for message in messages:
+            if _get_role(message).lower() in _USER_ROLES:
+                users.add(_get_user(conversation, message))
     return users - {""}
 
 
@@ -321,6 +349,7 @@ def _get_user(conversation: Record, message: Record) -> str:
 
 
 def _load_conversations(name: str, data: bytes) -> list[Record]:
+    """Parse JSON or JSON Lines into conversations. A bare list of messages becomes one conversation."""
     root = try_parse_json(data)
     if root is None and get_suffix(name) == ".jsonl":
         root = [try_parse_json(line) or {} for line in data.splitlines() if line.strip()]
@@ -331,14 +360,16 @@ def _load_conversations(name: str, data: bytes) -> list[Record]:
 
 
 def _list_messages(conversation: Record, turns: AssistantTurns) -> list[Record]:
-    """Return the messages on the current branch."""
+    """Return the messages on the conversation's current branch, and count the others in `turns.skipped`."""
     if tree := as_records([get_first(conversation, "mapping", "chat.history.messages")]):
         nodes = {key: get_record(tree[0], key) for key in tree[0]}
     else:
-        listed = [get_record(each, "response") or each for each in as_records(get_first(conversation, *_MESSAGE_LISTS))]
-        nodes = {str(get_first(each, "uuid", "messageId", "_id", "id")): each for each in listed}
+        records = as_records(get_first(conversation, *_MESSAGE_LISTS))
+        listed = [get_record(record, "response") or record for record in records]
+        nodes = {str(get_first(message, "uuid", "messageId", "_id", "id")): message for message in listed}
         if len(nodes) < len(listed):
             return listed
+
     is_tree = any(str(get_first(node, *_PARENTS)) in nodes for node in nodes.values())
     branch = _follow_branch(nodes, str(get_first(conversation, *_CURRENT_NODES))) if is_tree else list(nodes.values())
     turns.skipped["Messages that were edited or regenerated"] += len(nodes) - len(branch)
@@ -349,7 +380,8 @@ def _follow_branch(nodes: dict[str, Record], key: str) -> list[Record]:
     """Return the path from the root to the node `key`, or else to the newest leaf."""
     if key not in nodes:
         parents = {str(get_first(node, *_PARENTS)) for node in nodes.values()}
-        key = next((each for each in reversed(nodes) if each not in parents), "")
+        key = next((node_key for node_key in reversed(nodes) if node_key not in parents), "")
+
     path: dict[str, Record] = {}
     while key in nodes and key not in path:
         path[key] = nodes[key]
@@ -358,10 +390,12 @@ def _follow_branch(nodes: dict[str, Record], key: str) -> list[Record]:
 
 
 def _get_role(message: Record) -> str:
+    """Return a message's role, such as "user", or "" if it has none. Hidden messages and tool calls get "tool"."""
     if "isCreatedByUser" in message:
         return "user" if message["isCreatedByUser"] else "assistant"
     if fragments := as_records(message.get("fragments")):
-        return "user" if any(each.get("type") == "REQUEST" for each in fragments) else "assistant"
+        return "user" if any(fragment.get("type") == "REQUEST" for fragment in fragments) else "assistant"
+
     is_hidden = get_first(message, "metadata.is_visually_hidden_from_conversation", "isThought")
     if (is_hidden and not _get_self_description(message)) or message.get("recipient") not in (None, "all"):
         return "tool"
@@ -374,12 +408,14 @@ def _get_self_description(message: Record) -> str:
 
 
 def _read_message(message: Record, turns: AssistantTurns) -> str:
+    """Return a message's text, and count its attachments and other content in `turns.skipped`."""
     turns.skipped["Attachments"] += len(as_list(get_first(message, "attachments", "files", "metadata.attachments")))
     content = get_first(message, "content", "fragments", "parts", "text", "message", "value")
     return _get_self_description(message) or "\n\n".join(_iter_texts(content, turns))
 
 
 def _iter_texts(content: object, turns: AssistantTurns) -> Iterator[str]:
+    """Yield the texts in a message's nested content, and count the other parts in `turns.skipped`."""
     for part in as_list(content) or [content]:
         if isinstance(part, str):
             yield part

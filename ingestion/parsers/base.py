@@ -338,7 +338,8 @@ class TextBuilder:
         self._name = name
         self._options = options
         self._parts: list[str] = []
-        self._chars = self._position = 0
+        self._chars = 0
+        self._position = 0
 
     def add(self, text: str) -> ByteRange:
         """Append text that has been through `clean_text` and return its byte range.

@@ -28,10 +28,12 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
     is_export = document.source in _EXPORTED_SOURCES or any(item.at for item in document.items)
     if document.dated or document.calendar or document.is_records or is_export:
         return document
+
     zone = ZoneInfo(options.timezone)
     path = PurePosixPath(document.name.replace("\\", "/"))
     saved = _list_saving_times(document.saved_at, options.now, zone)
     latest = max(saved, default=options.now).astimezone(zone).date()
+
     dated = _find_name_date(path.stem, latest)
     if dated is None and any(item.kind != "page" for item in document.items):  # Zoom dates a meeting's folder.
         dated = _find_name_date(path.parent.name, latest)
@@ -41,7 +43,7 @@ def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocu
 
 
 def _find_name_date(name: str, latest: date) -> Moment | None:
-    """Return the date in a name, unless it is after `latest`, is that of an export, or could be another."""
+    """Return the date in a file's or folder's name. None if it is after `latest`, an export's, or ambiguous."""
     readings: set[Moment | None] = set()
     if recording := _ZOOM_RECORDING.search(name):
         readings.add(parse_iso_time("T".join(recording.groups()), ZoneInfo("UTC")))
@@ -58,12 +60,14 @@ def _list_days(name: str, today: date) -> list[date]:
         numbers.append((year, second, first))
         if separator != ".":
             numbers.append((year, first, second))
+
     days: list[date] = []
     for year, month, day in numbers:
         with suppress(ValueError):
             days.append(date(int(year), int(month), int(day)))
     if days:
         return days
+
     words = name.replace("-", " ")
     for start, end, when in find_dates(words, today):  # with the name of a month
         written = {int(number) for number in re.findall(r"\d+", words[start:end])}
@@ -73,5 +77,6 @@ def _list_days(name: str, today: date) -> list[date]:
 
 
 def _list_saving_times(stamps: Iterable[str], now: datetime, zone: ZoneInfo) -> list[datetime]:
+    """Parse the times in a file's metadata, without those that are invalid, in the future or a template's."""
     times = [parse_iso_time(stamp, zone) for stamp in stamps if not stamp.startswith(_TEMPLATE_TIMES)]
     return [time for time in times if time and time <= now]

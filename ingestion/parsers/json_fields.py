@@ -26,7 +26,7 @@ def get_str(value: object, *path: str) -> str:
 def get_first(value: object, *paths: str) -> object:
     """Return the first value that is not null or empty among dotted paths such as "author.role", or None."""
     found = (get_nested(value, *path.split(".")) for path in paths)
-    return next((each for each in found if each not in (None, "", [], {})), None)
+    return next((candidate for candidate in found if candidate not in (None, "", [], {})), None)
 
 
 def as_list(value: object) -> list[object]:
@@ -83,4 +83,6 @@ def iter_records(record: Record, key: str) -> Iterator[Record | None]:
 def parse_records(data: bytes) -> list[Record]:
     """Parse a JSON list. Each element that is not an object, or a damaged file, gives an empty record to count."""
     value = try_parse_json(data)
-    return [each or {} for each in iter_records({"list": value}, "list")] if isinstance(value, list) else [{}]
+    if not isinstance(value, list):
+        return [{}]
+    return [record or {} for record in iter_records({"list": value}, "list")]

@@ -112,7 +112,8 @@ def find_layouts(name: str, records: Sequence[Fields]) -> list[RatingLayout]:
     if path.parent.name == "deleted":  # Letterboxd also exports what the user has deleted.
         return []
     fields = list(dict.fromkeys(field for record in records for field in record))
-    known = [each for each in _SERVICES.values() if {each.marker, each.subject, each.rating}.issubset(fields)]
+    present = set(fields)
+    known = [layout for layout in _SERVICES.values() if {layout.marker, layout.subject, layout.rating} <= present]
     return known or _infer_layouts(path.stem, fields, records)
 
 
@@ -124,9 +125,8 @@ def _parse_rating(text: str) -> float:
 
 def has_ratings(records: Sequence[Fields]) -> bool:
     """Return whether a column holds ratings, whoever gave them."""
-    return any(
-        _RATING_FIELD.fullmatch(field) and _parse_rating(cell) for each in records for field, cell in each.items()
-    )
+    cells = (pair for record in records for pair in record.items())
+    return any(_RATING_FIELD.fullmatch(field) and _parse_rating(cell) for field, cell in cells)
 
 
 def _count_stars(text: str) -> float:
@@ -134,27 +134,33 @@ def _count_stars(text: str) -> float:
 
 
 def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) -> list[RatingLayout]:
-    """Read an unknown service's export.
+    """Infer the layout of an unknown service's export. The list is empty if the ratings may not be the user's.
 
     A column called only "Rating" may be an average or somebody else's. It counts if the file is named for ratings or
     reviews or has a personal column such as "Date read", has whole or half stars, and names no other people.
     """
     subject = next(filter(_SUBJECT_FIELD.fullmatch, fields), "name")
-    column = max(filter(None, map(_RATING_FIELD.fullmatch, fields)), key=lambda each: bool(each["own"]), default=None)
+    rating_columns = filter(None, map(_RATING_FIELD.fullmatch, fields))
+    column = max(rating_columns, key=lambda match: bool(match["own"]), default=None)
     if column is None or subject not in fields:
         return []
+
     cells = [record.get(column[0], "") for record in records]
     ratings = list(map(_parse_rating, cells))
     others = set(filter(_OTHER_PEOPLE_FIELD.fullmatch, fields)) - {subject, *_RATER_FIELDS}
     if is_log := any(map(_PERSONAL_FIELD.fullmatch, fields)):
         others -= {"author", "authors"}  # Of the book, not of the review.
-    is_personal = (
-        (is_log or "rating" in stem or "review" in stem) and not others and not any(each % 0.5 for each in ratings)
-    )
+    looks_personal = is_log or "rating" in stem or "review" in stem
+    has_averages = any(rating % 0.5 for rating in ratings)
+    is_personal = looks_personal and not others and not has_averages
     if not (is_personal or (column["own"] and "name" not in others)):
         return []
+
     highest = max(ratings + [int(scale) for cell in cells for scale in _SCALE.findall(cell)])
-    return [RatingLayout(subject, subject, column[0], best, "item") for best in (5, 10, 100) if highest <= best][:1]
+    for best in (5, 10, 100):
+        if highest <= best:
+            return [RatingLayout(subject, subject, column[0], best, "item")]
+    return []
 
 
 class _RatedThing(NamedTuple):
@@ -166,13 +172,13 @@ class _RatedThing(NamedTuple):
 
     @property
     def score(self) -> float:
-        """From -1 for one star through 0 in the middle of the scale to 1."""
+        """The rating as a preference: from -1 for one star, through 0 in the middle of the scale, to 1."""
         linear = max(-1, round(2 * (self.rating - 1) / (self.layout.best - 1) - 1, 2))
         return (self.layout.scores or {}).get(self.rating, linear)
 
 
 def normalize_field(name: str) -> str:
-    """Spell a column name or JSON key as `services` does."""
+    """Spell a column name or JSON key as a `RatingLayout` does: in lower case, with spaces for underscores."""
     return clean_line(name).lower().replace("_", " ")
 
 
@@ -192,21 +198,28 @@ def add_ratings(
     rated = [thing for thing in things if thing]
     raters = {thing.rater.casefold() for thing in rated}
     names = {name.casefold() for name in options.names if name.strip()}
-    own_raters = raters if raters == {""} else raters & names or {name.split()[0] for name in names}
-    for line in _describe_extremes(rated) if raters == {""} else ():
-        builder.add_line(f"{line}\n")
+    is_unsigned = raters == {""}
+    if is_unsigned:
+        own_raters = raters
+        for line in _describe_extremes(rated):
+            builder.add_line(f"{line}\n")
+    else:
+        own_raters = (raters & names) or {name.split()[0] for name in names}
+
     editions = Counter(subject for subject, _ in {(thing.subject, _get_edition(thing.fields)) for thing in rated})
     facts: dict[str, StructuredFact] = {}
     for record, thing in zip(records, things, strict=True):
         if thing is None:
             builder.add_line(f"{_format_fields(record)}\n")
             continue
+
         layout = thing.layout
         edition = _get_edition(record)
         subject = f"{thing.subject} ({edition})" if edition and editions[thing.subject] > 1 else thing.subject
-        who = "I" if raters == {""} else thing.rater or "Somebody"
+        who = "I" if is_unsigned else thing.rater or "Somebody"
         start, end = builder.add(f"{who} rated the {layout.noun} {subject} {thing.rating:g} out of {layout.best}.")
         builder.add_line(f" {_format_fields(record, layout.rating)}\n")
+
         if thing.rater.casefold() in own_raters:
             day = _find_date(record, options.now.date())
             slot = f"{layout.noun}:{subject}:{day}"
@@ -216,6 +229,7 @@ def add_ratings(
 
 
 def _read_rating(record: Fields, layouts: Sequence[RatingLayout]) -> _RatedThing | None:
+    """Read a record by the first layout that gives a subject and a valid rating, or return None."""
     for layout in layouts:
         subject = _SERIES.sub("", clean_line(record.get(layout.subject, ""), 200))
         if subject and 0 < (rating := _parse_rating(record.get(layout.rating, ""))) <= layout.best:
@@ -224,9 +238,15 @@ def _read_rating(record: Fields, layouts: Sequence[RatingLayout]) -> _RatedThing
 
 
 def _describe_extremes(things: Sequence[_RatedThing]) -> Iterator[str]:
-    """Name the best and the worst, which a search over single ratings cannot find."""
+    """Yield one sentence each about the highest and the lowest rated things, unless all are rated alike.
+
+    A search over single ratings cannot find these.
+    """
     scores = {thing.score for thing in things}
-    for word, score in (("highest", max(scores)), ("lowest", min(scores))) if len(scores) > 1 else ():
+    if len(scores) < 2:
+        return
+
+    for word, score in (("highest", max(scores)), ("lowest", min(scores))):
         tied = [thing for thing in things if thing.score == score]
         subjects = list(dict.fromkeys(thing.subject for thing in tied))
         more = f" and {len(subjects) - _MAX_LISTED:,} more" if len(subjects) > _MAX_LISTED else ""
@@ -234,20 +254,23 @@ def _describe_extremes(things: Sequence[_RatedThing]) -> Iterator[str]:
 
 
 def _format_fields(record: Fields, omitted: str = "") -> str:
+    """Format a record's filled fields, except `omitted`, as one line: "Title: Mort, Year: 1987"."""
     pairs = (f"{key.capitalize()}: {value}" for key, value in record.items() if key != omitted and value.strip('=" '))
     return " ".join(clean_text(", ".join(pairs)).split())
 
 
 def _get_field(record: Fields, names: Sequence[str]) -> str:
+    """Return the value of the first of these fields that is filled, cut to 60 characters, or ""."""
     return clean_line(next(filter(None, map(record.get, names)), ""), 60)
 
 
 def _get_edition(record: Fields) -> str:
-    """Return what tells things of the same name apart."""
+    """Return the year, author, maker or address that tells things of the same name apart, or ""."""
     return _get_field(record, ("year", "movie.year", "author", "brewery name", "winery", "location.address"))
 
 
 def _find_date(record: Fields, today: date) -> date | None:
+    """Return the day on which something was rated, no later than `today`. None if it is missing or invalid."""
     try:
         day = date.fromisoformat(_get_field(record, _DATE_FIELDS)[:10].replace("/", "-"))
     except ValueError:
@@ -281,24 +304,29 @@ class RatingsParser:
 
 
 def _read_records(name: str, data: bytes) -> list[Fields]:
+    """Read an XML file, an HTML table or a JSON list as flat records with normalised field names."""
     if get_suffix(name) == ".xml":
         try:
             rows = ElementTree.fromstring(data)
         except (ElementTree.ParseError, ValueError, LookupError):
             return []
         return [{normalize_field(cell.tag): (cell.text or "").strip() for cell in row} for row in rows]
+
     if get_suffix(name) == ".html":
         page = html.fromstring(f"<div>{decode_text(name, data)[0]}</div>")
         table = [[cell.text_content().strip() for cell in row.xpath("th|td")] for row in page.iter("tr")]
         return [dict(zip(map(normalize_field, table[0]), row, strict=False)) for row in table[1:]]
+
     root = try_parse_json(data)
     records = as_records(get_first(root, "features", "reviews", "ratings", "items") or root)
     return [dict(_flatten(get_record(record, "properties") or record)) for record in records]
 
 
 def _flatten(value: object, *path: str) -> Iterator[tuple[str, str]]:
+    """Yield a (dotted field name, text) pair for each string or number in nested JSON."""
     if isinstance(value, str | int | float):
         yield normalize_field(".".join(path)), str(value)
     elif len(path) < _MAX_DEPTH:
-        for key, inner in value.items() if isinstance(value, dict) else enumerate(as_list(value), 1):
+        children = value.items() if isinstance(value, dict) else enumerate(as_list(value), 1)
+        for key, inner in children:
             yield from _flatten(inner, *path, str(key))

@@ -127,8 +127,10 @@ def validate_file(name: str, data: bytes, limit: int) -> None:
         )
     if not data.strip(b"\x00 \t\r\n\xef\xbb\xbf\xff\xfe"):
         raise RejectedInputError("empty", f"{name!r} is empty.", "Upload a file with something in it.")
+
     with _reject_on_error(name):
-        if isinstance(parser := find_parser(name, data), ValidatingParser):
+        parser = find_parser(name, data)
+        if isinstance(parser, ValidatingParser):
             parser.validate(name, data)
 
 
@@ -140,6 +142,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
     """
     name = clean_text(name)
     validate_file(name, data, options.limit_bytes)
+
     with _reject_on_error(name):
         parser = find_parser(name, data)
         if data.startswith(UTF16_BOMS) and isinstance(parser, WebPageParser | TableParser):
@@ -147,7 +150,9 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
             converted = decode_text(name, data)[0].encode()
             if (specific := find_parser(name, converted)) is not parser:
                 return date_document(specific.parse(name, converted, options), options).replace(text_is_upload=False)
-        return date_document(split_speakers(parser.parse(name, data, options), options), options)
+
+        document = split_speakers(parser.parse(name, data, options), options)
+        return date_document(document, options)
 
 
 @contextmanager

@@ -72,6 +72,7 @@ def run_sandboxed(
             raise _timeout_error(name) from None
         finally:
             child.kill()
+
     if not output.startswith(_READY):
         raise IngestionError(f"The parser process exited during start-up ({child.returncode})", retryable=True)
     return _decode_response(name, output.removeprefix(_READY), child.returncode)
@@ -93,14 +94,17 @@ def _start_child(arguments: list[str]) -> "subprocess.Popen[bytes]":
 
 
 def _decode_response(name: str, output: bytes, code: int) -> Any:
+    """Return the child's answer, or raise the `RejectedInputError` that its output or exit code stands for."""
     if code in (-signal.SIGXCPU, -signal.SIGKILL):
         raise _timeout_error(name)
     if code == -signal.SIGABRT:  # Native code aborts when an allocation fails.
         raise _memory_error(name)
+
     try:
         response: Any = json.loads(output)
     except ValueError as cause:
         raise _damaged_error(name, f"the parser exited with {code}") from cause
+
     if "answer" in response:
         return response["answer"]
     if response.get("code"):

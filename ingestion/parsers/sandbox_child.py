@@ -27,16 +27,20 @@ def main(arguments: list[str]) -> None:
     module, _, name = request["function"].partition(":")
     function = getattr(importlib.import_module(f"ingestion.parsers.{module}"), name)
     sys.dont_write_bytecode = True  # Set after the import, so that the parser's bytecode gets cached.
+
     _apply_limits(*(int(argument) for argument in arguments))
     data = sys.stdin.buffer.read()
     gc.set_threshold(20_000)  # Parsers keep most of what they allocate.
     sys.stdout.buffer.write(b"ready\n")
     sys.stdout.buffer.flush()
-    sys.stdout.buffer.write(json.dumps(_call_parser(function, data, request["options"]), ensure_ascii=False).encode())
+
+    response = _call_parser(function, data, request["options"])
+    sys.stdout.buffer.write(json.dumps(response, ensure_ascii=False).encode())
     sys.stdout.buffer.flush()
 
 
 def _apply_limits(cpu: int, memory: int) -> None:
+    """Limit this process's CPU seconds and address space, and forbid it to write files or core dumps."""
     for kind, requested in (
         (resource.RLIMIT_CPU, cpu),
         (resource.RLIMIT_AS, memory),
@@ -51,6 +55,7 @@ def _apply_limits(cpu: int, memory: int) -> None:
 
 
 def _call_parser(function: Any, data: bytes, options: dict[str, Any]) -> dict[str, Any]:
+    """Call the parser, and return its "answer", its rejection, or the name of the exception with which it "failed"."""
     try:
         return {"answer": function(data, options)}
     except Exception as error:  # noqa: BLE001  The parent interprets the exception name.

@@ -51,7 +51,8 @@ _MAX_BYTES = 100 * 1024 * 1024  # of one member: about 80,000 tweets
 _MAX_ENTRIES = 500_000
 _WINDOW = 2 * 1024 * 1024  # Characters decoded at a time, and the maximum length of an entry.
 _MAX_NOTE_SKEW = 5  # seconds
-_MIN_TRUNCATED, _MAX_TRUNCATED = 100, 4_000  # a long tweet is cut after about 275 characters, links count as 23
+_MIN_TRUNCATED = 100  # A long tweet is cut after about 275 characters, of which each link counts as 23.
+_MAX_TRUNCATED = 4_000
 _LEADING_MENTIONS = re.compile(r"(?:@\w{1,20} +)+")
 _TRUNCATION_SUFFIX = re.compile(r"\s*…?(?:\s+https?://\S+)?$")
 _TRUNCATED = re.compile(r"…(?:\s+https?://\S+)?$")
@@ -89,7 +90,9 @@ def _parse_tweet_id(value: object) -> int | None:
     """Parse an ID given as a string or number; None if invalid."""
     if isinstance(value, bool) or not isinstance(value, (str, int)):
         return None
-    text = value if isinstance(value, str) else str(value) if 0 <= value < 1 << 63 else ""
+    if isinstance(value, int) and not 0 <= value < 1 << 63:
+        return None
+    text = str(value)
     return int(text) if _ID.fullmatch(text) and text.isascii() else None
 
 
@@ -106,6 +109,7 @@ def _clean_tweet_text(text: str, links: Mapping[str, str]) -> str:
 
 
 def _expand_link(short: str, links: Mapping[str, str]) -> str:
+    """Return a short link's target, the link itself if that is unknown, or "" if it leads to attached media."""
     target = links.get(short, short)
     return "" if _MEDIA_LINK.search(target) else target
 
@@ -116,11 +120,12 @@ def _build_link_map(*lists: object) -> dict[str, str]:
     Links to twitter.com are rewritten to x.com, so that old and new exports give the same text.
     """
     links: dict[str, str] = {}
-    for entry in (entry for entities in lists for entry in as_records(entities)):
-        short = entry.get("url") or entry.get("shortUrl")
-        long = entry.get("expanded_url") or entry.get("expandedUrl")
-        if isinstance(short, str) and isinstance(long, str) and 0 < len(long) <= _MAX_LINK_LENGTH:
-            links[short] = _HOST.sub("https://x.com/", long)
+    for entities in lists:
+        for entity in as_records(entities):
+            short = entity.get("url") or entity.get("shortUrl")
+            target = entity.get("expanded_url") or entity.get("expandedUrl")
+            if isinstance(short, str) and isinstance(target, str) and 0 < len(target) <= _MAX_LINK_LENGTH:
+                links[short] = _HOST.sub("https://x.com/", target)
     return links
 
 
@@ -148,6 +153,7 @@ def _build_tweet_document(
         raise RejectedInputError(
             "no_text", f"{name!r} holds no tweets.", "Request the archive again, or send another part of it."
         )
+
     builder = TextBuilder(name, options)
     builder.add_line(f"# {title}")
     items = [_render_tweet(tweet, builder) for _, tweet in sorted(newest.items())]
@@ -167,11 +173,12 @@ def _select_latest_versions(
     """Index the latest versions by original ID and count the rest, enforcing the text limit while streaming."""
     newest: dict[int, Tweet] = {}
     chars = 0
-    skipped = Counter[str]()
+    skipped: Counter[str] = Counter()
     for tweet in tweets:
         if tweet is None or not tweet.text:
             skipped[SkipReason.NO_TEXT if tweet else SkipReason.UNREADABLE] += 1
             continue
+
         known = newest.get(tweet.original_id)
         skipped[SkipReason.DUPLICATE] += known is not None
         if known is None or tweet.id > known.id:
@@ -183,10 +190,16 @@ def _select_latest_versions(
 
 
 def _render_tweet(tweet: Tweet, builder: TextBuilder) -> Item:
-    """Append a header and the text. `created_at` equals the ID's time without the fraction."""
+    """Append a tweet with a header line to `builder`, and return its item.
+
+    An edited or undated tweet is dated by its original ID, whose time without the fraction equals `created_at`.
+    """
     edited = tweet.id != tweet.original_id
-    id_time = _decode_id_time(tweet.original_id)
-    at = tweet.at if tweet.at is not None and not edited else id_time.replace(microsecond=0) if id_time else None
+    at = tweet.at
+    if at is None or edited:
+        id_time = _decode_id_time(tweet.original_id)
+        at = id_time.replace(microsecond=0) if id_time else None
+
     when = f"{at:%Y-%m-%d %H:%M} UTC" if at else "undated"
     builder.add(f"\n[{when}] {tweet.author} {tweet.kind}\n")
     start, end = builder.add_line(tweet.text)
@@ -215,9 +228,9 @@ class TwitterArchiveParser:
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
-        return (
-            any(map(_TWEETS.search, list_members(name, data))) if is_zip(data) else _match_signature(data) is not None
-        )
+        if is_zip(data):
+            return any(map(_TWEETS.search, list_members(name, data)))
+        return _match_signature(data) is not None
 
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the tweet, note and account files, or none if there are no tweets."""
@@ -240,19 +253,20 @@ class TwitterArchiveParser:
         handle, display_name = _load_account(upload)
         notes = _load_notes(upload, options)
         tweets = (_parse_tweet(entry, handle, notes) for entry in upload.iter_entries(_TWEETS))
+
         media_type = "application/zip" if is_zip(data) else "text/javascript"
         title = f"Tweets by {display_name} ({handle})" if handle else "Tweets"
         document = _build_tweet_document(name, media_type, title, tweets, options).replace(saved_by=display_name)
-        truncated = (
-            0
-            if is_zip(data)
-            else sum(_TRUNCATED.search(item.text, _MIN_TRUNCATED) is not None for item in document.items)
-        )
+        if is_zip(data):
+            return document
+
+        truncated = sum(_TRUNCATED.search(item.text, _MIN_TRUNCATED) is not None for item in document.items)
         warning = f"{truncated:,} long tweets are truncated. Upload the archive's zip for their full text."
         return document.replace(warnings=(warning,)) if truncated else document
 
 
 def _match_signature(data: bytes) -> re.Match[bytes] | None:
+    """Match the JavaScript assignment with which each file of an archive starts."""
     return _SIGNATURE.match(data[:200].removeprefix(codecs.BOM_UTF8))
 
 
@@ -272,6 +286,7 @@ class _Upload:
             yield entry
 
     def _iter_members(self, pattern: re.Pattern[str]) -> Iterator[dict[str, Any]]:
+        """Yield the objects in the members whose names match. A single uploaded file counts as a tweets file."""
         if self._archive is not None:
             for member in sorted(member for member in self._archive.names() if pattern.search(member)):
                 yield from _stream_objects(f"{member} in {self.name}", self._archive.read(member, _MAX_BYTES))
@@ -284,7 +299,7 @@ def _entry_limit_error(name: str) -> RejectedInputError:
 
 
 def _stream_objects(name: str, raw: bytes) -> Iterator[dict[str, Any]]:
-    """Decode `window.YTD.x.part0 = [...]` incrementally, to bound memory use."""
+    """Yield the objects in `window.YTD.x.part0 = [...]`, decoding it incrementally to bound memory use."""
     decoder = codecs.getincrementaldecoder("utf-8-sig")("replace")
     rest = ""
     count = 0
@@ -296,16 +311,18 @@ def _stream_objects(name: str, raw: bytes) -> Iterator[dict[str, Any]]:
                 break
             begun = True
             rest = rest[assigned.end() :]
+
         values, used = _decode_values(rest)
         yield from as_records(values)
         rest = rest[used:]
-        count = count + len(values)
+        count += len(values)
         if rest.startswith("]"):
             return
         if count > _MAX_ENTRIES:
             raise _entry_limit_error(name)
         if len(rest) > _WINDOW:
             break
+
     raise RejectedInputError(
         "malformed", f"{name!r} is damaged: its list cannot be read.", "Download the archive again."
     )
@@ -336,15 +353,16 @@ def _load_account(upload: _Upload) -> tuple[str, str]:
 
 
 def _load_notes(upload: _Upload, options: ParseOptions) -> Notes:
+    """Return the full texts of long tweets from note-tweet.js, by their time of creation."""
     notes: Notes = defaultdict(list)
     chars = 0
     for entry in upload.iter_entries(_NOTES):
         core = get_nested(entry, "noteTweet", "core")
         at = parse_utc_timestamp(get_str(entry, "noteTweet", "createdAt"))
         if at is not None:
-            notes[at].append(
-                note := _clean_tweet_text(get_str(core, "text"), _build_link_map(get_nested(core, "urls")))
-            )
+            links = _build_link_map(get_nested(core, "urls"))
+            note = _clean_tweet_text(get_str(core, "text"), links)
+            notes[at].append(note)
             chars += len(note)
             if chars > options.limit_chars:
                 raise text_limit_error(upload.name, options)
@@ -357,6 +375,7 @@ def _parse_tweet(entry: dict[str, Any], author: str, notes: Notes) -> Tweet | No
     number = _parse_tweet_id(get_nested(raw, "id_str")) or _parse_tweet_id(get_nested(raw, "id"))
     if number is None:
         return None
+
     links = _build_link_map(*(get_nested(raw, *path) for path in _LINK_PATHS))
     text = _clean_tweet_text(get_str(raw, "full_text") or get_str(raw, "text"), links)
     at = _parse_created_at(get_str(raw, "created_at"))
@@ -368,28 +387,32 @@ def _parse_tweet(entry: dict[str, Any], author: str, notes: Notes) -> Tweet | No
 
 
 def _read_original_id(number: int, info: object) -> int:
-    """Read `edit_info`, which has `initial` for a first version and `edit` for later ones."""
+    """Return a tweet's ID before any edit, given its current ID and its `edit_info`.
+
+    That has the key `initial` for a first version, and `edit` for later ones.
+    """
     if (later := get_nested(info, "edit")) is not None:
-        return _find_original_id(
-            number, get_nested(later, "editControlInitial", "editTweetIds"), get_nested(later, "initialTweetId")
-        )
+        versions = get_nested(later, "editControlInitial", "editTweetIds")
+        return _find_original_id(number, versions, get_nested(later, "initialTweetId"))
     return _find_original_id(number, get_nested(info, "initial", "editTweetIds"))
 
 
 def _restore_full_text(text: str, at: datetime | None, notes: Notes) -> str:
-    """Match a truncated tweet to note-tweet.js by time and prefix, since they share no ID.
+    """Return the full text of a truncated tweet from `notes`, or else `text` itself.
 
-    Only tweets.js has a reply's leading mentions.
+    They are matched by time and prefix, since they share no ID. Only tweets.js has a reply's leading mentions.
     """
     if at is None or not notes or not _MIN_TRUNCATED <= len(text) <= _MAX_TRUNCATED:
         return text
+
     match = _LEADING_MENTIONS.match(text)
     mentions = match[0] if match else ""
     stem = _TRUNCATION_SUFFIX.sub("", text.removeprefix(mentions))
-    near = (at + timedelta(seconds=shift) for shift in sorted(range(-_MAX_NOTE_SKEW, _MAX_NOTE_SKEW + 1), key=abs))
-    for note in (note for second in near for note in notes.get(second, ())):
-        if len(note) > len(stem) >= _MIN_TRUNCATED and note.startswith(stem):
-            return mentions + note
+
+    for shift in sorted(range(-_MAX_NOTE_SKEW, _MAX_NOTE_SKEW + 1), key=abs):
+        for note in notes.get(at + timedelta(seconds=shift), ()):
+            if len(note) > len(stem) >= _MIN_TRUNCATED and note.startswith(stem):
+                return mentions + note
     return text
 
 
@@ -418,6 +441,7 @@ class TwitterApiParser:
         pages = as_records(payload) or as_records([payload])
         if not pages:
             raise RejectedInputError("malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Fetch it again.")
+
         handles = _index_handles(pages)
         tweets = (_parse_api_tweet(raw, handles) for page in pages for raw in as_records(page.get("data")))
         title = f"Tweets by {', '.join(sorted(handles.values())[:3])}" if len(handles) == 1 else "Tweets"
@@ -433,12 +457,15 @@ def _index_handles(pages: list[dict[str, Any]]) -> dict[str, str]:
 
 
 def _parse_api_tweet(raw: dict[str, Any], handles: dict[str, str]) -> Tweet | None:
+    """Convert a tweet of the API, or return None if its ID is invalid. `handles` are by author ID."""
     number = _parse_tweet_id(raw.get("id"))
     if number is None:
         return None
+
     links = _build_link_map(*(get_nested(raw, *path) for path in _API_LINK_PATHS))
     short = _clean_tweet_text(get_str(raw, "text"), links)
-    referred = {get_str(each, "type"): each.get("id") for each in as_records(raw.get("referenced_tweets"))}
+    references = as_records(raw.get("referenced_tweets"))
+    referred = {get_str(reference, "type"): reference.get("id") for reference in references}
     kind = _classify_tweet(short, retweeted="retweeted" in referred, replied="replied_to" in referred)
     text = short if kind == "repost" else _clean_tweet_text(get_str(raw, "note_tweet", "text"), links) or short
     return Tweet(

@@ -55,12 +55,14 @@ class CancellationIndex:
     def _add(self, cancellation: Cancellation) -> None:
         """Keep the latest cancellation per occurrence and the earliest open-ended one per series."""
         if cancellation.following:
-            other = self._following.setdefault((cancellation.uid, _is_date_only(cancellation.occurrence)), cancellation)
-            if cancellation.occurrence < other.occurrence:
-                self._following[cancellation.uid, _is_date_only(cancellation.occurrence)] = cancellation
-            return
-        name = (cancellation.uid, cancellation.occurrence)
-        self._by_name[name] = max((self._by_name.get(name, cancellation), cancellation), key=_recency_key)
+            key = (cancellation.uid, _is_date_only(cancellation.occurrence))
+            earliest = self._following.setdefault(key, cancellation)
+            if cancellation.occurrence < earliest.occurrence:
+                self._following[key] = cancellation
+        else:
+            name = (cancellation.uid, cancellation.occurrence)
+            known = self._by_name.get(name, cancellation)
+            self._by_name[name] = max(known, cancellation, key=_recency_key)
 
     def find(self, uid: str, recurrence: str, day: str) -> Iterator[Cancellation]:
         """Yield the cancellations that cover an occurrence. `day` comes from `get_occurrence_date`.
@@ -72,6 +74,7 @@ class CancellationIndex:
         for name in dict.fromkeys((recurrence, day, "")):
             if (found := self._by_name.get((uid, name))) is not None:
                 yield found
+
         for since, is_day in ((recurrence, False), (day, True)):
             found = self._following.get((uid, is_day))
             if found is not None and since and (is_day or not _is_date_only(since)) and since >= found.occurrence:
@@ -79,11 +82,12 @@ class CancellationIndex:
 
 
 def _recency_key(cancellation: Cancellation) -> tuple[bool, float]:
+    """Return a key that sorts cancellations by when they were stated. An undated one counts as the latest."""
     return (cancellation.stated is None, cancellation.stated.timestamp() if cancellation.stated is not None else 0.0)
 
 
-def _is_date_only(name: str) -> bool:
-    return "T" not in name
+def _is_date_only(occurrence: str) -> bool:
+    return "T" not in occurrence
 
 
 def get_occurrence_date(recurrence: str, start: datetime, zone: ZoneInfo) -> str:

@@ -40,6 +40,7 @@ class GoogleCalendarParser:
             raise RejectedInputError(
                 "too_large", f"{name!r} has more than {_MAX_ITEMS:,} events.", "Ask for a shorter period."
             )
+
         title = _clean_value(response.get("summary"))
         identity = CalendarIdentity(
             id=_build_calendar_id(metadata, title),
@@ -48,52 +49,60 @@ class GoogleCalendarParser:
             live_id=_clean_value(metadata.get("live_id")) or None,
             is_fetched=bool(metadata),
         )
+
         zone = _resolve_zone(response.get("timeZone"), "UTC")
-        events = [line for item in as_records(items) for line in _format_vevent(item, zone)]
-        text = "\r\n".join(["BEGIN:VCALENDAR", f"X-WR-CALNAME:{_escape(title)}", *events, "END:VCALENDAR", ""])
+        lines = [line for event in as_records(items) for line in _format_vevent(event, zone)]
+        text = "\r\n".join(["BEGIN:VCALENDAR", f"X-WR-CALNAME:{_escape(title)}", *lines, "END:VCALENDAR", ""])
         return parse_calendar_text(name, text, options, identity)
 
 
 def _build_calendar_id(metadata: Record, title: str) -> str:
-    """Identify the primary calendar by its title (the owner's address), as the export does."""
+    """Build the ID "google:<address>".
+
+    The primary calendar is identified by its title (the owner's address), as in Google's export.
+    """
     address = _clean_value(metadata.get("calendar"))
     return f"google:{title if address in ('', 'primary') else address}".casefold()[:300]
 
 
-def _format_vevent(item: Record, zone: ZoneInfo) -> Iterator[str]:
-    series = _clean_value(item.get("recurringEventId"))
-    uid = _clean_value(item.get("iCalUID")) or (f"{series or _clean_value(item.get('id'))}@google.com")
+def _format_vevent(event: Record, zone: ZoneInfo) -> Iterator[str]:
+    """Yield the iCalendar lines of one of Google's events."""
+    series = _clean_value(event.get("recurringEventId"))
+    uid = _clean_value(event.get("iCalUID")) or (f"{series or _clean_value(event.get('id'))}@google.com")
+
     yield "BEGIN:VEVENT"
     yield f"UID:{_escape(uid)}"
     for field, key in (("DTSTART", "start"), ("DTEND", "end"), ("RECURRENCE-ID", "originalStartTime")):
-        if (key != "originalStartTime" or series) and (time_value := _format_time(item.get(key), zone)):
+        if (key != "originalStartTime" or series) and (time_value := _format_time(event.get(key), zone)):
             yield f"{field}{time_value}"
-    if title := _clean_value(item.get("summary")):
+
+    if title := _clean_value(event.get("summary")):
         yield f"SUMMARY:{_escape(title)}"
-    if place := _clean_value(item.get("location")):
+    if place := _clean_value(event.get("location")):
         yield f"LOCATION:{_escape(place)}"
-    if (visibility := item.get("visibility")) in ("private", "confidential"):
+    if (visibility := event.get("visibility")) in ("private", "confidential"):
         yield f"CLASS:{visibility.upper()}"
-    if updated := _format_utc(item.get("updated")):
+    if updated := _format_utc(event.get("updated")):
         yield f"LAST-MODIFIED:{updated}"
-    yield from _format_status(item)
-    for rule in as_list(item.get("recurrence")):
+
+    yield from _format_status(event)
+    for rule in as_list(event.get("recurrence")):
         if isinstance(rule, str) and _RULE.fullmatch(rule):
             yield rule
     yield "END:VEVENT"
 
 
-def _format_status(item: Record) -> Iterator[str]:
+def _format_status(event: Record) -> Iterator[str]:
     """Yield the properties that say whether the event takes the user's time."""
-    replies = [guest.get("responseStatus") for guest in as_records(item.get("attendees")) if guest.get("self") is True]
-    is_unanswered = "needsAction" in replies and get_record(item, "organizer").get("self") is not True
-    if item.get("status") == "cancelled":
+    replies = [guest.get("responseStatus") for guest in as_records(event.get("attendees")) if guest.get("self") is True]
+    is_unanswered = "needsAction" in replies and get_record(event, "organizer").get("self") is not True
+    if event.get("status") == "cancelled":
         yield "STATUS:CANCELLED"
-    elif is_unanswered or "tentative" in (item.get("status"), *replies):
+    elif is_unanswered or "tentative" in (event.get("status"), *replies):
         yield "STATUS:TENTATIVE"
-    if item.get("transparency") == "transparent" and item.get("eventType") != "outOfOffice":
+    if event.get("transparency") == "transparent" and event.get("eventType") != "outOfOffice":
         yield "TRANSP:TRANSPARENT"
-    if item.get("eventType") in _NOT_BUSY or "declined" in replies:
+    if event.get("eventType") in _NOT_BUSY or "declined" in replies:
         yield "X-PARLEY-FREE:TRUE"
 
 
@@ -102,6 +111,7 @@ def _format_time(value: Any, zone: ZoneInfo) -> str:
     if not isinstance(value, dict):
         return f":?{_escape(_clean_value(value))}" if value else ""
     time_value = cast(Record, value)
+
     try:
         if isinstance(time_value.get("date"), str):
             return f";VALUE=DATE:{date.fromisoformat(time_value['date']):%Y%m%d}"
@@ -110,11 +120,13 @@ def _format_time(value: Any, zone: ZoneInfo) -> str:
         local = at.replace(tzinfo=event_zone) if at.tzinfo is None else at.astimezone(event_zone)
     except (ValueError, OverflowError):  # It stays unreadable, but may still show its day.
         return f":?{_escape(_clean_value(time_value.get('date') or time_value.get('dateTime')))}"
+
     stamp = f"{local.year:04d}{local:%m%dT%H%M%S}"
     return f":{stamp}Z" if event_zone.key == "UTC" else f";TZID={event_zone.key}:{stamp}"
 
 
 def _format_utc(value: Any) -> str:
+    """Convert an ISO 8601 time to iCalendar's form in UTC, or to "" if it is missing or invalid."""
     try:
         return f"{datetime.fromisoformat(str(value)).astimezone(UTC):%Y%m%dT%H%M%SZ}" if value else ""
     except (ValueError, OverflowError):
@@ -130,8 +142,10 @@ def _resolve_zone(name: Any, default: str) -> ZoneInfo:
 
 
 def _clean_value(value: Any) -> str:
+    """Return a string as one line of at most 2,000 characters, and "" for any other value."""
     return " ".join(value.split())[:2_000] if isinstance(value, str) else ""
 
 
 def _escape(text: str) -> str:
+    """Escape text for an iCalendar value, and drop its control characters."""
     return "".join(_ESCAPES.get(letter, letter) for letter in text if letter >= " ").encode("utf-8", "replace").decode()

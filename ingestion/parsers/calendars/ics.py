@@ -53,6 +53,8 @@ LIVE_HEADER = "BEGIN:VCALENDAR\nX-PARLEY-CALENDAR:"
 _MIN_FREE_HORIZON = timedelta(days=60)
 _MAX_INLINE_STEPS = 200_000  # One or two seconds of expansion.
 _MAX_INLINE_SIZE = 1 << 20  # bytes
+_GOOGLE_ID = re.compile(r"[^_/\\]+@(?:group|import)\.calendar\.google\.com")
+_DOWNLOAD_SUFFIX = re.compile(r"[\s_.-]*(?:\(\d{1,3}\)|\d{4}-?\d{2}-?\d{2}(?:T?\d{4,6})?|- ?(?:copy|kopie|cópia))$")
 _EXPORTS_EVERYTHING = ("-//Google Inc//", "-//Apple Inc.//")  # The PRODIDs of programs that offer no date range.
 _MESSAGE_METHODS = frozenset({"REQUEST", "REPLY", "ADD", "CANCEL", "REFRESH", "COUNTER", "DECLINECOUNTER"})
 
@@ -79,6 +81,7 @@ def _render_agenda(events: Sequence[Component], context: CalendarContext, option
     owner = infer_owner(f"{context.title} {context.name}", events, options.names)
     own = [event for event in events if not is_invitation(event, owner)]
     invited = [event for event in events if is_invitation(event, owner)]
+
     lines = [
         f"Calendar {context.title or context.name}\n",
         *(f"{_format_event(event, user_zone)}\n" for event in (*own, *invited)),
@@ -87,6 +90,7 @@ def _render_agenda(events: Sequence[Component], context: CalendarContext, option
     spans: dict[tuple[str, str], tuple[int, int]] = {}
     for event, start, end in zip((*own, *invited), ends, ends[1:], strict=False):
         spans.setdefault((str(event["UID"]), get_recurrence_id(event, context.zone)), (start, end - 1))
+
     text = "".join(lines)
     invitation_spans = ((ends[len(own)], ends[-1]),) if invited else ()
     notes_text, notes = _render_notes(own, user_zone, ends[-1])
@@ -97,17 +101,20 @@ def _render_notes(
     events: Sequence[Component], user_zone: ZoneInfo, offset: int
 ) -> tuple[str, tuple[CalendarNote, ...]]:
     """Return the notes section, which starts at byte `offset`, and the individual notes."""
-    lines = list[str]()
-    notes = list[CalendarNote]()
+    lines: list[str] = []
+    notes: list[CalendarNote] = []
     for event in events:
-        if note := clean_property(event.get("DESCRIPTION"))[:_MAX_NOTE_LENGTH]:
-            day = _format_local_time(event, "DTSTART", user_zone)[:10]
-            head = f"\n{_get_title(event)} ({day}): "
-            if own := _extract_own_note(event):
-                with suppress(ValueError):  # an event without a start
-                    notes.append(CalendarNote(text=own, start=offset + len(head.encode()), day=date.fromisoformat(day)))
-            lines.append(f"{head}{note}\n")
-            offset += len(lines[-1].encode())
+        note = clean_property(event.get("DESCRIPTION"))[:_MAX_NOTE_LENGTH]
+        if not note:
+            continue
+
+        day = _format_local_time(event, "DTSTART", user_zone)[:10]
+        head = f"\n{_get_title(event)} ({day}): "
+        if own := _extract_own_note(event):
+            with suppress(ValueError):  # an event without a start
+                notes.append(CalendarNote(text=own, start=offset + len(head.encode()), day=date.fromisoformat(day)))
+        lines.append(f"{head}{note}\n")
+        offset += len(lines[-1].encode())
     return "".join(lines), tuple(notes)
 
 
@@ -133,6 +140,7 @@ def _format_event(event: Component, user_zone: ZoneInfo) -> str:
     parts = [f"{_get_title(event)}: {start}"]
     if event.get("DTEND") is not None and (end := _format_local_time(event, "DTEND", user_zone)) > start:
         parts[0] += f" to {end}"
+
     rule: Any = event.get("RRULE")
     if rule is not None and not isinstance(rule, list) and rule.get("FREQ"):
         parts.append(_format_rule(rule, start))
@@ -140,6 +148,7 @@ def _format_event(event: Component, user_zone: ZoneInfo) -> str:
         parts.append("cancelled")
     if place := clean_property(event.get("LOCATION")):
         parts.append(f"at {place}")
+
     line = ", ".join(parts)
     if str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL"):
         return f"Private: {line}"  # The privacy filter recognises this prefix.
@@ -150,16 +159,18 @@ def _format_rule(rule: Any, start: str) -> str:
     """Describe a recurrence rule, such as "repeats every 2 months until 2026-09-29"."""
     frequency = str(rule["FREQ"][0]).lower()
     interval = int((rule.get("INTERVAL") or [1])[0])
-    text = (
-        f"repeats every {interval} {_UNITS[frequency]}s"
-        if interval > 1 and frequency in _UNITS
-        else f"repeats {frequency}"
-    )
+    if interval > 1 and frequency in _UNITS:
+        text = f"repeats every {interval} {_UNITS[frequency]}s"
+    else:
+        text = f"repeats {frequency}"
+
     days = [_WEEKDAYS.get(day, str(day)) for day in rule.get("BYDAY", ())]
     if frequency == "weekly" and not days:
         with suppress(ValueError):  # an event without a start
             days = [f"{date.fromisoformat(start[:10]):%A}"]
-    text += f" on {' and '.join(days)}" if days else ""
+    if days:
+        text += f" on {' and '.join(days)}"
+
     text += "".join(f" until {str(last)[:10]}" for last in rule.get("UNTIL", ()))
     return text + "".join(f", {count} times" for count in rule.get("COUNT", ()))
 
@@ -222,54 +233,62 @@ def parse_calendar_text(name: str, text: str, options: ParseOptions, identity: C
     steps = estimate_expansion_steps(name, text, options.window[1].year)
     if steps <= _MAX_INLINE_STEPS and len(text) <= _MAX_INLINE_SIZE:
         return _parse_calendar(name, text, options, identity)
+
     data = text.encode("utf-8", "replace")
     arguments = {"name": name, "options": options.model_dump(mode="json"), "identity": list(identity)}
-    return ParsedDocument.model_validate(
-        run_sandboxed(name, "calendars.ics:parse_in_sandbox", data, arguments, ResourceLimits.for_size(len(data)))
-    )
+    limits = ResourceLimits.for_size(len(data))
+    return ParsedDocument.model_validate(run_sandboxed(name, "calendars.ics:parse_in_sandbox", data, arguments, limits))
 
 
 def parse_in_sandbox(data: bytes, arguments: dict[str, Any]) -> dict[str, Any]:
     """Do the work of `parse_calendar_text` in the child process and return the document as JSON."""
     options = ParseOptions.model_validate(arguments["options"])
-    return _parse_calendar(
-        arguments["name"], data.decode(), options, CalendarIdentity(*arguments["identity"])
-    ).model_dump(mode="json")
+    identity = CalendarIdentity(*arguments["identity"])
+    return _parse_calendar(arguments["name"], data.decode(), options, identity).model_dump(mode="json")
 
 
 def _has_signature(data: bytes) -> bool:
+    """Return whether BEGIN:VCALENDAR is near the start of the data, which may be UTF-16."""
     return b"BEGIN:VCALENDAR" in data[:2048].replace(b"\x00", b"").upper()
 
 
 def _parse_calendar(name: str, text: str, options: ParseOptions, identity: CalendarIdentity) -> ParsedDocument:
+    """Parse iCalendar text in this process into an agenda, busy times, cancellations and the interval covered."""
     calendar, left_out, unreadable = parse_components(text, options.now.year)
     title = _get_header(calendar, "X-WR-CALNAME")
     zone_name = _get_header(calendar, "X-WR-TIMEZONE")
-    zone = (ZoneResolver((), options.now.year).resolve(zone_name) if zone_name else None) or ZoneInfo(options.timezone)
+    stated_zone = ZoneResolver((), options.now.year).resolve(zone_name) if zone_name else None
+    zone = stated_zone or ZoneInfo(options.timezone)
+
     events = normalize_uids(calendar)
     has_end = "END:VCALENDAR" in text.upper()
     is_snapshot = identity.whole and _is_snapshot(calendar, events, unreadable, identity)
+
     context = CalendarContext(name=name, title=title, zone=zone)
     rendered = _render_agenda(events, context, options)
     has_authorship = is_snapshot and not identity.id  # Authorship is unknown in invitations and API responses.
     expanded = expand_calendar(calendar, context, rendered.lines, options)
     cancelled = expanded.cancelled if is_snapshot else [*expanded.cancelled, *expanded.free]
+
     unreadable = [] if _get_header(calendar, "METHOD").upper() == "CANCEL" else unreadable + expanded.unreadable
     unknown_times, is_complete = estimate_times(unreadable, options)
     if not (events or unknown_times) and (left_out or not has_end):
         raise RejectedInputError(
             "malformed", f"{name!r} holds no event that can be read.", "Export the calendar again."
         )
+
     span = _clip_window(_infer_window(expanded.events, title or name, is_snapshot, options), calendar)
     origin = _describe_origin(calendar, name, identity, unreadable, options).replace(is_whole=is_snapshot)
     if is_snapshot and has_end:
         origin = origin.replace(period=_find_period(calendar, expanded.events, span, identity, options))
+
     left_out += expanded.left_out
     if is_snapshot and not is_complete:
         span = span.replace(end=span.start)
         left_out.append("An event has no readable date, so this calendar does not show when you are free.")
     elif unknown_times:
         left_out.append("The dates of events that cannot be read do not count as free. You will be asked about them.")
+
     return ParsedDocument(
         name=name,
         media_type=identity.media_type,
@@ -282,7 +301,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         events=tuple(expanded.events),
         calendar=span.replace(live_id=identity.live_id, origin=origin),
         unknown_times=tuple(unknown_times),
-        cancelled=tuple(sorted({each.encoded for each in cancelled})),
+        cancelled=tuple(sorted({cancellation.encoded for cancellation in cancelled})),
         warnings=tuple(left_out),
     ).with_skipped(expanded.skipped)
 
@@ -302,7 +321,7 @@ def _is_snapshot(
 
 
 def _collect_uids(events: Sequence[Any], unreadable: Sequence[UnreadableEvent] = ()) -> set[str]:
-    return {str(event["UID"]) for event in events} | {each.name for each in unreadable if "UID" in each.fields}
+    return {str(event["UID"]) for event in events} | {event.name for event in unreadable if "UID" in event.fields}
 
 
 def _describe_origin(
@@ -312,24 +331,27 @@ def _describe_origin(
     unreadable: Sequence[UnreadableEvent],
     options: ParseOptions,
 ) -> CalendarOrigin:
+    """Describe which calendar an export is of and how recent it is, for comparison with other exports."""
     events: list[Any] = calendar.walk("VEVENT")
     id = identity.id or _build_calendar_id(calendar, name)
     values = (getattr(event.get(field), "dt", None) for event in events for field in ("DTSTAMP", "LAST-MODIFIED"))
-    stamps = [each.replace(tzinfo=each.tzinfo or UTC) for each in values if isinstance(each, datetime)]
-    own = _collect_uids([event for event in events if "ORGANIZER" not in event and "ATTENDEE" not in event])
+    stamps = [value.replace(tzinfo=value.tzinfo or UTC) for value in values if isinstance(value, datetime)]
+    own_uids = _collect_uids([event for event in events if "ORGANIZER" not in event and "ATTENDEE" not in event])
     has_address = id.startswith("google:") and re.fullmatch(r"\S+@\S+\.\w+", id) is not None
+
     return CalendarOrigin(
         id=id,
         is_identified=identity.is_fetched or has_address or bool(_get_header(calendar, "X-WR-RELCALID")),
         is_fetched=identity.is_fetched,
         stamp=options.now if identity.is_fetched else max(stamps, default=None),
         states_period=identity.is_fetched or _states_range(calendar),
-        own_series=() if identity.is_fetched else tuple(sorted(map(hash_uid, own))),
-        unreadable=tuple(sorted({hash_uid(each.name) for each in unreadable})),
+        own_series=() if identity.is_fetched else tuple(sorted(map(hash_uid, own_uids))),
+        unreadable=tuple(sorted({hash_uid(event.name) for event in unreadable})),
     )
 
 
 def _states_range(calendar: Calendar) -> bool:
+    """Return whether the calendar's headers state both ends of the exported date range."""
     return all(_parse_timestamp(_get_header(calendar, name)) for name in ("X-CLIPSTART", "X-CLIPEND"))
 
 
@@ -340,9 +362,10 @@ def _find_period(
     identity: CalendarIdentity,
     options: ParseOptions,
 ) -> tuple[datetime, datetime] | None:
-    """Return the period of which an export lists every event. An empty one, or one event, may be a selection.
+    """Return the period of which an export lists every event, or None if that is unknown.
 
-    If it may have a range that it does not state, only its single events show that range: a series reaches beyond it.
+    An export with no event or only one may be a selection. If it may have a range that it does not state, only its
+    single events show that range: a series reaches beyond it.
     """
     if identity.is_fetched or _states_range(calendar):
         stated = _clip_window(span.replace(end=options.window[1]), calendar)
@@ -351,6 +374,7 @@ def _find_period(
         return None
     if _get_header(calendar, "PRODID").startswith(_EXPORTS_EVERYTHING):
         return span.start, min(max(event.end for event in events), options.window[1])
+
     single = [event for event in events if not event.recurrence]
     if not single:
         return None
@@ -365,6 +389,7 @@ def _clip_window(span: CalendarWindow, calendar: Calendar) -> CalendarWindow:
 
 
 def _parse_timestamp(text: str) -> datetime | None:
+    """Parse a time such as "20260612T100000Z", or return None."""
     try:
         return datetime.strptime(text, "%Y%m%dT%H%M%S%z")
     except ValueError:
@@ -384,20 +409,17 @@ def _build_calendar_id(calendar: Calendar, name: str) -> str:
         or calendar.get("X-WR-CALNAME")
         or _normalize_stem(name)
     )
+
     producer = " ".join(re.sub(r"[\d.]+", "", str(calendar.get("PRODID", ""))).split())
     if "google" in producer.lower():
         producer = "google"
     return f"{producer}:{' '.join(str(title).split())}".casefold()[:300]
 
 
-_GOOGLE_ID = re.compile(r"[^_/\\]+@(?:group|import)\.calendar\.google\.com")
-
-
 def _normalize_stem(name: str) -> str:
+    """Return a file's name without its folder, its extension and a suffix such as "(1)", "- copy" or a date."""
     stem = PurePosixPath(name.replace("\\", "/")).stem
-    return (
-        re.sub(r"[\s_.-]*(?:\(\d{1,3}\)|\d{4}-?\d{2}-?\d{2}(?:T?\d{4,6})?|- ?(?:copy|kopie|cópia))$", "", stem) or stem
-    )
+    return _DOWNLOAD_SUFFIX.sub("", stem) or stem
 
 
 def _infer_window(
@@ -410,9 +432,11 @@ def _infer_window(
     """
     if not is_snapshot:
         return CalendarWindow(start=options.now, end=options.now, name=name)
+
     zone = ZoneInfo(options.timezone)
     today = datetime.combine(options.now.astimezone(zone).date(), time(), zone)
     start = min([today, *(event.start for event in events)])
+
     last = max((event.end for event in events), default=today)
     midnight = datetime.combine(last.astimezone(zone).date(), time(), zone)
     close = midnight if midnight == last else midnight + timedelta(days=1)

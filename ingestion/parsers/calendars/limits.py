@@ -43,6 +43,7 @@ def estimate_expansion_steps(name: str, text: str, last_year: int) -> int:
         estimator.feed(line["name"].upper(), line["value"].strip())
         if estimator.events > MAX_EVENTS or estimator.dates > _MAX_DATES or estimator.zone_rules > _MAX_ZONES:
             raise RejectedInputError("too_large", f"{name!r} has too many events or dates.", "Export a shorter period.")
+
     if estimator.steps > _MAX_STEPS:
         raise RejectedInputError(
             "too_large",
@@ -76,6 +77,7 @@ class _CostEstimator:
     rules: list[str] = field(default_factory=list[str])
 
     def feed(self, kind: str, value: str) -> None:
+        """Add one content line, given as its name and value, to the totals."""
         match kind:
             case "BEGIN":
                 self._begin(value.upper())
@@ -95,6 +97,7 @@ class _CostEstimator:
                 self.dates += value.count(",") + 1
 
     def _begin(self, part: str) -> None:
+        """Enter a component, and reject the calendar if it is nested too deeply."""
         self.stack.append(part)
         if len(self.stack) > _MAX_DEPTH:
             raise _malformed_error(self.name, "nests its parts too deeply")
@@ -105,13 +108,16 @@ class _CostEstimator:
 
 
 def _estimate_rule_steps(name: str, rule: str, start: str, last_year: int) -> int:
+    """Estimate the steps needed to expand one recurrence rule from `start` until `last_year`.
+
+    Raises `RejectedInputError` if the rule is too long, too frequent or has an invalid interval.
+    """
     parts = _parse_rule(name, rule)
     frequency = parts.get("FREQ", "YEARLY")
-    if (
-        not any(known in _normalize_rule(rule) for known in (*_PERIODS_PER_YEAR, "MINUTELY", "SECONDLY"))
-        and "FREQ" in parts
-    ):
+    known_frequencies = (*_PERIODS_PER_YEAR, "MINUTELY", "SECONDLY")
+    if "FREQ" in parts and not any(known in _normalize_rule(rule) for known in known_frequencies):
         return 0  # An unknown frequency is never expanded.
+
     if (
         frequency not in _PERIODS_PER_YEAR
         or len(_get_values(parts, "BYSECOND")) > 1
@@ -120,11 +126,13 @@ def _estimate_rule_steps(name: str, rule: str, start: str, last_year: int) -> in
         raise RejectedInputError(
             "malformed", f"{name!r} repeats an event every minute or second.", "Remove it from the calendar."
         )  # fmt: skip
-    is_regular = _matches_regularly(frequency, _parse_interval(name, parts), parts)
-    first = int(start[:4]) if start[:4].isascii() and start[:4].isdigit() else last_year
-    years = max((last_year if is_regular else _LAST_YEAR) - first, 0) + 1
+
+    interval = _parse_interval(name, parts)
+    first_year = int(start[:4]) if start[:4].isascii() and start[:4].isdigit() else last_year
+    searched_until = last_year if _matches_regularly(frequency, interval, parts) else _LAST_YEAR
+    years = max(searched_until - first_year, 0) + 1
     times_per_day = max(len(_get_values(parts, "BYHOUR")), 1) * max(len(_get_values(parts, "BYMINUTE")), 1)
-    return years * (_PERIODS_PER_YEAR[frequency] * times_per_day // _parse_interval(name, parts) + _STEPS_PER_YEAR)
+    return years * (_PERIODS_PER_YEAR[frequency] * times_per_day // interval + _STEPS_PER_YEAR)
 
 
 def _matches_regularly(frequency: str, interval: int, parts: dict[str, str]) -> bool:
@@ -132,13 +140,15 @@ def _matches_regularly(frequency: str, interval: int, parts: dict[str, str]) -> 
     filters = set(parts) - _BASIC_PARTS
     if not filters:
         return True
+
     bounds = (("BYMONTHDAY", 28), ("BYSETPOS", 4), ("BYMONTH", 12))
-    if not filters <= _KNOWN_FILTERS or not all(
-        _is_within(_get_values(parts, key), maximum) for key, maximum in bounds
-    ):
+    if not filters <= _KNOWN_FILTERS:
+        return False
+    if not all(_is_within(_get_values(parts, key), maximum) for key, maximum in bounds):
         return False
     if "BYMONTHDAY" in filters and "BYDAY" in filters:
         return False
+
     match frequency:
         case "DAILY":
             return interval == 1 and "BYSETPOS" not in filters
@@ -151,10 +161,12 @@ def _matches_regularly(frequency: str, interval: int, parts: dict[str, str]) -> 
 
 
 def _is_within(values: list[str], maximum: int) -> bool:
+    """Return whether all values are integers from 1 to `maximum`, ignoring their sign."""
     return all(re.fullmatch(r"[+-]?\d{1,2}", value) and 1 <= abs(int(value)) <= maximum for value in values)
 
 
 def _parse_interval(name: str, parts: dict[str, str]) -> int:
+    """Return a rule's INTERVAL, which defaults to 1. Reject the file if it is not a positive integer."""
     value = parts.get("INTERVAL", "1")
     if not value.isascii() or not value.isdigit() or len(value) > 9 or int(value) < 1:
         raise _malformed_error(name, "has an invalid recurrence interval")
@@ -162,6 +174,7 @@ def _parse_interval(name: str, parts: dict[str, str]) -> int:
 
 
 def _parse_rule(name: str, rule: str) -> dict[str, str]:
+    """Split a recurrence rule into its values by name. Reject the file if the rule is too long."""
     if len(rule) > _MAX_RULE_LENGTH:
         raise _malformed_error(name, "has a rule that is too long")
     pairs: Iterator[tuple[str, str, str]] = (part.partition("=") for part in _normalize_rule(rule).split(";") if part)
@@ -169,14 +182,17 @@ def _parse_rule(name: str, rule: str) -> dict[str, str]:
 
 
 def _normalize_rule(rule: str) -> str:
+    """Return a rule in upper case, without whitespace and backslashes."""
     return re.sub(r"[\s\\]", "", rule).upper()
 
 
 def _get_values(parts: dict[str, str], key: str) -> list[str]:
+    """Return the comma-separated values of one part of a rule."""
     return parts[key].split(",") if parts.get(key) else []
 
 
 def _check_zone(name: str, rule: str) -> None:
+    """Reject the file unless a time zone's rule repeats yearly or monthly, at an interval of at most 100."""
     parts = _parse_rule(name, rule)
     if parts.get("FREQ") not in ("YEARLY", "MONTHLY") or _parse_interval(name, parts) > 100:
         raise _malformed_error(name, "changes its time zone more often than once a month")

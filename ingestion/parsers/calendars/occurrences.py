@@ -55,13 +55,16 @@ def _classify_busy_status(event: Any, series: Sequence[Any], owner: frozenset[st
     reply = _find_reply(event, owner)
     if status == "CANCELLED" or reply in ("DECLINED", "DELEGATED") or _get_upper(event, "X-PARLEY-FREE"):
         return "free"
+
     if shown_as == "OOF" or (_get_upper(event, "TRANSP") != "TRANSPARENT" and shown_as not in _FREE):
         is_open = "TENTATIVE" in (status, shown_as, reply) or reply == "NEEDS-ACTION"
         return "unsure" if is_open else "busy"
+
     is_chosen = shown_as == "WORKINGELSEWHERE" or not is_all_day(event)
     if is_chosen or any(map(_is_annual, series)):
         return "free"
-    is_reminder = any("RRULE" in each for each in series) and _count_days(event) <= 1 and not _get_attendees(event)
+    is_repeated = any("RRULE" in component for component in series)
+    is_reminder = is_repeated and _count_days(event) <= 1 and not _get_attendees(event)
     return "free" if is_reminder else "unsure"
 
 
@@ -74,7 +77,8 @@ def infer_owner(title: str, events: Iterable[Any], names: Iterable[str]) -> froz
     if found := _ADDRESS.findall(title.casefold()):
         return frozenset(known | set(found))
     participants = [set(_iter_participants(event)) for event in events if _get_attendees(event)]
-    common = reduce(set.intersection, participants) if participants else set[str]()
+
+    common: set[str] = reduce(set.intersection, participants) if participants else set()
     return frozenset(known | (common if len(common) == 1 else set()))
 
 
@@ -101,6 +105,7 @@ def _find_reply(event: Any, owner: frozenset[str]) -> str:
         if owner & {_normalize_address(guest), str(guest.params.get("CN", "")).casefold()}:
             address = _normalize_address(guest)
             return "" if (address, answers[address]) == (organizer, "NEEDS-ACTION") else answers[address]
+
     invited = {answer for address, answer in answers.items() if address != organizer}
     return "DECLINED" if organizer not in owner and invited == {"DECLINED"} else ""
 
@@ -113,6 +118,7 @@ def _is_annual(event: Any) -> bool:
 
 
 def _count_days(event: Any) -> float:
+    """Return an event's length in days, or 1 if its start and end cannot be compared."""
     start, end = (getattr(event.get(name), "dt", None) for name in ("DTSTART", "DTEND"))
     if isinstance(start, date) and isinstance(end, date) and type(start) is type(end):
         return (end - start) / timedelta(days=1)
@@ -125,16 +131,19 @@ def _get_attendees(event: Any) -> list[Any]:
 
 
 def _iter_participants(event: Any) -> Iterator[str]:
+    """Yield the email addresses of an event's attendees and organiser."""
     yield from map(_normalize_address, _get_attendees(event))
     if "ORGANIZER" in event:
         yield _normalize_address(event["ORGANIZER"])
 
 
 def _normalize_address(guest: Any) -> str:
+    """Return an attendee's or organiser's email address, case-folded and without "mailto:"."""
     return str(guest).casefold().removeprefix("mailto:").strip()
 
 
 def _get_upper(event: Any, name: str) -> str:
+    """Return an event's property in upper case, or "" if it is missing."""
     return str(event.get(name, "")).strip().upper()
 
 
@@ -193,6 +202,7 @@ def expand_calendar(
         if not _applies_to_following(event)
     }
     owner = infer_owner(f"{context.title} {context.name}", active, options.names)
+
     seen: set[tuple[str, str, datetime]] = set()
     for component in expand_events(context.name, active, options, expanded.left_out, expanded.unreadable):
         series = by_uid[str(component["UID"])]
@@ -203,19 +213,21 @@ def expand_calendar(
             expanded.skipped[_UNREADABLE] += 1
             expanded.unreadable.append(describe_unreadable(component))
             continue
+
         key = (event.uid, event.recurrence)
         if (*key, event.start) in seen or _is_cancelled(event, cancellations, key in overrides, user_zone):
             continue
         seen.add((*key, event.start))
         if status == "free" or event.end <= event.start:
-            expanded.free.append(Cancellation(uid=key[0], occurrence=key[1], stated=event.revised_at))
+            expanded.free.append(Cancellation(uid=event.uid, occurrence=event.recurrence, stated=event.revised_at))
         else:
             expanded.events.append(event)
+
+    free_uids = {occurrence.uid for occurrence in expanded.free}
     expanded.skipped["Unreadable travel times"] = sum(map(_count_unreadable_travel, active))
     expanded.skipped["Times of cancelled events"] = len(expanded.cancelled)
-    expanded.skipped["Times of events that are free, declined or take no time"] = len(
-        {each.uid for each in expanded.free}
-    )
+    expanded.skipped["Times of events that are free, declined or take no time"] = len(free_uids)
+
     if not expanded.left_out:  # Otherwise some of these have been reported as unreadable.
         start, end = options.window
         reason = f"Times of events with no occurrence from {start:%Y-%m-%d} to {end:%Y-%m-%d}"
@@ -235,6 +247,7 @@ def _group_active_events(calendar: Calendar, expanded: ExpandedCalendar, zone: t
             by_uid[str(event["UID"])].append(event)
         else:
             expanded.skipped[_UNREADABLE] += 1
+
     for series in by_uid.values():
         normalize_series(series, zone)
     return by_uid
@@ -251,18 +264,17 @@ def _build_cancellation(event: Component, is_message: bool, zone: tzinfo) -> Can
 
 
 def _applies_to_following(event: Component) -> bool:
+    """Return whether a change to one occurrence also applies to all later ones."""
     first = event.get("RECURRENCE-ID")
     return getattr(first, "dt", None) is not None and str(first.params.get("RANGE", "")).upper() == "THISANDFUTURE"
 
 
 def _is_cancelled(event: CalendarEvent, cancellations: CancellationIndex, has_override: bool, zone: ZoneInfo) -> bool:
     """Return whether an occurrence is cancelled. An override survives the cancellation of its series."""
-    for cancellation in cancellations.find(
-        event.uid, event.recurrence, get_occurrence_date(event.recurrence, event.start, zone)
-    ):
-        if cancellation.occurrence == event.recurrence or not (
-            has_override and (cancellation.following or not cancellation.occurrence)
-        ):
+    day = get_occurrence_date(event.recurrence, event.start, zone)
+    for cancellation in cancellations.find(event.uid, event.recurrence, day):
+        cancels_series = cancellation.following or not cancellation.occurrence
+        if cancellation.occurrence == event.recurrence or not (has_override and cancels_series):
             return True
     return False
 
@@ -280,13 +292,15 @@ def _build_event(
     finish = component["DTEND"].dt
     all_day = is_all_day(component)
     if all_day:
-        begin, finish = (
-            to_all_day_date(each, zone) if isinstance(each, datetime) else each for each in (begin, finish)
-        )
+        if isinstance(begin, datetime):
+            begin = to_all_day_date(begin, zone)
+        if isinstance(finish, datetime):
+            finish = to_all_day_date(finish, zone)
         finish = max(finish, begin + timedelta(days=1))
     else:
         begin -= _read_travel_time(component, _TRAVEL_THERE) or timedelta()
         finish += _read_travel_time(component, _TRAVEL_BACK) or timedelta()
+
     uid = str(component["UID"])
     recurrence = _compute_original_start(component, series, zone)
     return CalendarEvent(
@@ -303,12 +317,16 @@ def _build_event(
 
 
 def _count_unreadable_travel(event: Component) -> int:
+    """Count the travel times, there and back, that an event states but that cannot be read."""
     stated = {*event, *(name for name, _ in event.errors)}  # broken properties have been removed
     return sum(name in stated and _read_travel_time(event, name) is None for name in (_TRAVEL_THERE, _TRAVEL_BACK))
 
 
 def _read_travel_time(component: Component, name: str) -> timedelta | None:
-    """Return None for a missing or unreadable value, so that it cannot cost the appointment itself."""
+    """Return the travel time in the property `name`, capped at one day.
+
+    A missing or unreadable value gives None, so that the appointment itself is still imported.
+    """
     try:
         duration = vDuration.from_ical(component[name].to_ical().decode())
     except _EVENT_ERRORS:
@@ -331,6 +349,7 @@ def _compute_original_start(component: Component, series: list[Component], zone:
 
 
 def _compute_shift(change: Component) -> timedelta:
+    """Return how far a changed occurrence was moved from its original start."""
     after = change["DTSTART"].dt
     before = change["RECURRENCE-ID"].dt
     if isinstance(after, datetime) and isinstance(before, datetime) and after.tzinfo is not None and before.tzinfo:
@@ -345,9 +364,10 @@ def get_recurrence_id(event: Component, zone: tzinfo) -> str:
 
 
 def _format_recurrence_id(value: date | datetime, zone: tzinfo) -> str:
-    return (
-        to_aware_datetime(value, zone).astimezone(UTC).isoformat() if isinstance(value, datetime) else value.isoformat()
-    )
+    """Format a start in ISO 8601, converting a time to UTC. A floating time is taken to be in `zone`."""
+    if isinstance(value, datetime):
+        return to_aware_datetime(value, zone).astimezone(UTC).isoformat()
+    return value.isoformat()
 
 
 def _get_revision_time(event: Component, use_dtstamp: bool = False) -> datetime | None:

@@ -51,18 +51,23 @@ class OutlookCsvParser:
             return False
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the busy times. The file names no calendar, so it replaces no export unasked."""
+        """Parse the busy times.
+
+        The file names no calendar, so it replaces no earlier export unless the user says so.
+        """
         try:
             rows = _read_rows(decode_csv(name, data))
         except csv.Error as cause:
             raise RejectedInputError("malformed", f"{name!r} is damaged.", "Export the calendar as .ics.") from cause
         if len(rows) > _MAX_ROWS:
             raise RejectedInputError("too_large", f"{name!r} has over {_MAX_ROWS:,} rows.", "Export a shorter period.")
+
         order, warnings = _find_order(rows, options.timezone)
         spans = [_read_span(row, order, ZoneInfo(options.timezone)) for row in rows]
         readable = [(row, span) for row, span in zip(rows, spans, strict=True) if span]
         if not readable:
             raise RejectedInputError("malformed", f"{name!r} has no readable date.", "Export the calendar as .ics.")
+
         unreadable = [_build_unreadable(row, order) for row, span in zip(rows, spans, strict=True) if span is None]
         identity = CalendarIdentity("csv", media_type="text/csv")
         document = parse_calendar_text(name, _write_calendar(readable, unreadable), options, identity)
@@ -75,6 +80,7 @@ def _read_rows(text: str) -> list[Row]:
     table = [cells for cells in csv.reader(StringIO(text), delimiter=delimiter) if any(cells)]
     if len(table) < 2:
         return []
+
     header = [cell.strip().casefold() for cell in table[0]]
     if not set(_FIRST_COLUMNS) <= set(header):
         header = _translate_header(table[1:])
@@ -84,10 +90,14 @@ def _read_rows(text: str) -> list[Row]:
 
 
 def _translate_header(rows: Sequence[Sequence[str]]) -> list[str]:
-    """The first columns are fixed. The last are sorted by their translations, so the status is known by its values."""
+    """Infer the English column names of a translated export from its rows. Empty if the layout is not Outlook's.
+
+    The first columns are fixed. The last are sorted by their translations, so the status is known by its values.
+    """
     first = rows[0]
     if len(first) != _COLUMN_COUNT or not all(map(re.fullmatch, (_DATE, _TIME, _DATE, _TIME), first[1:5])):
         return []
+
     complete = [cells for cells in rows[:-1] if len(cells) == _COLUMN_COUNT] or [first]  # the last may be cut off
     for column in reversed(range(len(_FIRST_COLUMNS), _COLUMN_COUNT)):
         if all(len(cells[column]) == 1 and cells[column].isdecimal() for cells in complete):
@@ -102,6 +112,7 @@ def _find_order(rows: Sequence[Row], timezone: str) -> tuple[DateOrder, list[str
     misfits = {order: _measure_misfit(spans) for order, spans in readings.items()}
     if misfits["dmy"] != misfits["mdy"] or readings["dmy"] == readings["mdy"]:
         return min(misfits, key=misfits.__getitem__), []
+
     if "." in rows[0].get("start date", ""):
         return "dmy", []
     is_american = any(row.get("start time", "").endswith(("AM", "PM")) for row in rows)
@@ -110,11 +121,15 @@ def _find_order(rows: Sequence[Row], timezone: str) -> tuple[DateOrder, list[str
 
 
 def _measure_misfit(spans: Sequence[_Span | None]) -> tuple[int, timedelta]:
-    """In the wrong order, dates are invalid or a day lasts a month."""
+    """Return the number of unreadable spans and the total length of the others. Less is a better fit.
+
+    In the wrong order, dates are invalid or a day lasts a month.
+    """
     return spans.count(None), sum((end - start for start, end in filter(None, spans)), timedelta())
 
 
 def _read_span(row: Row, order: DateOrder, zone: ZoneInfo) -> _Span | None:
+    """Return a row's start and end, or None if they are invalid. Without an end time, it includes its last day."""
     first_day = row.get("start date", "")
     start = _read_moment(first_day, row.get("start time", ""), order, zone)
     end = _read_moment(row.get("end date") or first_day, row.get("end time", ""), order, zone)
@@ -126,6 +141,7 @@ def _read_span(row: Row, order: DateOrder, zone: ZoneInfo) -> _Span | None:
 
 
 def _read_moment(day: str, hour: str, order: DateOrder, zone: ZoneInfo) -> datetime | None:
+    """Combine a date cell and a time cell, or return None if one is invalid. An empty time means midnight."""
     numbers = _DATE.fullmatch(day)
     clock = _TIME.fullmatch(hour or "0:00")
     found = build_date(get_date_parts(numbers), order) if numbers else None
@@ -136,7 +152,10 @@ def _read_moment(day: str, hour: str, order: DateOrder, zone: ZoneInfo) -> datet
 
 
 def _write_calendar(rows: Sequence[tuple[Row, _Span]], unreadable: Sequence[Event]) -> str:
-    """The wizard exports a range of dates, so nothing is known to be free after the day of the last event."""
+    """Write the rows and the unreadable events as iCalendar text.
+
+    The wizard exports a range of dates, so nothing is known to be free after the day of the last event.
+    """
     last = max(end for _, (_, end) in rows).replace(hour=23, minute=59)
     calendar = Calendar()
     calendar.add("X-CLIPEND", f"{last.astimezone(UTC):%Y%m%dT%H%M%SZ}")
@@ -156,12 +175,14 @@ def _build_unreadable(row: Row, order: DateOrder) -> Event:
 
 
 def _build_event(row: Row, span: _Span) -> Event:
+    """Convert a row to an iCalendar event, which is private unless the row says otherwise."""
     event = Event()
     is_all_day = all(moment.time() == time.min for moment in span)
     for name, moment in zip(("DTSTART", "DTEND"), span, strict=True):
         event.add(name, moment.date() if is_all_day else moment.astimezone(UTC))
     for name, column in (("SUMMARY", "subject"), ("LOCATION", "location"), ("DESCRIPTION", "description")):
         event.add(name, row.get(column, ""))
+
     event.add("X-MICROSOFT-CDO-BUSYSTATUS", _BUSY_STATUSES.get(row.get(_SHOW_AS, ""), "BUSY"))
     is_public = row.get("private", "").casefold() == "false" and row.get("sensitivity", "Normal") == "Normal"
     event.add("CLASS", "PUBLIC" if is_public else "PRIVATE")

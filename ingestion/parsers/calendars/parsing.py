@@ -73,6 +73,7 @@ class ZoneResolver:
         return self._cache[name]
 
     def _look_up(self, name: str) -> tzinfo | None:
+        """Find a zone by its place, its definition in the file, its offset or its display name, without the cache."""
         place = _find_geographic_zone(name)
         defined = self._defined.get(name) or self._defined.get(_normalize_name(name))
         if place is not None and (defined is None or self._offsets_agree(place, defined)):
@@ -80,6 +81,7 @@ class ZoneResolver:
         return defined or _find_fixed_zone(name) or _parse_display_name(name, self._year)
 
     def _offsets_agree(self, place: tzinfo, defined: tzinfo) -> bool:
+        """Return whether two zones have the same UTC offset in some season, or the same offsets in swapped seasons."""
         known = _sample_offsets(place, self._year)
         declared = _sample_offsets(defined, self._year)
         return any(map(eq, known, declared)) or set(known) == set(declared)  # Allow swapped seasons.
@@ -91,6 +93,7 @@ def _normalize_name(name: str) -> str:
 
 
 def _sample_offsets(zone: tzinfo, year: int) -> list[timedelta | None]:
+    """Return a zone's UTC offset on one day in each quarter of the year."""
     return [datetime(year, month, 15, 12, tzinfo=zone).utcoffset() for month in _SAMPLE_MONTHS]
 
 
@@ -130,6 +133,7 @@ def _parse_display_name(name: str, year: int) -> tzinfo | None:
 
 
 def _split_places(name: str) -> Iterator[str]:
+    """Yield the case-folded parts of a zone's display name, each of which may be a place."""
     for part in re.split(r"[,;:/()]", name):
         yield part.strip().casefold().removesuffix(" time")
 
@@ -141,6 +145,7 @@ def _parse_offset(match: re.Match[str]) -> timedelta:
 
 @cache
 def _index_zone_keys() -> dict[str, str]:
+    """Map case-folded IANA keys to their proper spelling."""
     return {key.casefold(): key for key in available_timezones()}
 
 
@@ -160,9 +165,10 @@ def _parse_vtimezone(block: str) -> tuple[str, tzinfo | None]:
     """Return a VTIMEZONE's name and zone, dropping impossible historical offsets such as +5328."""
     named = re.search(r"^TZID(?:;[^:\n]*)?:([^\n]*)$", block, re.IGNORECASE | re.MULTILINE)
     name = named[1].strip() if named is not None else ""
-    rules = "\n".join(rule for part in _OBSERVANCE.finditer(block) if (rule := _repair_observance(part)))
+    rules = "\n".join(filter(None, map(_repair_observance, _OBSERVANCE.finditer(block))))
     if not name or not rules:
         return name, None
+
     try:
         parsed: Any = Timezone.from_ical(f"BEGIN:VTIMEZONE\nTZID:{name}\n{rules}\nEND:VTIMEZONE\n")
         zone = parsed.to_tz(lookup_tzid=False)
@@ -173,16 +179,19 @@ def _parse_vtimezone(block: str) -> tuple[str, tzinfo | None]:
 
 
 def _repair_observance(part: re.Match[str]) -> str:
+    """Rewrite a STANDARD or DAYLIGHT block so that icalendar accepts it. Return "" if it is beyond repair."""
     fields = {match[1].upper(): match[2].strip() for match in _FIELD.finditer(part[2])}
     after = fields.get("TZOFFSETTO", "")
     if not _VALID_OFFSET.fullmatch(after) or "DTSTART" not in fields:
         return ""
+
     if not _VALID_OFFSET.fullmatch(fields.get("TZOFFSETFROM", "")):
         fields["TZOFFSETFROM"] = after
     if "T" not in fields["DTSTART"].upper():
         fields["DTSTART"] += "T000000"
     if "T" not in fields.get("RDATE", "T").upper():
         del fields["RDATE"]
+
     kind = part[1].upper()
     return "\n".join([f"BEGIN:{kind}", *(f"{key}:{value}" for key, value in fields.items()), f"END:{kind}"])
 
@@ -205,12 +214,14 @@ def parse_components(text: str, year: int) -> ParsedCalendar:
     strays = 0
     unreadable = 0
     truncated = 0
-    unknown = Counter[str]()
+    unknown: Counter[str] = Counter()
     calendar: Calendar | None = None
     doubtful: list[UnreadableEvent] = []
+
     for part in _split_calendars(text):
         zones = ZoneResolver(("\n".join(zone) for zone in part.zones), year)
-        calendar = calendar if calendar is not None else _parse_headers(part)
+        if calendar is None:
+            calendar = _parse_headers(part)
         strays += part.strays
         for lines in part.events:
             event = _parse_event(lines)
@@ -224,15 +235,19 @@ def parse_components(text: str, year: int) -> ParsedCalendar:
                 doubtful.append(doubt)
             calendar.subcomponents.append(event)
         unknown.update(zones.unknown)
-    return ParsedCalendar(
-        calendar or Calendar(), list(_format_warnings(strays, unreadable, truncated, sorted(unknown))), doubtful
-    )
+
+    warnings = list(_format_warnings(strays, unreadable, truncated, sorted(unknown)))
+    return ParsedCalendar(calendar or Calendar(), warnings, doubtful)
 
 
 def _find_doubt(event: Any, lines: list[str], zones: ZoneResolver) -> UnreadableEvent | None:
-    """An event that was parsed may have lost its start, its zone or some of its dates. A cancellation needs none."""
+    """Describe a parsed event as unreadable if it lost its start, its zone or some of its dates.
+
+    Return None if it is intact, or if it is a cancellation, which needs none of them.
+    """
     if str(event.get("STATUS", "")).upper() == "CANCELLED":
         return None
+
     start = event.get("DTSTART")
     broken = {name for name, _ in event.errors}
     if not hasattr(start, "dt") or start.params.get("TZID") in zones.unknown or broken & {"RDATE", *_END_PROPERTIES}:
@@ -255,6 +270,7 @@ def describe_unreadable(event: Any, lines: list[str] | None = None) -> Unreadabl
 
 
 def _format_warnings(strays: int, unreadable: int, truncated: int, unknown: list[str]) -> Iterator[str]:
+    """Yield warnings about invalid lines, unreadable events, truncated series and up to five unknown zones."""
     if strays:
         yield f"Invalid calendar lines were left out: {strays}."
     if unreadable:
@@ -289,13 +305,15 @@ class _CalendarLines:
 
 
 def _split_calendars(text: str) -> Iterator[_CalendarLines]:
+    """Yield the lines of each VCALENDAR in a text, grouped into headers, events and zones."""
     part = _CalendarLines()
-    within = list[str]()
+    within: list[str] = []
     for line in unfold_lines(text).split("\n"):
         match = _LINE.fullmatch(line.lstrip("\ufeff"))
         if match is None:
             part.strays += bool(line.strip()) and bool(within)
             continue
+
         name = match["name"].upper()
         value = match["value"].strip()
         if name == "BEGIN":
@@ -304,17 +322,20 @@ def _split_calendars(text: str) -> Iterator[_CalendarLines]:
             part.zones[-1].append(line.strip())
         elif within and name not in ("BEGIN", "END"):
             _add_property(part, within[-1], name, line)
+
         if name == "END" and value.upper() in within:
             while within.pop() != value.upper():
                 pass
             if value.upper() == "VCALENDAR":
                 yield part
                 part = _CalendarLines()
+
     if part.headers or part.events:
         yield part
 
 
 def _open_component(part: _CalendarLines, within: list[str], kind: str) -> None:
+    """Push a component onto the stack `within`, and start a new list of lines if it is an event or a zone."""
     if kind in ("VCALENDAR", "VEVENT", "VTIMEZONE") and kind in within:  # the one before was never closed
         del within[within.index(kind) :]
     within.append(kind)
@@ -325,6 +346,7 @@ def _open_component(part: _CalendarLines, within: list[str], kind: str) -> None:
 
 
 def _add_property(part: _CalendarLines, within: str, name: str, line: str) -> None:
+    """Store a content line of the component `within` in `part`, unless it is a property that is not used."""
     if within == "VEVENT" and name in _FIELDS:
         part.events[-1].append(_repair_property(name, line))
     elif within == "VCALENDAR" and name in _HEADERS:
@@ -349,6 +371,7 @@ def _convert_busy_periods(line: str) -> Iterator[list[str]]:
 
 
 def _parse_headers(part: _CalendarLines) -> Calendar:
+    """Build a calendar that has the part's headers and no events."""
     return Calendar.from_ical("\r\n".join(["BEGIN:VCALENDAR", *part.headers.values(), "END:VCALENDAR", ""]))
 
 
@@ -359,6 +382,7 @@ def _parse_event(lines: list[str]) -> Any:
         event: Any = Event.from_ical("\r\n".join(["BEGIN:VEVENT", *lines, "END:VEVENT", ""]))
     except Exception:  # noqa: BLE001  Each property type raises its own exceptions.
         return None
+
     for name in list(event):
         values = event[name] if isinstance(event[name], list) else [event[name]]
         valid = [value for value in values if not isinstance(value, vBroken)]
@@ -372,6 +396,7 @@ def _parse_event(lines: list[str]) -> Any:
 
 
 def _is_day(start: Any) -> bool:
+    """Return whether a DTSTART property holds a date without a time."""
     return isinstance(start, vDDDTypes) and not isinstance(start.dt, datetime)
 
 
@@ -380,15 +405,16 @@ def _apply_zones(event: Any, zones: ZoneResolver) -> None:
     for name in _TIME_PROPERTIES & set(event):
         fields = event[name] if isinstance(event[name], list) else [event[name]]
         for value in fields:
-            zone_name = getattr(value, "params", {}).get("TZID")
-            zone = zones.resolve(str(zone_name)) if zone_name else None
-            for each in getattr(value, "dts", ()) if zone_name else ():
-                each.dt = _replace_zone(each.dt, zone)
+            if zone_name := getattr(value, "params", {}).get("TZID"):
+                zone = zones.resolve(str(zone_name))
+                for moment in getattr(value, "dts", ()):
+                    moment.dt = _replace_zone(moment.dt, zone)
 
 
 def _replace_zone(value: Any, zone: tzinfo | None) -> Any:
+    """Give a time, or both ends of a period, another zone without converting it. Dates and UTC times stay."""
     if isinstance(value, tuple):
-        return tuple(_replace_zone(each, zone) for each in value)
+        return tuple(_replace_zone(bound, zone) for bound in value)
     if not isinstance(value, datetime) or value.tzname() == "UTC":
         return value
     return value.replace(tzinfo=zone)
@@ -422,5 +448,6 @@ def _repair_duration(line: str) -> str:
     if match is None:
         return line
     parts = re.findall(r"\d+[WDHMS]", match[2].upper())
-    days, hours = ("".join(part for part in parts if part[-1] in units) for units in ("WD", "HMS"))
+    days = "".join(part for part in parts if part[-1] in "WD")
+    hours = "".join(part for part in parts if part[-1] in "HMS")
     return f"{match[1]}:P{days}{'T' if hours else ''}{hours}"

@@ -42,23 +42,30 @@ def expand_events(
         raise
     except Exception as error:  # noqa: BLE001  Each library raises its own exceptions.
         log.info("Calendar expansion failed; retrying each series: %s", type(error).__name__)
+
     series: dict[str, list[Component]] = defaultdict(list)
     for event in events:
         series[str(event["UID"])].append(event)
-    read = truncated = count = 0
+
+    read = 0
+    truncated = 0
+    count = 0
     for members in series.values():
-        batch, is_complete = _expand_series(name, [each.copy() for each in members], options)
+        batch, is_complete = _expand_series(name, [event.copy() for event in members], options)
         if not is_complete:
             unreadable.extend(map(describe_unreadable, members))
         if batch is None:
             continue
-        read = read + 1
-        truncated = truncated + (not is_complete)
-        count = count + len(batch)
+        read += 1
+        truncated += not is_complete
+        count += len(batch)
         _check_event_limit(name, count, options)
         yield from batch
-    left_out += [format_truncated_warning(truncated)] if truncated else []
-    left_out += [format_skipped_warning(len(series) - read)] if read < len(series) else []
+
+    if truncated:
+        left_out.append(format_truncated_warning(truncated))
+    if read < len(series):
+        left_out.append(format_skipped_warning(len(series) - read))
 
 
 def _expand_series(name: str, members: list[Component], options: ParseOptions) -> tuple[list[Component] | None, bool]:
@@ -80,11 +87,12 @@ def _expand_window(name: str, events: list[Component], options: ParseOptions) ->
     series, changes, excepted = _split_exceptions(events)
     rules = _build_query(series)
     singles = _build_query(changes)
+
     start, end = options.window
     count = 0
     while start < end:
         span = start, min(start + STEP, end)
-        batch = [each for each in rules.between(*span) if _occurrence_key(each) not in excepted]
+        batch = [occurrence for occurrence in rules.between(*span) if _occurrence_key(occurrence) not in excepted]
         batch += singles.between(*span)
         count += len(batch)
         _check_event_limit(name, count, options)
@@ -93,12 +101,16 @@ def _expand_window(name: str, events: list[Component], options: ParseOptions) ->
 
 
 def _occurrence_key(occurrence: Component) -> tuple[str, date]:
-    """Key by UTC, because an ambiguous daylight-saving time never equals a time in another zone."""
+    """Return an occurrence's UID and its start in UTC.
+
+    An ambiguous daylight-saving time never equals a time in another zone.
+    """
     start = occurrence["DTSTART"].dt
     return str(occurrence["UID"]), start.astimezone(UTC) if isinstance(start, datetime) else start
 
 
 def _build_query(events: Iterable[Component]) -> Any:
+    """Build the recurring-ical-events query that finds these events' occurrences between two times."""
     calendar = Calendar()
     calendar.subcomponents.extend(events)
     return recurring_ical_events.of(calendar)
@@ -119,22 +131,29 @@ def normalize_series(events: Sequence[Any], zone: tzinfo) -> None:
     """
     for event in events:
         _localize_times(event, zone)
-    moved = [(each, get_sequence(event)) for event in events for each in _iter_times(event, "RECURRENCE-ID")]
+
+    moved = [(start, get_sequence(event)) for event in events for start in _iter_times(event, "RECURRENCE-ID")]
     keeps_versions = sum("RECURRENCE-ID" not in event for event in events) > 1
     for event in events:
         for rule in _ensure_list(event.get("RRULE")):
-            rule["UNTIL"] = [
-                _normalize_until(each, event["DTSTART"].dt, zone) for each in _ensure_list(rule.get("UNTIL"))
-            ]
+            ends = _ensure_list(rule.get("UNTIL"))
+            rule["UNTIL"] = [_normalize_until(until, event["DTSTART"].dt, zone) for until in ends]
             if not rule["UNTIL"]:
                 del rule["UNTIL"]
+
         if "RECURRENCE-ID" not in event and moved:
             version = get_sequence(event) if keeps_versions else 0
-            overridden = [each for each, sequence in moved if sequence >= version]
-            for each in _ensure_list(event.get("EXDATE")):
-                each.dts = [
-                    kept for kept in each.dts if not any(_is_same_occurrence(kept.dt, other) for other in overridden)
-                ]
+            _drop_exclusions(event, [start for start, sequence in moved if sequence >= version])
+
+
+def _drop_exclusions(event: Any, overridden: Sequence[date]) -> None:
+    """Remove the `overridden` starts from an event's EXDATEs, in place."""
+
+    def is_overridden(start: date) -> bool:
+        return any(_is_same_occurrence(start, other) for other in overridden)
+
+    for exclusions in _ensure_list(event.get("EXDATE")):
+        exclusions.dts = [excluded for excluded in exclusions.dts if not is_overridden(excluded.dt)]
 
 
 def _split_exceptions(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[tuple[str, datetime]]]:
@@ -146,25 +165,43 @@ def _split_exceptions(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[
     Returns:
         The remaining events, the overrides, and the (UID, start) pairs to exclude.
     """
-    frequent = {str(each["UID"]) for each in events if any(map(_recurs_within_a_day, _ensure_list(each.get("RRULE"))))}
-    frequent -= {
-        str(each["UID"]) for each in events for id in _ensure_list(each.get("RECURRENCE-ID")) if "RANGE" in id.params
-    }
-    versions = Counter(str(each["UID"]) for each in events if "RECURRENCE-ID" not in each)
-    frequent = {uid for uid in frequent if versions[uid] == 1}  # The library chooses among several versions.
+    frequent = _find_frequent_series(events)
+
     rest: list[Any] = []
     changes: list[Any] = []
     excepted: set[tuple[str, datetime]] = set()
     for event in events:
         uid = str(event["UID"])
         starts = [*_iter_times(event, "RECURRENCE-ID"), *_iter_times(event, "EXDATE")]
-        if uid not in frequent or not all(isinstance(each, datetime) for each in starts):
+        if uid not in frequent or not all(isinstance(start, datetime) for start in starts):
             rest.append(event)
             continue
-        excepted |= {(uid, each.astimezone(UTC)) for each in starts}
-        (changes if "RECURRENCE-ID" in event else rest).append(copy := event.copy())
+
+        excepted |= {(uid, start.astimezone(UTC)) for start in starts}
+        copy = event.copy()
         copy.pop("EXDATE", None)
+        if "RECURRENCE-ID" in event:
+            changes.append(copy)
+        else:
+            rest.append(copy)
     return rest, changes, excepted
+
+
+def _find_frequent_series(events: Sequence[Any]) -> set[str]:
+    """Return the UIDs of the series that recur several times a day.
+
+    A series with several versions, or with a change to a range of occurrences, is omitted: the library resolves those.
+    """
+    frequent: set[str] = set()
+    ranged: set[str] = set()
+    for event in events:
+        if any(map(_recurs_within_a_day, _ensure_list(event.get("RRULE")))):
+            frequent.add(str(event["UID"]))
+        if any("RANGE" in original.params for original in _ensure_list(event.get("RECURRENCE-ID"))):
+            ranged.add(str(event["UID"]))
+
+    versions = Counter(str(event["UID"]) for event in events if "RECURRENCE-ID" not in event)
+    return {uid for uid in frequent - ranged if versions[uid] == 1}
 
 
 def _recurs_within_a_day(rule: Any) -> bool:
@@ -178,15 +215,19 @@ def get_sequence(event: Any) -> int:
 
 
 def _localize_times(event: Any, zone: tzinfo) -> None:
+    """Give an event's floating times the zone of its start, or else `zone`, in place.
+
+    The RECURRENCE-ID of an all-day event becomes a date.
+    """
     start = event["DTSTART"].dt
-    own = (start.tzinfo if isinstance(start, datetime) else None) or zone
+    event_zone = (start.tzinfo if isinstance(start, datetime) else None) or zone
     for name in ("DTSTART", "DTEND", "RECURRENCE-ID", "RDATE", "EXDATE"):
         for value in _ensure_list(event.get(name)):
-            for each in value.dts:
-                if isinstance(each.dt, datetime) and each.dt.tzinfo is None:
-                    each.dt = each.dt.replace(tzinfo=own)
-                if name == "RECURRENCE-ID" and isinstance(each.dt, datetime) and not isinstance(start, datetime):
-                    each.dt = to_all_day_date(each.dt, zone)
+            for moment in value.dts:
+                if isinstance(moment.dt, datetime) and moment.dt.tzinfo is None:
+                    moment.dt = moment.dt.replace(tzinfo=event_zone)
+                if name == "RECURRENCE-ID" and isinstance(moment.dt, datetime) and not isinstance(start, datetime):
+                    moment.dt = to_all_day_date(moment.dt, zone)
 
 
 def to_all_day_date(at: datetime, zone: tzinfo) -> date:
@@ -198,24 +239,31 @@ def to_all_day_date(at: datetime, zone: tzinfo) -> date:
 
 
 def _normalize_until(until: Any, start: Any, zone: tzinfo) -> Any:
+    """Convert a rule's UNTIL to the type of `start`: a date, or a time in UTC. A bare date includes its whole day."""
     if not isinstance(start, datetime):
         return to_all_day_date(until, zone) if isinstance(until, datetime) else until
     if not isinstance(until, datetime):
         until = datetime.combine(until, _END_OF_DAY)
-    return (until if until.tzinfo is not None else until.replace(tzinfo=start.tzinfo)).astimezone(UTC)
+    if until.tzinfo is None:
+        until = until.replace(tzinfo=start.tzinfo)
+    return until.astimezone(UTC)
 
 
 def _iter_times(event: Any, name: str) -> Iterator[Any]:
+    """Yield every date or time in an event's property `name`."""
     for value in _ensure_list(event.get(name)):
-        yield from (each.dt for each in value.dts)
+        yield from (moment.dt for moment in value.dts)
 
 
-def _is_same_occurrence(one: date, other: date) -> bool:
-    """Compare two starts. A date matches any time on that day."""
-    if isinstance(one, datetime) and isinstance(other, datetime):
-        return one == other
-    return (one.year, one.month, one.day) == (other.year, other.month, other.day)
+def _is_same_occurrence(start: date, other: date) -> bool:
+    """Return whether two starts are the same. A date matches any time on that day."""
+    if isinstance(start, datetime) and isinstance(other, datetime):
+        return start == other
+    return (start.year, start.month, start.day) == (other.year, other.month, other.day)
 
 
 def _ensure_list(value: Any) -> list[Any]:
-    return [] if value is None else list(value) if isinstance(value, list) else [value]
+    """Return the values of a property that may be missing, single or repeated."""
+    if value is None:
+        return []
+    return list(value) if isinstance(value, list) else [value]

@@ -61,9 +61,11 @@ class UnreadableEvent(NamedTuple):
 
 def estimate_times(events: Sequence[UnreadableEvent], options: ParseOptions) -> tuple[list[CalendarEvent], bool]:
     """Return unsure appointments for the events' possible times, and whether these are all such times."""
-    found = list[CalendarEvent]()
+    found: list[CalendarEvent] = []
     is_complete = True
-    for event in (each for each in events if each.may_take_time):
+    for event in events:
+        if not event.may_take_time:
+            continue
         dates = event.find_dates("DTSTART", "DTEND") or event.find_dates("RECURRENCE-ID")
         if dates and len(found) < options.limit_events:
             found += _build_appointments(event, min(dates), max(dates), options)
@@ -75,12 +77,17 @@ def estimate_times(events: Sequence[UnreadableEvent], options: ParseOptions) -> 
 def _build_appointments(
     event: UnreadableEvent, first: date, last: date, options: ParseOptions
 ) -> Iterator[CalendarEvent]:
+    """Yield an unsure appointment for each possible occurrence within `options.window`.
+
+    `first` and `last` are the days on which the event's first occurrence starts and ends.
+    """
     zone = ZoneInfo(options.timezone)
-    (since, until) = options.window
+    since, until = options.window
     start, end = event.first or (datetime.combine(first, time(), zone), datetime.combine(last + _DAY, time(), zone))
     days = {first, *event.find_dates("RDATE")}
     if rule := event.fields.get("RRULE"):
         days.update(_estimate_days(rule.upper(), first, since.date(), until.date()))
+
     for day in sorted(days):
         shift = day - first
         if start + shift < until and end + shift > since:
@@ -99,18 +106,21 @@ def _build_appointments(
 def _estimate_days(rule: str, first: date, since: date, until: date) -> Iterator[date]:
     """Yield each day that the readable parts of a recurrence rule do not exclude."""
     parts = dict(re.findall(r"(\w+)=([^; ]*)", rule))
-    weekdays = {each[-2:] for each in parts.get("BYDAY", "").split(",")}
+    weekdays = {weekday[-2:] for weekday in parts.get("BYDAY", "").split(",")}
     is_plain = not any(name.startswith(("BY", "RSCALE")) for name in parts)
     step, pattern = _FREQUENCIES.get(parts.get("FREQ", ""), (0, ""))
-    day = max(first, since)
+
     last = min([until, *_find_dates(parts.get("UNTIL", ""))])
     count = parts.get("COUNT", "")
     interval = parts.get("INTERVAL", "1")
     if step and (is_plain or parts["FREQ"] == "WEEKLY") and _NUMBER.fullmatch(count) and _NUMBER.fullmatch(interval):
         last = first + _DAY * min((last - first).days, int(count) * int(interval) * step - 1)
+
     months = range(1, 13)
     if parts.get("FREQ") == "YEARLY" and parts.get("RSCALE") in _LUNISOLAR:  # Such a date drifts by up to a month.
         months = [(first.month + shift - 1) % 12 + 1 for shift in (-1, 0, 1)]
+
+    day = max(first, since)
     while day <= last:
         fits_weekday = _WEEKDAYS[day.weekday()] in weekdays or not weekdays.issubset(_WEEKDAYS)
         if day.month in months and fits_weekday and (not is_plain or day.strftime(pattern) == first.strftime(pattern)):
@@ -119,8 +129,9 @@ def _estimate_days(rule: str, first: date, since: date, until: date) -> Iterator
 
 
 def _find_dates(text: str) -> list[date]:
-    dates = list[date]()
+    """Return the plausible dates in a text that are written year first, with or without separators."""
+    dates: list[date] = []
     for year, month, day in _DATE.findall(text):
         with suppress(ValueError):
             dates.append(date(int(year), int(month), int(day)))
-    return [each for each in dates if 1600 < each.year < 3000]
+    return [found for found in dates if 1600 < found.year < 3000]

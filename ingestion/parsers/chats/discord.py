@@ -74,6 +74,7 @@ class DiscordJsonParser:
         export = parse_json_object(name, data)
         thread = _get_thread_name(export)
         zone = ZoneInfo(options.timezone)
+
         collector = MessageCollector()
         for message in iter_records(export, "messages"):
             if message is None:
@@ -98,16 +99,19 @@ def format_channel_name(guild: str, channel: str) -> str:
 
 
 def _is_user_message(message: Record) -> bool:
+    """Return whether a person wrote the message, rather than a bot or Discord itself."""
     return get_str(message, "type") in _USER_MESSAGE_TYPES and get_record(message, "author").get("isBot") is not True
 
 
 def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
+    """Convert a message of the JSON export, or return None if it lacks an ID, a time or an author."""
     author = get_record(message, "author")
     message_id = get_int(message, "id")
     at = parse_iso_time(get_str(message, "timestamp"), zone)
     author_name = format_author(clean_name(get_str(author, "nickname")), clean_name(get_str(author, "name")))
     if message_id is None or at is None or not author_name:
         return None
+
     text, kind = _get_text_and_kind(message)
     revised = parse_iso_time(get_str(message, "timestampEdited"), zone)
     parent = get_int(get_record(message, "reference"), "messageId")
@@ -124,6 +128,7 @@ def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMess
 
 
 def _get_text_and_kind(message: Record) -> tuple[str, ItemKind]:
+    """Return a message's text, and whether it is a plain message, a reply or a forward without comment."""
     text = get_str(message, "content")
     forwarded = get_str(get_record(message, "forwardedMessage"), "content")
     if not text.strip() and forwarded:
@@ -155,13 +160,15 @@ class DiscordTextParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages without attachments. These formats do not mark bots or system messages."""
         text, _ = decode_text(name, data)
-        entries = _parse_csv(name, data) if _is_csv(text[:2_000]) else _parse_text(text)
+        messages = _parse_csv(name, data) if _is_csv(text[:2_000]) else _parse_text(text)
         preamble = _PREAMBLE.match(text)
         collector = MessageCollector()
         thread = _format_thread_name(preamble["guild"], preamble["channel"]) if preamble else PurePosixPath(name).stem
-        for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
-            author = DISCRIMINATOR.sub("", clean_name(entry.author))
-            collector.add(None if at is None else ExportedMessage(author, entry.text, at, thread=clean_name(thread)))
+        for message, at in zip(
+            messages, parse_timestamps([message.date for message in messages], options), strict=True
+        ):
+            author = DISCRIMINATOR.sub("", clean_name(message.author))
+            collector.add(None if at is None else ExportedMessage(author, message.text, at, thread=clean_name(thread)))
         return build_chat_document(name, "text/plain", "discord", collector, options)
 
 
@@ -172,6 +179,7 @@ class _RawMessage(NamedTuple):
 
 
 def _is_csv(head: str) -> bool:
+    """Return whether a text starts with DiscordChatExporter's CSV header."""
     return head.lstrip("\ufeff").replace('"', "").startswith(",".join(COLUMNS))
 
 
@@ -183,7 +191,9 @@ def _parse_csv(name: str, data: bytes) -> list[_RawMessage]:
 
 
 def _parse_text(text: str) -> list[_RawMessage]:
-    end = match.start() if (match := END.search(text)) else len(text)
+    """Split the text export into messages, without their attachments and the export's footer."""
+    footer = END.search(text)
+    end = footer.start() if footer else len(text)
     heads = list(HEADER.finditer(text, 0, end))
     ends = [head.start() for head in heads[1:]] + [end]
     return [
@@ -193,6 +203,7 @@ def _parse_text(text: str) -> list[_RawMessage]:
 
 
 def _format_thread_name(guild: str, channel: str) -> str:
+    """Format a thread as "Guild #channel", without the channel's category."""
     return format_channel_name(clean_name(guild), clean_name(channel).rsplit(" / ", 1)[-1])
 
 
@@ -201,11 +212,9 @@ class DiscordPackageParser:
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
-        return (
-            any(map(MEMBER.fullmatch, list_members(name, data)))
-            if is_zip(data)
-            else _PACKAGE_SIGNATURE.match(data) is not None
-        )
+        if is_zip(data):
+            return any(map(MEMBER.fullmatch, list_members(name, data)))
+        return _PACKAGE_SIGNATURE.match(data) is not None
 
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the message files and the index of channel names."""
@@ -219,9 +228,8 @@ class DiscordPackageParser:
         if is_zip(data):
             archive = Archive(name, data)
             matches = [match for member in sorted(archive.names()) if (match := MEMBER.fullmatch(member))]
-            channel_names = {
-                folder: _load_channel_names(archive, folder) for folder in {match["folder"] for match in matches}
-            }
+            folders = {match["folder"] for match in matches}
+            channel_names = {folder: _load_channel_names(archive, folder) for folder in folders}
             for match in matches:
                 thread = clean_name(get_str(channel_names[match["folder"]], match["channel"]))
                 _collect_channel(collector, match[0], archive.read(match[0]), thread)
@@ -233,7 +241,10 @@ class DiscordPackageParser:
 def _load_channel_names(archive: Archive, folder: str) -> Record:
     """Return channel names by ID."""
     index = f"{folder}index.json"
-    return next(iter(as_records([try_parse_json(archive.read(index))])), Record()) if index in archive.names() else {}
+    if index not in archive.names():
+        return {}
+    records = as_records([try_parse_json(archive.read(index))])
+    return records[0] if records else {}
 
 
 def _collect_channel(collector: MessageCollector, name: str, data: bytes, thread: str) -> None:
@@ -243,18 +254,18 @@ def _collect_channel(collector: MessageCollector, name: str, data: bytes, thread
         message_id = get_int(row, "ID")
         at = parse_iso_time(get_str(row, "Timestamp"), ZoneInfo("UTC"))
         text = _resolve_markup(get_str(row, "Contents"), {})
-        is_valid = message_id is not None and at is not None
-        channel.add(
-            ExportedMessage("", text, at, f"discord:{message_id}", own=True, thread=thread, fallback_name="me")
-            if is_valid
-            else None
-        )
+        if message_id is None or at is None:
+            channel.add(None)
+        else:
+            key = f"discord:{message_id}"
+            channel.add(ExportedMessage("", text, at, key, own=True, thread=thread, fallback_name="me"))
+
     collector.messages += sorted(channel.messages, key=lambda message: message.at or MIN_TIMESTAMP)
     collector.skipped += channel.skipped
 
 
 def _iter_rows(name: str, data: bytes) -> Iterator[Record]:
-    """Read JSON (since 2024) or CSV (before)."""
+    """Yield the messages in a channel's file, which is JSON since 2024 and CSV before."""
     if data.lstrip(b"\xef\xbb\xbf \r\n").startswith(b"["):
         yield from parse_records(data)
     else:

@@ -62,6 +62,7 @@ class DiscordHtmlParser:
 
 
 def _iter_messages(name: str, page: str, collector: MessageCollector) -> Iterator[_RawMessage]:
+    """Yield the page's messages with their times as text, and count those of bots as skipped in `collector`."""
     thread = ""
     header = _GroupHeader()
     position = 0
@@ -69,10 +70,12 @@ def _iter_messages(name: str, page: str, collector: MessageCollector) -> Iterato
         if "preamble" in opening[0]:
             thread = _get_thread_name(block)
             continue
+
         if "chatlog__message-group" in page[position : opening.end()]:
             header = _GroupHeader()
         header = _parse_header(block) or header
         position = opening.end()
+
         if opening["id"] is not None and not header.is_bot:
             edited = block.find("chatlog__edited-timestamp")
             text, kind = _get_text_and_kind(block)
@@ -86,6 +89,10 @@ def _iter_messages(name: str, page: str, collector: MessageCollector) -> Iterato
 
 
 def _get_text_and_kind(block: HtmlBlock) -> tuple[str, ItemKind]:
+    """Return a message's text, and whether it is a plain message, a reply or a forward.
+
+    This removes the "edited" marks from `block`.
+    """
     for mark in block.find_all("chatlog__edited-timestamp"):
         mark.drop_tree()
     if text := extract_text(block.find("chatlog__content"), keep_whitespace=True):
@@ -94,7 +101,10 @@ def _get_text_and_kind(block: HtmlBlock) -> tuple[str, ItemKind]:
 
 
 def _parse_reply(block: HtmlBlock) -> ReplyTo | None:
-    """The link to the answered message calls `scrollToMessage(event, 'ID')`. A deleted message has no link."""
+    """Return what a message answers, or None if it is not a reply.
+
+    The link to the answered message calls `scrollToMessage(event, 'ID')`. A deleted message has no link.
+    """
     link = block.find("chatlog__reply-link", "chatlog__reference-link")
     if link is None:
         return None if block.find("chatlog__reply", "chatlog__reference") is None else ReplyTo()
@@ -108,12 +118,16 @@ def _get_thread_name(preamble: HtmlBlock) -> str:
 
 
 def _parse_header(block: HtmlBlock) -> _GroupHeader | None:
+    """Read the author and time above a group of messages, or return None if the block continues a group."""
     author = block.find("chatlog__author", "chatlog__author-name")
     if author is None:
         return None
-    name = format_author(clean_name(extract_text(author)), DISCRIMINATOR.sub("", clean_name(author.get("title") or "")))
+    nickname = clean_name(extract_text(author))
+    handle = DISCRIMINATOR.sub("", clean_name(author.get("title") or ""))
+    name = format_author(nickname, handle)
     return _GroupHeader(name, extract_text(block.find("chatlog__timestamp")), block.find(*BOT_CLASSES) is not None)
 
 
 def _get_title(element: Any) -> str:
+    """Return an element's `title` attribute, or "" if either is missing."""
     return "" if element is None else element.get("title") or ""

@@ -51,9 +51,9 @@ def split_blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tup
         end = len(page) if following is None else following.start()
         if end - current.end() < _MIN_BLOCK_LENGTH:
             continue
-        sanitized = sanitize_html(
-            name, page[current.start() : min(end, current.start() + _MAX_BLOCK_LENGTH)], TEXT_ATTRIBUTES
-        )
+
+        end = min(end, current.start() + _MAX_BLOCK_LENGTH)
+        sanitized = sanitize_html(name, page[current.start() : end], TEXT_ATTRIBUTES)
         try:
             tree = fragment_fromstring(sanitized, create_parent=True, parser=HTMLParser(encoding="utf-8"))
             yield current, HtmlBlock(tree)
@@ -77,6 +77,7 @@ def extract_text(element: Any, *, keep_whitespace: bool = False) -> str:
 
 
 def _iter_text(element: Any, keep_whitespace: bool) -> Iterator[str]:
+    """Yield the pieces of an element's text in order, including line breaks, alt texts and marked quotes."""
     yield _collapse_whitespace(element.text, keep_whitespace)
     for child in element:
         if child.tag == "br":

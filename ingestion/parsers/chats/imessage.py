@@ -46,8 +46,8 @@ class IMessageTextParser:
         """Parse messages, treating "Me" as the user. Skips reactions, attachments and system messages."""
         text, _ = decode_text(name, data)
         skipped = Counter[str]()
-        entries = list(_iter_messages(text.removeprefix("\ufeff").replace("\r\n", "\n"), skipped))
-        return _build_document(name, "text/plain", entries, options).with_skipped(skipped)
+        raw_messages = list(_iter_messages(text.removeprefix("\ufeff").replace("\r\n", "\n"), skipped))
+        return _build_document(name, "text/plain", raw_messages, options).with_skipped(skipped)
 
 
 class IMessageHtmlParser:
@@ -59,23 +59,25 @@ class IMessageHtmlParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Replies appear twice and are deduplicated."""
-        entries: dict[tuple[str, str, str], _RawMessage] = {}
+        raw_messages: dict[tuple[str, str, str], _RawMessage] = {}
         root = ""
         is_nested = False
         for _, block in split_blocks(name, decode_page(name, data), MESSAGE_START):
-            entry = _parse_bubble(block)
+            raw = _parse_bubble(block)
             if is_nested:
-                entry = entry._replace(reply_to=ReplyTo(root=root))
+                raw = raw._replace(reply_to=ReplyTo(root=root))
             else:
-                root = entry.label
+                root = raw.label
             is_nested = block.find("reply") is not None  # This element encloses the next message.
-            if any(entry):
-                entries.setdefault((entry.date, entry.author, entry.text), entry)
-        document = _build_document(name, "text/html", list(entries.values()), options)
+            if any(raw):
+                raw_messages.setdefault((raw.date, raw.author, raw.text), raw)
+
+        document = _build_document(name, "text/html", list(raw_messages.values()), options)
         return document.with_skipped({SkipReason.SYSTEM: data.count(b'class="announcement"')})
 
 
 def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
+    """Read one message of the HTML export. Of an edited message, only the last version is kept."""
     date = READ_RECEIPT.sub("", f" {extract_text(block.find('timestamp'))}").strip()
     edited = block.find("edited")  # A table of all versions, newest last.
     cells = block.find_all("bubble") if edited is None else list(edited.iter("td"))[-1:]
@@ -84,16 +86,17 @@ def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
     return _RawMessage(date, extract_text(block.find("sender")), text, reply_to)
 
 
-def _build_document(name: str, media_type: str, entries: "list[_RawMessage]", options: ParseOptions) -> ParsedDocument:
+def _build_document(
+    name: str, media_type: str, raw_messages: "list[_RawMessage]", options: ParseOptions
+) -> ParsedDocument:
+    """Date the messages and render them as one thread, which is named after the file."""
     collector = MessageCollector()
     thread = clean_name(PurePosixPath(name.replace("\\", "/")).stem)
-    for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
-        is_own = entry.author.casefold() in SELF_LABELS
-        author = "" if is_own else clean_name(entry.author)
-        message = ExportedMessage(
-            author, entry.text, at, own=is_own, thread=thread, fallback_name="me" if is_own else ""
-        )
-        collector.add(message._replace(label=entry.label, reply_to=entry.reply_to) if at else None)
+    for raw, at in zip(raw_messages, parse_timestamps([raw.date for raw in raw_messages], options), strict=True):
+        is_own = raw.author.casefold() in SELF_LABELS
+        author = "" if is_own else clean_name(raw.author)
+        message = ExportedMessage(author, raw.text, at, own=is_own, thread=thread, fallback_name="me" if is_own else "")
+        collector.add(message._replace(label=raw.label, reply_to=raw.reply_to) if at else None)
     return build_chat_document(name, media_type, "imessage", collector, options)
 
 
@@ -105,19 +108,22 @@ class _RawMessage(NamedTuple):
 
     @property
     def label(self) -> str:
+        """The message's date and author, by which replies refer to it."""
         return f"{self.date} {self.author}"
 
 
 def _starts_message(stamp: re.Match[str]) -> bool:
-    """Return False for system messages, whose text follows the timestamp on the same line."""
+    """Return whether a timestamp heads a person's message. A system message follows it on the same line."""
     return not stamp["rest"].strip() or READ_RECEIPT.fullmatch(stamp["rest"].rstrip()) is not None
 
 
 def _iter_messages(text: str, skipped: Counter[str]) -> Iterator[_RawMessage]:
+    """Yield the messages of the text export in their last version, and count system messages in `skipped`."""
     stamps = list(TIMESTAMP.finditer(text))
     ends = [stamp.start() for stamp in stamps[1:]] + [len(text)]
     last: _RawMessage | None = None
     roots: dict[tuple[str, str], str] = {}  # by the date and author of a reply
+
     for stamp, end in zip(stamps, ends, strict=True):
         if _starts_message(stamp):
             if last is not None:
@@ -135,9 +141,11 @@ def _iter_messages(text: str, skipped: Counter[str]) -> Iterator[_RawMessage]:
             last = None
         else:
             skipped[SkipReason.SYSTEM] += 1
+
     if last is not None:
         yield last
 
 
 def _strip_annotations(text: str) -> str:
+    """Remove nested replies, reactions, attachment paths and the exporter's remarks from a message's body."""
     return ANNOTATIONS.sub("", NESTED_REPLIES.split(text, maxsplit=1)[0]).strip()

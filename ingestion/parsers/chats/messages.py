@@ -65,10 +65,12 @@ def build_chat_document(
     if not collector.messages:
         raise no_messages_error(name, collector.skipped)
     check_message_limit(name, len(collector.messages))
-    authors = distinguish_namesakes([(each.author, each.account) for each in collector.messages])
-    messages = (each._replace(author=author) for each, author in zip(collector.messages, authors, strict=True))
+
+    authors = distinguish_namesakes([(message.author, message.account) for message in collector.messages])
+    messages = (message._replace(author=author) for message, author in zip(collector.messages, authors, strict=True))
     if source in ("discord", "slack"):
         messages = map(_expand_block_quote, messages)
+
     text, items = _render_messages(messages, ZoneInfo(options.timezone))
     if unreadable := collector.skipped[SkipReason.UNREADABLE]:
         text += f"\n({unreadable:,} messages could not be read.)\n"
@@ -87,7 +89,7 @@ class MessageCollector:
 
     def __init__(self) -> None:
         self.messages: list[ExportedMessage] = []
-        self.skipped = Counter[str]()
+        self.skipped: Counter[str] = Counter()
 
     def add(self, message: ExportedMessage | None) -> None:
         """Add a message, skipping it if it has no text. None counts as an unreadable message."""
@@ -137,15 +139,20 @@ def _expand_block_quote(message: ExportedMessage) -> ExportedMessage:
 
 
 def _render_messages(messages: Iterable[ExportedMessage], zone: ZoneInfo) -> tuple[str, list[Item]]:
+    """Return the chat's text, with a heading wherever the thread changes, and an item for each message in it."""
     parts: list[str] = []
     items: list[Item] = []
     position = 0
     thread = None
     for message in messages:
-        head = "" if message.thread == thread else f"{chr(10) if parts else ''}# {message.thread or 'Chat'}\n\n"
-        thread = message.thread
+        head = ""
+        if message.thread != thread:
+            thread = message.thread
+            gap = "\n" if parts else ""
+            head = f"{gap}# {thread or 'Chat'}\n\n"
         stamp = "" if message.at is None else f"{message.at.astimezone(zone):%Y-%m-%d %H:%M} "
         head += f"{stamp}{message.author or message.fallback_name or 'somebody'}: "
+
         start = position + len(head.encode())
         end = start + len(message.text.encode())
         parts += (head, message.text, "\n")
@@ -166,6 +173,7 @@ def sanitize_text(text: str) -> str:
         text = text.replace("\x00", "\ufffd")
     if "\r" in text:
         text = text.replace("\r\n", "\n").replace("\r", "\n")
+
     try:
         text.encode()
     except UnicodeEncodeError:
@@ -186,7 +194,9 @@ def format_quote(text: str) -> str:
 @lru_cache(maxsize=4096)  # a chat has few names and many messages
 def clean_name(name: str, limit: int = 200) -> str:
     """Remove invisible characters, collapse whitespace and truncate to `limit` characters."""
-    return " ".join(INVISIBLE.sub("", sanitize_text(name[: 2 * limit].replace("\n", " "))).split())[:limit].strip()
+    line = sanitize_text(name[: 2 * limit].replace("\n", " "))
+    words = INVISIBLE.sub("", line).split()
+    return " ".join(words)[:limit].strip()
 
 
 def format_author(name: str, handle: str) -> str:

@@ -38,10 +38,10 @@ class MessengerJsonParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system and unsent messages."""
         export = parse_json_object(name, data)
+        title = get_str(export, "title") or re.sub(r"_\d+$", "", get_str(export, "threadName"))
+        thread = clean_name(_fix_mojibake(title))
+
         collector = MessageCollector()
-        thread = clean_name(
-            _fix_mojibake(get_str(export, "title") or re.sub(r"_\d+$", "", get_str(export, "threadName")))
-        )
         for message in iter_records(export, "messages"):
             if message is None:
                 collector.add(None)
@@ -49,17 +49,20 @@ class MessengerJsonParser:
                 collector.skip(SkipReason.UNSENT)
             else:
                 _collect_message(collector, message, thread)
+
         collector.messages.sort(key=lambda message: message.at or MIN_TIMESTAMP)
         return build_chat_document(name, "application/json", "messenger", collector, options)
 
 
 def _collect_message(collector: MessageCollector, message: Record, thread: str) -> None:
+    """Add a message of the JSON export to `collector`, or count it as unreadable or as a system message."""
     milliseconds = get_int(message, "timestamp_ms") or get_int(message, "timestamp")
     at = None if milliseconds is None else from_unix_time(milliseconds / 1000)
     author = clean_name(_fix_mojibake(get_str(message, "sender_name") or get_str(message, "senderName")))
     text = _fix_mojibake(get_str(message, "content") or get_str(message, "text"))
     is_text = get_str(message, "type") in ("", "Generic", "text")
     is_activity = any(key in message for key in ACTIVITY_FIELDS) or not is_text
+
     if at is None:
         collector.skip(SkipReason.UNREADABLE)
     elif _is_system_message(text, author, is_activity=is_activity):
@@ -96,12 +99,12 @@ class MessengerHtmlParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system messages."""
         collector = MessageCollector()
-        entries = list(_iter_html_messages(name, decode_page(name, data), collector))
-        for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
-            own = None if entry.author else False  # Deleted accounts have no name.
-            collector.add(
-                None if at is None else ExportedMessage(entry.author, entry.text, at, own=own, thread=entry.thread)
-            )
+        raw_messages = list(_iter_html_messages(name, decode_page(name, data), collector))
+        times = parse_timestamps([raw.date for raw in raw_messages], options)
+        for raw, at in zip(raw_messages, times, strict=True):
+            own = None if raw.author else False  # Deleted accounts have no name.
+            collector.add(None if at is None else ExportedMessage(raw.author, raw.text, at, own=own, thread=raw.thread))
+
         collector.messages.sort(key=lambda message: message.at or MIN_TIMESTAMP)
         return build_chat_document(name, "text/html", "messenger", collector, options)
 
@@ -114,11 +117,13 @@ class _RawMessage(NamedTuple):
 
 
 def _iter_html_messages(name: str, page: str, collector: MessageCollector) -> Iterator[_RawMessage]:
+    """Yield the page's messages with their times as text, and count system messages as skipped in `collector`."""
     thread = ""
     for opening, block in split_blocks(name, page, BLOCK_START):
         if opening["title"] is not None:
             thread = clean_name(extract_text(block.tree.find(".//title")))
             continue
+
         date = extract_text(block.find("_a6-o", "_2lem"))
         author = clean_name(extract_text(block.find("_a6-h", "_2lek")))
         text, shared = _parse_html_body(block.find("_a6-p", "_2let"))

@@ -34,16 +34,18 @@ class SignalParser:
         collector = MessageCollector()
         for line in data.decode("utf-8", "replace").removeprefix("\ufeff").split("\n"):  # Strings may hold U+2028.
             if line.strip():
-                message = next(iter(as_records([try_parse_json(line)])), None)
-                collector.add(None if message is None else _parse_message(message, thread, zone))
+                records = as_records([try_parse_json(line)])
+                collector.add(_parse_message(records[0], thread, zone) if records else None)
         return build_chat_document(name, "application/json", "signal", collector, options)
 
 
 def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
+    """Convert one line of the export to a message, or return None if its date is invalid."""
     at = parse_iso_time(get_str(message, "date"), zone)
     author = clean_name(get_str(message, "sender"))
     if at is None:
         return None
+
     is_own = author.casefold() in SELF_LABELS
     quote = remove_quote_marks(sanitize_text(get_str(message, "quote")))
     return ExportedMessage(

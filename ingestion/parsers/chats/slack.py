@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from datetime import datetime
 from pathlib import PurePosixPath
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
@@ -40,9 +41,8 @@ class SlackParser:
         """Return whether the file is in this format."""
         if is_zip(data):
             members = list_members(name, data)
-            return any(map(DAY_FILE.fullmatch, members)) and any(
-                member.lower().endswith("users.json") for member in members
-            )
+            has_days = any(map(DAY_FILE.fullmatch, members))
+            return has_days and any(member.lower().endswith("users.json") for member in members)
         return SIGNATURE.match(data) is not None and TIMESTAMP_FIELD.search(data) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -54,15 +54,15 @@ class SlackParser:
         collector = MessageCollector()
         if is_zip(data):
             archive = Archive(name, data)
-            names = _index_users(as_records(try_parse_json(archive.read(min(archive.find("users.json"), key=len)))))
+            users_file = min(archive.find("users.json"), key=len)
+            names = _index_users(as_records(try_parse_json(archive.read(users_file))))
             for member in sorted(archive.names()):
                 if day := DAY_FILE.fullmatch(member):
                     _collect_messages(collector, parse_records(archive.read(member)), names, day["channel"])
         else:
             messages = parse_records(data)
-            names = _index_users(
-                get_record(message, "user_profile") | {"id": message.get("user")} for message in messages
-            )
+            profiles = (get_record(message, "user_profile") | {"id": message.get("user")} for message in messages)
+            names = _index_users(profiles)
             if any(messages) and not names:
                 raise RejectedInputError(
                     "malformed",
@@ -70,6 +70,7 @@ class SlackParser:
                     "Upload the export's whole zip.",
                 )
             _collect_messages(collector, messages, names, PurePosixPath(name.replace("\\", "/")).parent.name)
+
         return build_chat_document(name, "application/json", "slack", collector, options)
 
 
@@ -78,13 +79,15 @@ def _index_users(users: Iterator[Record] | list[Record]) -> dict[str, str]:
     names: dict[str, str] = {}
     for user in users:
         profile = get_record(user, "profile") | user
-        real, shown = (clean_name(get_str(profile, key)) for key in ("real_name", "display_name"))
-        if author := format_author(real, shown or clean_name(get_str(profile, "name"))):
+        real_name = clean_name(get_str(profile, "real_name"))
+        handle = clean_name(get_str(profile, "display_name")) or clean_name(get_str(profile, "name"))
+        if author := format_author(real_name, handle):
             names[get_str(user, "id")] = author
     return names
 
 
 def _collect_messages(collector: MessageCollector, messages: list[Record], names: UserNames, channel: str) -> None:
+    """Add a channel's user messages to `collector`, and count notices and unreadable records as skipped."""
     for message in messages:
         user = get_str(message, "user")
         text = get_str(message, "text")
@@ -96,19 +99,21 @@ def _collect_messages(collector: MessageCollector, messages: list[Record], names
 
 
 def _parse_message(message: Record, names: UserNames, channel: str) -> ExportedMessage | None:
+    """Convert a message, with those that it shares as quotations. Return None if its timestamp is invalid."""
     user = get_str(message, "user")
     ts = get_str(message, "ts")
-    at = from_unix_time(float(ts)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", ts, re.ASCII) else None
+    at = _parse_time(ts)
     if at is None:
         return None
-    edited = get_str(get_record(message, "edited"), "ts")
-    revised = from_unix_time(float(edited)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", edited, re.ASCII) else None
+
+    revised = _parse_time(get_str(get_record(message, "edited"), "ts"))
     root = get_str(message, "thread_ts")
     is_reply = root not in ("", ts)
     text = get_str(message, "text")
     for attachment in filter(None, iter_records(message, "attachments")):
         if attachment.get("is_share") or attachment.get("is_msg_unfurl"):
             text += format_quote(f"{get_str(attachment, 'author_name') or 'somebody'}: {get_str(attachment, 'text')}")
+
     return ExportedMessage(
         author=names.get(user, user),
         text=_resolve_markup(text, names),
@@ -122,6 +127,11 @@ def _parse_message(message: Record, names: UserNames, channel: str) -> ExportedM
     )
 
 
+def _parse_time(ts: str) -> datetime | None:
+    """Parse a Slack timestamp such as "1714559520.000100", or return None."""
+    return from_unix_time(float(ts)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", ts, re.ASCII) else None
+
+
 def _resolve_markup(text: str, names: UserNames) -> str:
     """Replace mention and link markup with display text, and undo Slack's escaping."""
     plain = MARKUP.sub(lambda match: _format_reference(match, names), text)
@@ -129,6 +139,7 @@ def _resolve_markup(text: str, names: UserNames) -> str:
 
 
 def _format_reference(match: re.Match[str], names: UserNames) -> str:
+    """Return the text that Slack shows for a `MARKUP` match: "@name", "#channel" or a link's label."""
     if match["kind"] == "@":
         return f"@{names.get(match['what'], match['shown'] or 'somebody').partition(' (@')[0]}"
     return {"#": "#", "!": "@"}.get(match["kind"], "") + (match["shown"] or match["what"])

@@ -59,9 +59,11 @@ class _BackupHandler:
         self._seen: dict[str, str] = {}
 
     def start(self, tag: str, attributes: dict[str, str]) -> None:
+        """Handle an opening tag: add an SMS, or begin or continue collecting an MMS."""
         self._depth += 1
         if self._depth > MAX_DEPTH:
             raise ValueError("nested too deep")
+
         if tag == "sms" and self._depth == 2:
             text = attributes.get("body", "")
             self._add(attributes, attributes.get("type", ""), text, attributes.get("address", ""))
@@ -75,6 +77,7 @@ class _BackupHandler:
             self._addresses.append(attributes.get("address", ""))
 
     def end(self, tag: str) -> None:
+        """Handle a closing tag: add the MMS that it completes, if any."""
         self._depth -= 1
         if tag == "mms" and self._mms is not None:
             attributes = self._mms
@@ -85,14 +88,17 @@ class _BackupHandler:
             self._add(attributes, attributes.get("msg_box", ""), "\n".join(self._parts), sender)
 
     def _add(self, attributes: dict[str, str], kind: str, text: str, sender: str) -> None:
+        """Add a sent or received text to the collector, and count anything else as skipped."""
         if kind not in (RECEIVED, SENT) or not text.strip() or text == "null":
             self.collector.skip(SkipReason.NO_TEXT if kind in (RECEIVED, SENT) else SkipReason.UNSENT)
             return
+
         date = attributes.get("date", "")
         at = from_unix_time(int(date) / 1000) if re.fullmatch(r"\d{1,16}", date, re.ASCII) else None
         if at is None:
             self.collector.add(None)
             return
+
         contact = clean_name(attributes.get("contact_name", ""))
         address = clean_name(attributes.get("address", ""))
         thread = address if contact.lower() in UNKNOWN else contact
@@ -110,7 +116,7 @@ class _BackupHandler:
         )
 
     def _build_key(self, address: str, date: str, kind: str, text: str) -> str:
-        """Key by address, time and direction, adding a counter if different texts share all three."""
+        """Build a message's key from address, time and direction, with a counter if other texts share all three."""
         key = f"sms:{address}:{date}:{kind}"
         number = 1
         candidate = key
@@ -123,7 +129,8 @@ class _BackupHandler:
 @lru_cache(maxsize=4096)
 def _normalize_address(address: str) -> str:
     """Remove phone number formatting and sort a group's members."""
-    return "~".join(sorted(re.sub(r"[\s().-]", "", part)[:40] for part in address.lower().split("~")))[:120]
+    numbers = [re.sub(r"[\s().-]", "", number)[:40] for number in address.lower().split("~")]
+    return "~".join(sorted(numbers))[:120]
 
 
 def _repair_xml(data: bytes) -> bytes:
@@ -132,6 +139,7 @@ def _repair_xml(data: bytes) -> bytes:
 
 
 def _repair_reference(match: re.Match[bytes]) -> bytes:
+    """Return a valid character reference: a surrogate pair is joined, and a forbidden character becomes U+FFFD."""
     codes = [int(digits, 16 if is_hex else 10) for is_hex, digits in re.findall(rb"#([xX]?)(\w+)", match[0])]
     if len(codes) == 2:
         return b"&#%d;" % (0x10000 + ((codes[0] - 0xD800) << 10) + codes[1] - 0xDC00)

@@ -59,6 +59,7 @@ class TelegramJsonParser:
 
 
 def _list_chats(export: Record) -> list[Record | None]:
+    """Return the export's one chat, or all chats of an account. None stands for a malformed one."""
     if isinstance(export.get("messages"), list):
         return [export]
     return [chat for group in ("chats", "left_chats") for chat in iter_records(get_record(export, group), "list")]
@@ -75,9 +76,10 @@ class _Chat:
         self._id = normalize_chat_id(get_int(chat, "id"))
         self._thread = clean_name(get_str(chat, "name")) or ("Saved Messages" if is_saved else DELETED_ACCOUNT)
         records = filter(None, iter_records(chat, "messages"))
-        self._topics = {get_int(each, "id") for each in records if each.get("action") == "topic_created"}
+        self._topics = {get_int(record, "id") for record in records if record.get("action") == "topic_created"}
 
     def collect(self, collector: MessageCollector) -> None:
+        """Add the chat's texts and polls to `collector`, and count its other messages as skipped."""
         for message in iter_records(self._chat, "messages"):
             if message is None:
                 collector.add(None)
@@ -89,10 +91,12 @@ class _Chat:
                 collector.skip(SkipReason.NO_TEXT)
 
     def _parse_message(self, message: Record, text: str) -> ExportedMessage | None:
+        """Convert a record and its text to a message, or return None if it lacks an ID or a valid time."""
         number = get_int(message, "id")
         at = self._parse_time(message, "date")
         if number is None or at is None:
             return None
+
         kind = _classify_message(message)
         revised = self._parse_time(message, "edited")
         return ExportedMessage(
@@ -110,7 +114,10 @@ class _Chat:
         )
 
     def _parse_reply(self, message: Record) -> ReplyTo | None:
-        """In a forum, a plain message is exported as a reply to the notice that opened its topic."""
+        """Return what a message answers, or None if it is not a reply.
+
+        In a forum, a plain message is exported as a reply to the notice that opened its topic.
+        """
         parent = get_int(message, "reply_to_message_id")
         if parent is None:
             return None
@@ -120,14 +127,20 @@ class _Chat:
         return ReplyTo(root=label) if parent in self._topics else ReplyTo(parent=label)
 
     def _parse_time(self, message: Record, field: str) -> datetime | None:
-        """Use the Unix time (since 2022), or else the exporting machine's local time."""
+        """Return the time in a message's `field` in UTC, or None if it is missing or invalid.
+
+        Exports have Unix times since 2022. Older ones have only the exporting machine's local time.
+        """
         seconds = get_int(message, f"{field}_unixtime")
         if seconds is not None:
             return from_unix_time(seconds)
         return parse_iso_time(get_str(message, field), self._zone)
 
     def _is_own(self, message: Record) -> bool | None:
-        """Match the sender ID (4711 until 2021, then "user4711"). None if the owner's is unknown."""
+        """Return whether the account's owner sent a message, or None if either ID is unknown.
+
+        Sender IDs look like 4711 until 2021, and like "user4711" since.
+        """
         if self._owner is not None and "from_id" in message:
             return message["from_id"] in (self._owner, f"user{self._owner}")
         return None
@@ -141,7 +154,10 @@ def normalize_chat_id(number: int | None) -> int | None:
 
 
 def _classify_message(message: Record) -> ItemKind:
-    """Treat forwards and inline bot output as reposts. Test the key, as a hidden sender is null."""
+    """Classify a message as a plain one, a reply or a repost, which is a forward or an inline bot's output.
+
+    The key alone marks a forward, because its value is null for a hidden sender.
+    """
     if "forwarded_from" in message or "via_bot" in message:
         return "repost"
     return "reply" if message.get("reply_to_message_id") is not None else "message"
@@ -166,6 +182,7 @@ def _read_poll(poll: Record) -> str:
 
 
 def _format_entity(piece: Any) -> str:
+    """Return the text of one piece of a formatted message, with ">" before the lines of a block quote."""
     if isinstance(piece, str):
         return piece
     record = cast(Record, piece if isinstance(piece, dict) else {})
@@ -184,7 +201,9 @@ class TelegramHtmlParser:
         """Parse user messages. Only one that is marked as "joined" continues the previous sender."""
         collector = MessageCollector()
         zone = ZoneInfo(options.timezone)
-        thread = sender = ""
+        thread = ""
+        sender = ""
+
         for match, block in split_blocks(name, decode_page(name, data), BLOCK_START):
             if match["kind"] is None:
                 thread = clean_name(extract_text(block.find("text")))
@@ -200,7 +219,7 @@ class TelegramHtmlParser:
 
 
 def _read_html_poll(block: HtmlBlock) -> str:
-    """Return the same text as `_read_poll`."""
+    """Return a poll's question, and its answers as a quotation, worded as `_read_poll` does for JSON."""
     text = "\n" + extract_text(block.find("question"))
     for answer in block.find_all("answer"):
         for votes in answer.find_class("details"):
@@ -220,11 +239,15 @@ def _find_sender(block: HtmlBlock) -> str:
 def _parse_html_message(
     block: HtmlBlock, text: str, sender: str, thread: str, zone: ZoneInfo
 ) -> ExportedMessage | None:
-    """Return None if undated. The author is unknown if the page starts within a run of messages."""
+    """Convert a block of the HTML export to a message, or return None if it has no date.
+
+    The author is unknown if the page starts within a run of messages.
+    """
     at = _parse_html_time(block.find("date"), zone)
     author = clean_name(VIA_BOT.sub("", sender))
     if at is None:
         return None
+
     kind = _classify_html_message(block, sender)
     link = block.tree.xpath("string(.//*[contains(@class, 'reply_to')]/a/@href)")
     reply_to = ReplyTo(parent=link.partition("#go_to_")[2]) if kind == "reply" else None
@@ -234,6 +257,7 @@ def _parse_html_message(
 
 
 def _classify_html_message(block: HtmlBlock, sender: str) -> ItemKind:
+    """Classify a message as a plain one, a reply or a repost, which is a forward or an inline bot's output."""
     if block.find("forwarded") is not None or VIA_BOT.search(sender):
         return "repost"
     return "message" if block.find("reply_to") is None else "reply"

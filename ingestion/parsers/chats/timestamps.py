@@ -80,22 +80,21 @@ def build_date(numbers: DateParts, order: DateOrder) -> date | None:
 
     A four-digit number is always the year. Thai Buddhist years are converted: 2569 or 69 is 2026.
     """
-    first, second, third = numbers
+    first, _, third = numbers
     if first > 99 or (order == "ymd" and third <= 99):
-        year = first
-        month = second
-        day = third
+        year, month, day = numbers
     elif order == "mdy":
-        year = third
-        month = first
-        day = second
+        month, day, year = numbers
     else:
-        year = third
-        month = second
-        day = first
-    year += 0 if year >= 100 else 2500 if MIN_BUDDHIST_YEAR <= year < 90 else 2000
+        day, month, year = numbers
+
+    if year < 100:
+        year += 2500 if MIN_BUDDHIST_YEAR <= year < 90 else 2000
+    if year > 2500:
+        year -= 543
+
     try:
-        return date(year - 543 if year > 2500 else year, month, day)
+        return date(year, month, day)
     except ValueError:
         return None
 
@@ -124,24 +123,24 @@ def infer_date_order(stamps: Sequence[DateParts], today: date, hints: Iterable[D
     scores = {order: _score_order(dates, today, order) for order in DATE_ORDERS}
     best = min(scores[order][:3] for order in DATE_ORDERS)
     candidates: list[DateOrder] = [order for order in DATE_ORDERS if scores[order][:3] == best]
+
     if len(candidates) > 1 and len(set(dates)) > 2:
         closest = min(scores[order][3] for order in candidates)
         candidates = [order for order in candidates if scores[order][3] <= closest * SPAN_RATIO]
-    for hint in hints if len(candidates) > 1 else ():
-        if hint is not None and hint in candidates:
-            return hint
+
+    if len(candidates) > 1:
+        for hint in hints:
+            if hint is not None and hint in candidates:
+                return hint
     return candidates[0]
 
 
 def _score_order(dates: Sequence[DateParts], today: date, order: DateOrder) -> tuple[int, int, int, int]:
     """Return (invalid dates, steps backwards, future dates, span in days). Lower is better."""
-    days = [day for numbers in dates if (day := build_date(numbers, order)) is not None]
-    if (
-        order == "ymd"
-        and all(numbers[0] <= 99 and numbers[2] <= 31 for numbers in dates)
-        and not any(first > 31 for first, _, _ in dates)
-    ):
+    if order == "ymd" and all(first <= 31 and third <= 31 for first, _, third in dates):
         return len(dates) + 1, 0, 0, 0  # A leading two-digit year is the last resort.
+
+    days = [day for numbers in dates if (day := build_date(numbers, order)) is not None]
     backwards = sum(later < earlier for earlier, later in pairwise(days))
     span = (max(days) - min(days)).days + 1 if days else 0
     return len(dates) - len(days), backwards, sum(day > today for day in days), span
@@ -182,18 +181,20 @@ def parse_timestamps(texts: Sequence[str], options: ParseOptions) -> list[dateti
     """
     zone = ZoneInfo(options.timezone)
     matches = [_NUMERIC_TIMESTAMP.fullmatch(text.strip()) for text in texts]
-    american = any(
-        match["after"].strip() in ("AM", "PM") and match["mark"] == "/" for match in matches if match is not None
-    )
-    hints: list[DateOrder] = ["mdy" if american else guess_order_from_zone(options.timezone)]
-    numbers = [get_date_parts(match) for match in matches if match is not None]
+
+    numeric = [match for match in matches if match is not None]
+    is_american = any(match["after"].strip() in ("AM", "PM") and match["mark"] == "/" for match in numeric)
+    hints: list[DateOrder] = ["mdy" if is_american else guess_order_from_zone(options.timezone)]
+    numbers = [get_date_parts(match) for match in numeric]
     order = infer_date_order(numbers, options.now.astimezone(zone).date(), hints)
-    return [
-        _parse_named_timestamp(text, zone)
-        if match is None
-        else combine_date_and_time(match, build_date(get_date_parts(match), order), zone)
-        for text, match in zip(texts, matches, strict=True)
-    ]
+
+    times: list[datetime | None] = []
+    for text, match in zip(texts, matches, strict=True):
+        if match is None:
+            times.append(_parse_named_timestamp(text, zone))
+        else:
+            times.append(combine_date_and_time(match, build_date(get_date_parts(match), order), zone))
+    return times
 
 
 def _parse_named_timestamp(text: str, zone: ZoneInfo) -> datetime | None:
@@ -202,6 +203,7 @@ def _parse_named_timestamp(text: str, zone: ZoneInfo) -> datetime | None:
     match = _NAMED_TIMESTAMP.fullmatch(plain)
     if match is None:
         return parse_iso_time(plain, zone)
+
     month = find_cldr_month(match["month"].casefold())
     day = match["first"] or match["second_day"]
     if month is None or day is None:

@@ -67,6 +67,7 @@ def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDoc
     is_free_text = document.source in _FREE_TEXT_SOURCES and all(item.kind == "page" for item in document.items)
     if not is_free_text or is_thread(text):  # A forum's posts are told apart by `find_foreign_spans`.
         return document
+
     turns = find_turns(text, options.names)
     check_message_limit(document.name, len(turns))
     if not turns or has_narrator(text, turns):
@@ -75,10 +76,12 @@ def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDoc
         whole = build_item(ExportedMessage("", text, None), 0, len(text.encode()))
         warnings = (*document.warnings, _UNKNOWN_LAYOUT)
         return document.replace(source="transcript", items=(whole,), has_unknown_layout=True, warnings=warnings)
-    skipped = Counter[str]()
+
+    skipped: Counter[str] = Counter()
     items = tuple(_build_items(document, turns, options, skipped))
     if not items:
         raise no_messages_error(document.name, skipped)
+
     if all(turn.label.layout is Layout.CAPTION for turn in turns if turn.label):
         cues = [SpokenTurn(item.author, item.text) for item in items]
         joined = build_meeting_document(document.name, document.media_type, cues, options)
@@ -92,7 +95,7 @@ def _build_items(
 ) -> Iterator[Item]:
     """Yield an item for each turn with words, and count the others in `skipped`."""
     offsets = ByteOffsets(document.text)
-    earlier = set[str]()
+    earlier: set[str] = set()
     for (start, end, label), at in zip(turns, _date_turns(document, turns, options), strict=True):
         words = document.text[start:end].rstrip()
         end = start + len(words)
@@ -100,6 +103,7 @@ def _build_items(
         reply_to = None
         if label is None and not any(map(str.isalpha, words)):  # A rule, a date or a time.
             continue
+
         if label and label.stamp:
             if reply := read_reply(words, earlier):
                 words = words[reply.start :]
@@ -110,6 +114,7 @@ def _build_items(
         if not words:
             skipped[SkipReason.NO_TEXT] += 1
             continue
+
         earlier.add(words)
         author = clean_name(label.name) if label else ""
         own = True if author.casefold() in SELF_LABELS else None
@@ -126,6 +131,7 @@ def _date_turns(
     today = options.now.astimezone(zone).date()
     stamps = [turn.label.stamp if turn.label else "" for turn in turns]
     order = _infer_order(stamps, today, options.timezone)
+
     heading: date | None = None
     for turn, stamp in zip(turns, stamps, strict=True):
         if turn.label is None:
@@ -136,12 +142,14 @@ def _date_turns(
             day = written[0]
         else:
             day = None if stamp[:1].isalpha() else heading  # "Today" has no known reference date.
+
         clock = _TIME.search(_DAY.sub("", stamp))
         time_of_day = (build_time(clock) if clock else None) or time()
         yield local_to_utc(datetime.combine(day, time_of_day), zone) if day and turn.label else None
 
 
 def _infer_order(stamps: Sequence[str], today: date, zone: str) -> DateOrder:
+    """Infer the order of day and month from a transcript's timestamps, their separators and the user's zone."""
     days = [day for stamp in stamps if (day := _DAY.search(stamp))]
     hints: list[DateOrder] = ["dmy" if any(day["mark"] != "/" for day in days) else guess_order_from_zone(zone)]
     return infer_date_order([get_date_parts(day) for day in days], today, hints)
@@ -183,5 +191,6 @@ def _is_reaction(message: str, earlier: Container[str]) -> bool:
 
 
 def _is_generated(match: re.Match[str], earlier: Container[str]) -> bool:
+    """Return whether Zoom added a quotation: it has Zoom's English wording, is cut short or repeats a message."""
     quote = match["quote"].strip()
     return match["before"].startswith(_ENGLISH) or quote.endswith(("...", "\u2026")) or quote in earlier

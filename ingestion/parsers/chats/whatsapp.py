@@ -97,12 +97,14 @@ class WhatsAppParser:
             member = _find_chat_member(archive)
             data = archive.read(member, options.limit_bytes)
             chat_name = name if patterns.CHAT_WITH.search(name) else member
+
         text, is_verbatim = decode_text(name, data)
         chat = _Chat(text, _parse_thread_name(chat_name), options)
         check_message_limit(name, chat.message_count)
         items, skipped = chat.parse_items()
         if not items:
             raise no_messages_error(name, skipped)
+
         return ParsedDocument(
             name=name,
             media_type="text/plain",
@@ -118,10 +120,11 @@ def _find_headers(text: str) -> list[re.Match[str]]:
     pattern = TIME_FIRST if TIME_FIRST.match(text.lstrip(PADDING)) else HEADER
     matches = list(pattern.finditer(text))
     usual = _get_header_format(matches[0]) if matches else None
-    return [each for each in matches if _get_header_format(each) == usual or _introduces_speaker(each, text)]
+    return [header for header in matches if _get_header_format(header) == usual or _introduces_speaker(header, text)]
 
 
 def _introduces_speaker(header: re.Match[str], text: str) -> bool:
+    """Return whether a timestamp is followed by an author's name, and is not part of a sentence."""
     is_sentence = len(header["before"].split()) > 2  # "13/06/2026 the bus leaves 9:25 - "
     return not is_sentence and _parse_author(text, header.end(), len(text)) is not None
 
@@ -135,6 +138,7 @@ def _get_header_format(header: re.Match[str]) -> tuple[bool, str, str]:
 
 
 def _get_punctuation(header: re.Match[str]) -> tuple[str, bool]:
+    """Return a header's date separator, and whether it has a comma."""
     return header["mark"], "," in header[0]
 
 
@@ -148,10 +152,12 @@ class _Line(NamedTuple):
 
 
 class _Chat:
+    """The text of one exported chat, divided at its message headers."""
+
     def __init__(self, text: str, thread: str, options: ParseOptions) -> None:
         self._text = text
         self._thread = thread
-        self._intake = options
+        self._options = options
         self._zone = ZoneInfo(options.timezone)
         self._headers = _find_headers(text)
         self._is_iphone = bool(self._headers) and self._headers[0]["open"] is not None
@@ -163,14 +169,17 @@ class _Chat:
     def parse_items(self) -> tuple[list[Item], Counter[str]]:
         """Return the items and the counts of what was skipped."""
         self._headers = self._drop_dates_in_messages()
-        order = _infer_order(self._text, self._headers, self._intake)
-        items: list[Item] = []
-        chars = position = 0
+        order = _infer_order(self._text, self._headers, self._options)
         messages = _extend_colon_names(self._text, list(self._iter_lines()))
         lines = list(_drop_group_notices(self._text, list(messages)))
-        skipped = Counter[str]()
+
+        items: list[Item] = []
+        chars = 0  # The end of the last item, in characters.
+        position = 0  # The same in bytes.
+        skipped: Counter[str] = Counter()
         skipped[SkipReason.SYSTEM] = len(self._headers) - len(lines)
         skipped[SkipReason.STRAY_LINE] = count_lines(self._text[: self._headers[0].start() if self._headers else None])
+
         for line in lines:
             if (span := self._locate_text(line)) is None:
                 skipped["Media, calls, locations and deleted messages"] += 1
@@ -180,10 +189,12 @@ class _Chat:
             if at is None:
                 skipped[SkipReason.UNREADABLE] += 1
                 continue
+
             position += len(self._text[chars:start].encode())
             text = self._text[start:end]
             chars = end
             size = len(text.encode())
+
             is_contact = "~" not in self._text[line.header.end() : line.start]  # Anybody else chooses their own name.
             own = True if is_contact and line.author.casefold() in SELF_LABELS else None
             revised = at + EDIT_WINDOW if edited else None
@@ -196,12 +207,14 @@ class _Chat:
         """Return the headers without lines that somebody typed, such as "14/03/2026 18:00 - 20:00"."""
         text = self._text
         headers = self._headers
-        authors = [found[0] if (found := _parse_author(text, each.end(), len(text))) else "" for each in headers]
+        parsed = (_parse_author(text, header.end(), len(text)) for header in headers)
+        authors = [found[0] if found else "" for found in parsed]
         counts = Counter(filter(None, authors))
         if not counts:
             return headers
         regular = [number for number, author in enumerate(authors) if counts[author] > 1]
-        order = _infer_order(text, list(compress(headers, authors)), self._intake)
+        order = _infer_order(text, list(compress(headers, authors)), self._options)
+
         kept: list[re.Match[str]] = []
         previous = None
         for number, (header, author) in enumerate(zip(headers, authors, strict=True)):
@@ -228,10 +241,12 @@ class _Chat:
         at = self._parse_time(header, order)
         before = self._parse_time(previous, order)
         is_late = bool(at and before and following and before <= following < at - CLOCK_SKEW)
+
         if author:
             return is_late and is_field_name(author)
         if END_TIME.match(body):
             return True
+
         opening, _, rest = body[:300].partition("\n")
         if NAME_END.search(opening) or patterns.NOTICE.search(opening) or patterns.GROUP_NOTICE.search(opening):
             return False
@@ -247,11 +262,12 @@ class _Chat:
     def _iter_lines(self) -> Iterator[_Line]:
         """Yield all but the notices, which are one line without an author, picking up the group's name on the way."""
         for number, header in enumerate(self._headers):
-            last = number + 1 == len(self._headers)
-            end = len(self._text) if last else self._headers[number + 1].start()
+            is_last = number + 1 == len(self._headers)
+            end = len(self._text) if is_last else self._headers[number + 1].start()
             found = _parse_author(self._text, header.end(), end)
             if found is None and count_lines(self._text[header.end() : end]) < 2:
                 continue
+
             author, start = found or ("", header.end())
             if author.casefold() in SELF_LABELS and _get_header_format(header) != _get_header_format(self._headers[0]):
                 author = ""  # The owner of another phone.
@@ -260,10 +276,13 @@ class _Chat:
             yield _Line(header, author, start, end)
 
     def _locate_text(self, line: _Line) -> tuple[int, int, bool] | None:
-        """Apply `_find_user_text` to a line, returning offsets in the whole file."""
+        """Return (start, end, edited) for the author's own text, as offsets in the file. None if there is none."""
         body = self._text[line.start : line.end]
         span = _find_user_text(body, generated=self._is_iphone and body.lstrip().startswith(patterns.GENERATED))
-        return None if span is None else (line.start + span[0], line.start + span[1], span[2])
+        if span is None:
+            return None
+        start, end, edited = span
+        return line.start + start, line.start + end, edited
 
 
 def _find_user_text(body: str, *, generated: bool) -> tuple[int, int, bool] | None:
@@ -276,16 +295,18 @@ def _find_user_text(body: str, *, generated: bool) -> tuple[int, int, bool] | No
     if body.endswith(">", 0, end) and (mark := patterns.EDITED.search(body, max(0, end - 80), end)) is not None:
         end = mark.start()
         edited = True
+
     start = _skip_padding(body, 0, end)
-    first = body.find("\n", start, end)
-    if first < 0:
-        first = end
+    line_end = body.find("\n", start, end)
+    if line_end < 0:
+        line_end = end
     elif (poll := patterns.POLL.fullmatch(body, start, end)) is not None and patterns.POLL_OPTION.search(body):
         return _trim_span(body, *poll.span("question"), edited)
-    opening = body[start:first].rstrip(PADDING)
+
+    opening = body[start:line_end].rstrip(PADDING)
     if len(opening) < 300 and patterns.MEDIA_PLACEHOLDER.fullmatch(opening):
-        return _trim_span(body, first, end, edited)
-    if generated or (first == end and len(opening) < 300 and _is_system_text(opening)):
+        return _trim_span(body, line_end, end, edited)
+    if generated or (line_end == end and len(opening) < 300 and _is_system_text(opening)):
         return None
     if "\u200e" in body[start:end] and (mark := patterns.TRAILING_ATTACHMENT.search(body, max(start, end - 280), end)):
         end = mark.start()
@@ -293,14 +314,17 @@ def _find_user_text(body: str, *, generated: bool) -> tuple[int, int, bool] | No
 
 
 def _is_system_text(text: str) -> bool:
+    """Return whether text is WhatsApp's wording for a deleted message, a call or a location."""
     return patterns.SYSTEM_TEXT.fullmatch(text) is not None or is_placeholder(text)
 
 
 def _skip_padding(body: str, start: int, end: int) -> int:
+    """Return the offset of the first visible character in `body[start:end]`, or `end` if there is none."""
     return end - len(body[start:end].lstrip(PADDING))
 
 
 def _trim_span(body: str, start: int, end: int, edited: bool) -> tuple[int, int, bool] | None:
+    """Return (start, end, edited) without the padding at either end, or None if nothing remains."""
     end = start + len(body[start:end].rstrip(PADDING))
     start = _skip_padding(body, start, end)
     return (start, end, edited) if start < end else None
@@ -331,7 +355,12 @@ def _extend_colon_names(text: str, lines: list[_Line]) -> Iterator[_Line]:
         head, colon, _ = text[line.start : min(line.end, line.start + 40)].partition(": ")
         seen = endings.setdefault(line.author, [])
         seen.append(head if colon and "\n" not in head else "")
-    longer = {author: seen[0] for author, seen in endings.items() if len(seen) > 3 and seen[0] and len(set(seen)) == 1}
+
+    longer: dict[str, str] = {}
+    for author, seen in endings.items():
+        if len(seen) > 3 and seen[0] and len(set(seen)) == 1:
+            longer[author] = seen[0]
+
     for line in lines:
         rest = longer.get(line.author)
         if rest is None:
@@ -351,21 +380,25 @@ def _drop_group_notices(text: str, lines: list[_Line]) -> Iterator[_Line]:
 
 
 def _infer_order(text: str, headers: list[re.Match[str]], options: ParseOptions) -> DateOrder:
+    """Infer the order of day, month and year in a chat's headers."""
     today = options.now.astimezone(ZoneInfo(options.timezone)).date()
-    return infer_date_order(
-        [get_date_parts(header) for header in headers], today, _iter_order_hints(text, headers, options)
-    )
+    dates = [get_date_parts(header) for header in headers]
+    return infer_date_order(dates, today, _iter_order_hints(text, headers, options))
 
 
 def _iter_order_hints(text: str, headers: list[re.Match[str]], options: ParseOptions) -> Iterator[DateOrder | None]:
     """Yield date order hints, strongest first: separator, language, time format, time zone."""
     yield "dmy" if any(header["mark"] != "/" for header in headers) else None
     yield "dmy" if patterns.DAY_FIRST.search(text) else None
-    padded = any(header[part].startswith("0") for header in headers for part in ("a", "b"))
-    halves = {
-        header["after"].strip(PADDING)[0] for header in headers if normalize_day_period(header["after"]) in ("am", "pm")
-    }
-    yield "dmy" if padded or halves & {"a", "p"} else "mdy" if halves & {"A", "P"} else None
+
+    is_padded = any(header[part].startswith("0") for header in headers for part in ("a", "b"))
+    markers = (header["after"] for header in headers)
+    initials = {marker.strip(PADDING)[0] for marker in markers if normalize_day_period(marker) in ("am", "pm")}
+    if is_padded or initials & {"a", "p"}:
+        yield "dmy"
+    elif initials & {"A", "P"}:
+        yield "mdy"
+
     yield guess_order_from_zone(options.timezone)
 
 
@@ -387,6 +420,7 @@ def _is_chat(name: str, data: bytes) -> bool:
         return False
     if named or patterns.NOTICE.search(head, 0, 3000):
         return True
+
     headers = [header for header in headers if not END_TIME.match(head, header.end())] or headers
     authors = [found[0] for header in headers if (found := _parse_author(head, header.end(), len(head)))]
     plausible = [author for author in authors if 0 < len(author.split()) < 7]

@@ -41,6 +41,7 @@ def iter_csv_rows(name: str, data: bytes, columns: Sequence[str]) -> Iterator[Ro
         raise RejectedInputError(
             "malformed", f"{name!r} has no columns {', '.join(columns)}.", "Download the export again."
         )
+
     try:
         reader = csv.reader(StringIO(_ESCAPED_QUOTE.sub('""', text)))
         header = [cell.strip() for cell in next(islice(reader, header_row, None))]

@@ -24,6 +24,7 @@ def build_extracted_document(
     builder.add(clean_text(text))
     if not (data := builder.text.encode()):
         raise RejectedInputError("no_text", f"{name!r} has no readable text.", "Upload the text itself.")
+
     if conversation := parse_assistant_chat(name, media_type, data, options):
         return conversation
     dated = find_header_date(builder.text, options.now.date())

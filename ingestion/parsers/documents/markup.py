@@ -52,9 +52,12 @@ def is_html(name: str, data: bytes) -> bool:
         start = data[2:3_000].replace(b"\x00", b"")
     if _SIGNATURE.match(start):
         return True
+
     markup = start.lstrip()
-    page = name.lower().startswith(("http://", "https://")) and markup.startswith(b"<") and markup[:5] != b"<?xml"
-    return page or name.lower().endswith((".html", ".htm", ".xhtml"))
+    is_fetched_page = (
+        name.lower().startswith(("http://", "https://")) and markup.startswith(b"<") and markup[:5] != b"<?xml"
+    )
+    return is_fetched_page or name.lower().endswith((".html", ".htm", ".xhtml"))
 
 
 def parse_html(name: str, data: bytes) -> Any:
@@ -68,6 +71,7 @@ def parse_html(name: str, data: bytes) -> Any:
         raise RejectedInputError(
             "too_large", f"{name!r} has more than {_MAX_CHARS:,} characters.", "Save its text instead."
         )
+
     parser = HTMLParser(encoding="utf-8", collect_ids=False, default_doctype=False)
     try:
         tree = document_fromstring(markup.encode(), parser=parser)
@@ -75,6 +79,7 @@ def parse_html(name: str, data: bytes) -> Any:
         raise RejectedInputError(
             "malformed", f"{name!r} cannot be read as a web page.", "Save the page again."
         ) from cause
+
     if any("LIMIT" in str(entry.type_name) for entry in parser.error_log):
         raise RejectedInputError("too_large", f"{name!r} is nested too deeply to be read.", "Save its text instead.")
     return tree
@@ -109,19 +114,22 @@ def sanitize_html(name: str, text: str, extra_attributes: frozenset[str] = froze
     parts: list[str] = []
     position = 0
     tags = 0
+
     while (tag_start := _TAG_START.search(text, position)) is not None:
         parts.append(text[position : tag_start.start()].replace("<", "&lt;"))
         if tag_start["name"] is None:
-            end, skip = ("-->", 3) if tag_start[0] == "<!--" else (">", 1)
-            position = text.find(end, tag_start.end()) + skip
+            terminator = "-->" if tag_start[0] == "<!--" else ">"
+            position = text.find(terminator, tag_start.end()) + len(terminator)
             if position < tag_start.end():
                 return "".join(parts)
             continue
+
         tags += 1
         if tags > _MAX_TAGS:
             raise RejectedInputError(
                 "too_large", f"{name!r} has more than {_MAX_TAGS:,} tags.", "Save its text instead."
             )
+
         tag, position = _rewrite_tag(name, text, tag_start, extra_attributes)
         parts.append(tag)
         if not tag_start["close"] and tag_start["name"].lower() in _RAW_TEXT_TAGS:
@@ -140,22 +148,24 @@ def _rewrite_tag(page: str, text: str, tag_start: re.Match[str], extra_attribute
         if match is None or match.end() == position:
             break
         position = match.end()
-        count = count + 1
+        count += 1
         if count > _MAX_ATTRIBUTES:
             raise RejectedInputError(
                 "too_large", f"{page!r} has a tag with thousands of attributes.", "Save its text instead."
             )
+
         attribute = (match["name"] or "").lower()
         if (attribute in extra_attributes or _ALLOWED_ATTRIBUTE.fullmatch(attribute)) and not tag_start["close"]:
-            value = (match["double"] or match["single"] or match["bare"] or "")[
-                : _MAX_VALUE_LENGTHS.get(attribute, 500)
-            ]
+            value = match["double"] or match["single"] or match["bare"] or ""
+            value = value[: _MAX_VALUE_LENGTHS.get(attribute, 500)]
             value = value.replace('"', "&quot;").replace("<", "&lt;").replace(">", "&gt;")
             kept.append(f' {attribute}="{value}"')
+
     name = tag_start["name"].lower()
     if name in _RAW_TEXT_TAGS and name not in ("script", "title"):
         return "", position + 1
-    return f"<{tag_start['close']}{name}{''.join(dict.fromkeys(kept[:50]))}>", position + 1
+    attributes = "".join(dict.fromkeys(kept[:50]))
+    return f"<{tag_start['close']}{name}{attributes}>", position + 1
 
 
 def _read_raw_text(text: str, position: int, name: str, tag: str) -> tuple[str, int]:
@@ -180,9 +190,9 @@ def iter_json_ld(tree: Any) -> Iterator[dict[str, Any]]:
     """Yield a page's JSON-LD objects, including the members of each @graph."""
     for script in [script for script in tree.iter("script") if script.text][:20]:
         value = try_parse_json(script.text)
-        for each in as_records(value) or as_records([value]):
-            yield each
-            yield from as_records(get_nested(each, "@graph"))
+        for record in as_records(value) or as_records([value]):
+            yield record
+            yield from as_records(get_nested(record, "@graph"))
 
 
 def get_meta(tree: Any, *names: str) -> str:

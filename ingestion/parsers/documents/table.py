@@ -86,14 +86,14 @@ def build_table_document(
         RejectedInputError: If no table has rows below its header.
     """
     if len(sheets) == 1 and (turns := _read_turns(sheets[0][1])):
-        return build_meeting_document(name, media_type, turns, options).with_skipped(
-            {"Rows without text": sum(not turn.text for turn in turns)}
-        )
+        document = build_meeting_document(name, media_type, turns, options)
+        return document.with_skipped({"Rows without text": sum(not turn.text for turn in turns)})
+
     builder = TextBuilder(name, options)
-    items = list[Item]()
-    facts = list[StructuredFact]()
-    unattributed = list[ByteRange]()
-    warnings = list[str]()
+    items: list[Item] = []
+    facts: list[StructuredFact] = []
+    unattributed: list[ByteRange] = []
+    warnings: list[str] = []
     for title, rows in sheets:
         start, _ = builder.add(f"# {clean_line(title, len(title))}\n\n" if title else "")
         table = rows[: _MAX_ROWS + 1]
@@ -106,11 +106,14 @@ def build_table_document(
             continue
         elif has_ratings(records):
             warnings = [_UNREAD_RATINGS]
-        unattributed.append((start, builder.add("\n" if title else "")[0]))
+        end, _ = builder.add("\n" if title else "")
+        unattributed.append((start, end))
+
     if not (data := builder.text.encode()):
         raise RejectedInputError(
             "empty", f"{name!r} has no rows below its first.", "Upload a table with something in it."
         )
+
     if items:  # In a document with items, nothing else is searchable.
         items += [
             Item(kind="reply", own=False, text=data[start:end].decode(), start=start, end=end)
@@ -119,6 +122,7 @@ def build_table_document(
         ]
     if any(len(rows) > _MAX_ROWS + 1 for _, rows in sheets):
         warnings.append(f"Rows after the {_MAX_ROWS:,}th were left out.")
+
     return ParsedDocument(
         name=name,
         media_type=media_type,
@@ -132,12 +136,13 @@ def build_table_document(
 
 
 def _read_turns(table: Sequence[Cells]) -> list[SpokenTurn]:
-    """Read a transcript: a speaker and a text, and otherwise only times."""
+    """Return the turns of a table whose columns are a speaker, a text and otherwise only times. Else none."""
+    if len(table) > _MAX_ROWS:
+        return []
+
     fields = [normalize_field(cell) for row in table[:1] for cell in row]
     match [field for field in fields if not _TIME_FIELD.fullmatch(field)]:
-        case ["speaker" | "speaker name" as speaker, "text" | "transcript" | "sentence" as text] if (
-            len(table) <= _MAX_ROWS
-        ):
+        case ["speaker" | "speaker name" as speaker, "text" | "transcript" | "sentence" as text]:
             rows = (dict(zip(fields, row, strict=False)) for row in table[1:] if any(row))
             return [SpokenTurn(row.get(speaker, ""), row.get(text, "")) for row in rows]
         case _:
@@ -146,7 +151,8 @@ def _read_turns(table: Sequence[Cells]) -> list[SpokenTurn]:
 
 def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOptions) -> tuple[Item, ...]:
     """Write the rows below the header, and return them as items if they are people's responses."""
-    header, *body = _transpose_questions([[clean_line(cell, len(cell)) for cell in row] for row in table])
+    cleaned = [[clean_line(cell, len(cell)) for cell in row] for row in table]
+    header, *body = _transpose_questions(cleaned)
     rendered_rows: list[tuple[Cells, str, ByteRange]] = []
     for cells in body:
         if line := _format_row(header, cells):
@@ -156,6 +162,7 @@ def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOption
 
 
 def _format_row(header: Cells, row: Cells) -> str:
+    """Format a row's filled cells with their column names: on one line, or on a line each for a form."""
     cells = [(column, cell) for column, cell in zip_longest(header[: len(row)], row, fillvalue="") if cell]
     if is_form(header):
         return "\n".join(_format_answer(column, cell) for column, cell in cells)
@@ -163,7 +170,10 @@ def _format_row(header: Cells, row: Cells) -> str:
 
 
 def _format_answer(column: str, cell: str) -> str:
-    """A question for a known field, such as "Any allergies?", becomes its label. Any other stays a sentence."""
+    """Format a form's question and its answer as one line.
+
+    A question for a known field, such as "Any allergies?", becomes its label. Any other stays a sentence.
+    """
     if column.endswith("?") and not is_field(column):
         return f"{column} {cell}"
     return f"{column.removesuffix('?')}: {cell}"
@@ -188,11 +198,20 @@ def _transpose_questions(table: Sequence[Cells]) -> Sequence[Cells]:
     questions = [row for row in table if row and row[0].endswith("?")]
     if len(head) < 2 or not (_QUESTION.fullmatch(head[0]) or 2 * len(questions) > len(table)):
         return table
-    rows = [row for row in table if row] if head[0].endswith("?") else [row for row in table[1:] if row]
-    if len(head) > 2 and not head[0].endswith("?"):  # a column for each person
+
+    has_header = not head[0].endswith("?")
+    body = table[1:] if has_header else table
+    rows = [row for row in body if row]
+    if len(head) > 2 and has_header:  # a column for each person
         rows = [["Name", *head[1:]], *rows]
-    transposed = [[row[index] if index < len(row) else "" for row in rows] for index in range(len(head))]
+
+    transposed = [_read_column(rows, index) for index in range(len(head))]
     return transposed if is_form(transposed[0]) else table
+
+
+def _read_column(rows: Sequence[Cells], index: int) -> list[str]:
+    """Return one column's cells, with "" where a row is too short."""
+    return [row[index] if index < len(row) else "" for row in rows]
 
 
 def _build_response_items(
@@ -209,8 +228,10 @@ def _build_response_items(
     names = [_read_name(header, cells) for cells, _, _ in rows]
     is_unsigned = len(rows) == 1 and is_form(header) and not any(map(_NAME_COLUMN.search, header)) and not any(names)
     authors = _identify_respondents(header, [cells for cells, _, _ in rows], names)
-    if not (is_unsigned or (any(authors) if is_form(header) else _is_roster(names, options.names))):
+    has_respondents = any(authors) if is_form(header) else _is_roster(names, options.names)
+    if not (is_unsigned or has_respondents):
         return ()
+
     items: list[Item] = []
     for author, (cells, line, (_, end)) in zip(authors, rows, strict=True):
         at = _parse_submission_time(cells[0], options)
@@ -223,14 +244,17 @@ def _build_response_items(
 
 
 def _read_name(header: Cells, row: Cells) -> str:
-    parts = [
-        cell for column, cell in zip(header, row, strict=False) if _RESPONDENT_COLUMN.fullmatch(column.strip(" ?:*"))
-    ]
+    """Return the respondent's name from a row's name columns, or "" if it has none."""
+    cells = zip(header, row, strict=False)
+    parts = [cell for column, cell in cells if _RESPONDENT_COLUMN.fullmatch(column.strip(" ?:*"))]
     return clean_name(" ".join(dict.fromkeys(parts)))
 
 
 def _identify_respondents(header: Cells, rows: Sequence[Cells], names: Sequence[str]) -> list[str]:
-    """Rows with one full name are one person's, unless their addresses differ. A first name alone may be anybody's."""
+    """Return each row's author, with an email address or a row number to tell namesakes apart.
+
+    Rows with one full name are one person's, unless their addresses differ. A first name alone may be anybody's.
+    """
     respondents: list[tuple[str, str]] = []
     for number, (row, name) in enumerate(zip(rows, names, strict=True), 2):
         cells = (cell for column, cell in zip(header, row, strict=False) if _ADDRESS_COLUMN.fullmatch(column))
@@ -242,11 +266,15 @@ def _identify_respondents(header: Cells, rows: Sequence[Cells], names: Sequence[
 
 
 def _is_roster(names: Sequence[str], user_names: Sequence[str]) -> bool:
+    """Return whether the names are all distinct, and include the user's full or first name."""
     wanted = {form.casefold() for name in user_names for form in (name, *name.split()[:1])}
     return len(set(names)) == len(names) and any(name.casefold() in wanted for name in names)
 
 
 def _parse_submission_time(cell: str, options: ParseOptions) -> datetime | None:
-    """Require a time of day, because a bare date could be a birthday or an arrival."""
+    """Parse when a response was submitted, capped at the present, or return None.
+
+    A time of day is required, because a bare date could be a birthday or an arrival.
+    """
     when, _ = parse_leading_date(cell, options.now.date()) or (None, 0)
     return min(to_aware_datetime(when, options.timezone), options.now) if isinstance(when, datetime) else None

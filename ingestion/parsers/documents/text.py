@@ -47,6 +47,7 @@ class TextParser:
         text, is_verbatim = decode_text(name, data)
         if not text.strip("\ufeff\ufffd \t\r\n\f\v"):
             raise RejectedInputError("empty", f"{name!r} has no text in it.", "Upload a file with something in it.")
+
         media_type = "text/markdown" if get_suffix(name) in MARKDOWN_SUFFIXES else "text/plain"
         return ParsedDocument(
             name=name,
@@ -76,6 +77,7 @@ def decode_text(name: str, data: bytes) -> tuple[str, bool]:
             label = encoding.upper().replace("_", "-")[:6]
             raise RejectedInputError("malformed", f"{name!r} claims to be {label} but is not.", "Save it as UTF-8.")
         return text.replace("\x00", "\ufffd"), False
+
     try:
         text = data.decode("utf-8")
         return text.replace("\x00", "\ufffd"), "\x00" not in text
@@ -94,20 +96,26 @@ def _detect_wide_encoding(data: bytes) -> str | None:
         return "utf-32"
     if data.startswith(UTF16_BOMS):
         return "utf-16"
+
     sample = data[: _SAMPLE_BYTES // 2 * 2]
     half = len(sample) // 2
-    first = sample[::2].count(0)
-    second = sample[1::2].count(0)
-    if half < 4 or max(first, second) * 10 < half * 7 or min(first, second) * 20 > half:
+    even_zeros = sample[::2].count(0)
+    odd_zeros = sample[1::2].count(0)
+    if half < 4 or max(even_zeros, odd_zeros) * 10 < half * 7 or min(even_zeros, odd_zeros) * 20 > half:
         return None
-    return "utf-16-le" if second > first else "utf-16-be"
+    return "utf-16-le" if odd_zeros > even_zeros else "utf-16-be"
 
 
 def _decode_legacy(name: str, data: bytes) -> str:
+    """Decode invalid UTF-8: as UTF-8 if little is lost, or else in the most plausible legacy Western encoding.
+
+    Raises `RejectedInputError` if the result has too many accented letters to be a Western language.
+    """
     text = data.decode("utf-8", "replace")
     lost = text.count("\ufffd")
     if lost * 2 <= sum(char > "\x7f" for char in text) - lost:
         return text
+
     best = max((data.decode(encoding, "replace") for encoding in _LEGACY_ENCODINGS), key=_score_decoding)
     letters = [char for char in best[:_SAMPLE_BYTES] if char.isalpha()]
     accented = sum(char > "\x7f" for char in letters)

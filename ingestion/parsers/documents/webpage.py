@@ -67,6 +67,7 @@ class WebPageParser:
         imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
         words = Counter(PIECE.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
         site_author = get_meta(tree, "author")
+
         document = _extract_main_text(name, tree, options)
         title = clean_line(document.title or "")
         text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
@@ -74,19 +75,23 @@ class WebPageParser:
             raise RejectedInputError(
                 "no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself."
             )
+
         builder = TextBuilder(name, options)
         if title:
             builder.add_line(f"# {title}\n")
         start, end = builder.add_line(text)
+
         own_name, *aliases = options.names or ("",)
         person = Author(uid="", name=own_name, aliases=aliases)
         shown = find_byline(text, person).name or find_byline(builder.text, person).name
         has_copyright = " " in own_name and re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(own_name)}\b", imprint)
         is_owner = has_copyright or is_home_page(f"{name} {title}", f"{text}\n{imprint}", person)
         named = filter(None, (shown, document.author, site_author, own_name if is_owner else ""))
-        author = min(named, key=lambda each: may_be_person(each, person), default="")  # Anybody else comes first.
+        author = min(named, key=lambda writer: may_be_person(writer, person), default="")  # Anybody else comes first.
+
+        key = normalize_url(url)
         item = Item(
-            key=f"page:{key}" if (key := normalize_url(url)) else "",
+            key=f"page:{key}" if key else "",
             kind="page",
             author=clean_line(author, 120),
             text=text,
@@ -121,6 +126,7 @@ def normalize_url(url: str) -> str:
         return ""
     if not host:
         return ""
+
     authority = host if port in (None, 80, 443) else f"{host}:{port}"
     path = parts.path.rstrip("/") or "/"
     return clean_text(urlunsplit(("", "", authority + path, urlencode(kept), "")))
@@ -132,17 +138,20 @@ def _is_url(text: str) -> bool:
 
 def _simplify_tree(tree: Any) -> None:
     """Remove navigation and emphasis, and mark quotations in the text itself."""
-    for element in [
-        each for each in tree.xpath(f"{_BOILERPLATE} | {_COMMENTS} | {_SITE_AUTHOR}") if each.getparent() is not None
-    ]:
+    unwanted = tree.xpath(f"{_BOILERPLATE} | {_COMMENTS} | {_SITE_AUTHOR}")
+    removable = [element for element in unwanted if element.getparent() is not None]
+    for element in removable:
         element.drop_tree()
     etree.strip_tags(tree, *_INLINE)
-    for quote in [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]:
+
+    outermost = [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]
+    for quote in outermost:
         for block in quote.iter("blockquote", "p", "li", "div"):
             if block.text and block.text.strip():
                 block.text = "> " + _INVALID_CHARS.sub(" ", block.text).lstrip()
         for line in quote.iter("br"):
             line.tail = "> " + _INVALID_CHARS.sub(" ", line.tail or "").lstrip()
+
     for inline_quote in tree.iter("q"):
         inline_quote.text = "“" + _INVALID_CHARS.sub(" ", inline_quote.text or "")
         inline_quote.tail = "”" + _INVALID_CHARS.sub(" ", inline_quote.tail or "")
@@ -154,6 +163,7 @@ def _wrap_in_article(tree: Any) -> None:
     body = tree.find("body")
     if body is None or tree.xpath(_MAIN) or not body.xpath("(. | * | */*)[h1 | h2 | h3]"):
         return
+
     article = body.makeelement("article", {})
     article.text = body.text
     body.text = None
@@ -168,6 +178,7 @@ def _extract_main_text(name: str, tree: Any, options: ParseOptions) -> Any:
         raise RejectedInputError(
             "too_large", f"{name!r} has more than {_MAX_ELEMENTS:,} elements.", "Save its text instead."
         )
+
     _simplify_tree(tree)
     _wrap_in_article(tree)
     try:
@@ -200,17 +211,20 @@ def _unescape_markdown(text: str) -> str:
 
 
 def _strip_title(text: str, title: str) -> str:
+    """Remove the text's first line if it repeats the title."""
     first, _, rest = text.partition("\n")
     return rest.strip() if title and clean_line(first).lstrip("# ") == title else text
 
 
 def _find_update_date(imprint: str, today: date) -> Moment | None:
+    """Return the date after a word such as "updated" in a page's footer. None if missing or in the future."""
     label = re.search(r"\b(?:updated|modified|revised|aktualisiert|stand)\b:?", imprint, re.IGNORECASE)
     found = parse_leading_date(imprint[label.end() :], today) if label else None
     return found[0] if found and found[0].toordinal() <= today.toordinal() else None
 
 
 def _parse_past_date(text: Any, today: date) -> date | None:
+    """Parse an ISO date, or return None if it is invalid or after `today`."""
     try:
         day = date.fromisoformat(text) if isinstance(text, str) else None
     except ValueError:

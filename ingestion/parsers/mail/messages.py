@@ -109,13 +109,16 @@ def html_to_text(name: str, markup: str) -> str:
         head.drop_tree()
     for marker in tree.xpath(_REPLY_SEPARATOR)[:1]:
         marker.text = _SEPARATOR_MARK + (marker.text or "")
+
     for element in tree.xpath("//*[not(ancestor-or-self::pre)]"):
         element.text = _collapse_whitespace(element.text)
     for element in tree.xpath("//*[not(ancestor::pre)]"):
         element.tail = _collapse_whitespace(element.tail)
     for block in tree.iter(*_BLOCKS):
-        block.text = "\n" + (block.text or "") if block.tag != "br" else block.text
+        if block.tag != "br":
+            block.text = "\n" + (block.text or "")
         block.tail = ("\n\n" if block.tag == "p" else "\n") + (block.tail or "")
+
     for quote in reversed(tree.xpath(QUOTED)):  # innermost first
         text = _quote(quote.text_content())
         quote.clear(keep_tail=True)
@@ -125,10 +128,12 @@ def html_to_text(name: str, markup: str) -> str:
 
 
 def _quote(text: str) -> str:
+    """Format the start of a text as a paragraph of lines with ">". An empty text stays empty."""
     return f"\n{format_quote(_tidy_lines(text)[:_MAX_QUOTE_CHARS])}\n" if text else ""
 
 
 def _tidy_lines(text: str) -> str:
+    """Collapse the whitespace within each line, and runs of blank lines to one."""
     lines = [" ".join(line.split()) for line in text.splitlines()]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip()
 
@@ -181,6 +186,7 @@ def _strip_attachments(mail: bytes) -> bytes:
 
 
 def _strip_part(part: bytes) -> bytes:
+    """Reduce a large base64 MIME part to its headers, unless it is inline text. Return other parts unchanged."""
     if len(part) < _MIN_STRIP_BYTES or (head := _HEADERS.match(part)) is None:
         return part
     fields = b" ".join(head[0].lower().split())
@@ -211,7 +217,13 @@ class EmailParser:
         builder = TextBuilder(name, options)
         items: list[Item] = []
         recipients: dict[str, None] = {}
-        unreadable = empty = spam = discarded = attachments = quoting = 0
+        unreadable = 0
+        empty = 0
+        spam = 0
+        discarded = 0
+        attachments = 0
+        quoting = 0
+
         for number, email in enumerate(_iter_emails(name, data)):
             if number >= _MAX_MAILS:
                 raise RejectedInputError(
@@ -230,6 +242,7 @@ class EmailParser:
                 recipients |= dict.fromkeys(email.recipients)
             else:
                 empty += 1
+
         skipped = {
             SkipReason.UNREADABLE: unreadable,
             "Mails marked as spam": spam,
@@ -245,6 +258,7 @@ class EmailParser:
             )
         if not items:
             raise no_messages_error(name, skipped)
+
         if empty:
             builder.add_line(f"({empty:,} mails hold no new words: they only quote, pass on or report.)")
         if unreadable:
@@ -261,6 +275,8 @@ class EmailParser:
 
 
 class _Email(NamedTuple):
+    """A parsed email. `text` is the sender's new text, and `is_shortened` says whether the body had more."""
+
     author: str
     recipients: tuple[str, ...]
     subject: str
@@ -277,6 +293,7 @@ class _Email(NamedTuple):
 
 
 def _render_email(builder: TextBuilder, email: _Email) -> Item:
+    """Append an email's subject, sender, text and attachment names to `builder`, and return its item."""
     builder.add_line(f"# {email.subject or 'Mail'}\n")
     stamp = f"{email.at:%Y-%m-%d %H:%M} UTC, " if email.at is not None else ""
     builder.add_line(f"{stamp}{email.author or 'somebody'}:")
@@ -284,6 +301,7 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
     if email.attachments:
         builder.add_line(f"(attached: {', '.join(email.attachments[:_MAX_ATTACHMENTS])})")
     builder.add_line()
+
     return Item(
         key=email.key,
         kind="message",
@@ -306,11 +324,12 @@ def _iter_emails(name: str, data: bytes) -> Iterator[_Email | None]:
         return
     for raw in _split_messages(data):
         head = re.split(rb"\r?\n\r?\n", raw[: _MAX_HEADER_BYTES + 4], maxsplit=1)[0]
-        bomb = len(head) > _MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
-        yield None if bomb else _parse_email(name, raw)
+        is_bomb = len(head) > _MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
+        yield None if is_bomb else _parse_email(name, raw)
 
 
 def _split_messages(data: bytes) -> Iterator[bytes]:
+    """Yield each raw message of an mbox file without its envelope line, or the one message of another file."""
     data = _unwrap_emlx(data).lstrip(b"\xef\xbb\xbf \t\r\n")
     envelopes = list(_ENVELOPE.finditer(data))
     if not envelopes or envelopes[0].start() > 0:
@@ -322,6 +341,7 @@ def _split_messages(data: bytes) -> Iterator[bytes]:
 
 
 def _unwrap_emlx(data: bytes) -> bytes:
+    """Return the message inside an Apple Mail .emlx file. Other data is returned unchanged."""
     match = _EMLX_LENGTH.match(data)
     return data if match is None else data[match.end() : match.end() + int(match[1])]
 
@@ -335,6 +355,7 @@ class _RawHeaders(Compat32):
 
 
 def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
+    """Parse one email's headers and new text, or return None if it cannot be read."""
     try:
         mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
         parts = list(_iter_leaf_parts(mail))
@@ -342,6 +363,7 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
         text = body and strip_quoted_text(body, _build_context(mail))
         author, address = _parse_sender(mail)
         message_id = clean_line(_get_header(mail, "Message-ID").strip(" <>"), 250)
+
         return _Email(
             author=author,
             recipients=tuple(
@@ -354,7 +376,7 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
             message_id=message_id,
             reply_to=_parse_reply(mail, body, text),
             text=text,
-            attachments=tuple(named for part in parts if (named := _get_attachment_name(part))),
+            attachments=tuple(filter(None, map(_get_attachment_name, parts))),
             is_spam=_is_spam(name, mail),
             is_discarded=_is_discarded(name, mail),
             is_shortened=len(text.split()) < len(body.split()),
@@ -365,7 +387,11 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
 
 
 def _parse_reply(mail: Mail, body: str, new_text: str) -> ReplyTo:
-    """A mail never answers its neighbour in the mailbox. An inline reply has its quotations in its own text."""
+    """Return the ID and the quoted text of the email that this one answers. Both may be empty.
+
+    It is never None, so that a mail is not read as an answer to its neighbour in the mailbox. An inline reply has its
+    quotations in its own text.
+    """
     is_inline = any(line.lstrip().startswith(QUOTE_PREFIX) for line in new_text.splitlines())
     quote = "" if is_inline else find_quoted_mail(body, new_text, _build_context(mail))
     parents = re.findall(r"<([^<>]+)>", _get_header(mail, "In-Reply-To") or _get_header(mail, "References"))
@@ -383,6 +409,7 @@ def _parse_sender(mail: Mail) -> tuple[str, str]:
         fields[0] = f"{older['name']} <{older['address'].replace(' at ', '@')}>"
     match = SENDER.fullmatch(fields[0]) if len(fields) == 1 else None
     address = (match["in"] or match["bare"]).lower() if match else ""
+
     named = (match["shown"] or "") if match else next(iter(fields), "").partition("<")[0]
     display_name = clean_line(_decode_field(re.sub(r'\\(.)|"', r"\1", named)), 120)
     if "@" in unicodedata.normalize("NFKC", display_name):
@@ -391,11 +418,13 @@ def _parse_sender(mail: Mail) -> tuple[str, str]:
 
 
 def _parse_recipients(mail: Mail) -> list[tuple[str, str]]:
+    """Return the (display name, address) of everybody in To and Cc."""
     fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("To", "Cc") for value in mail.get_all(field, [])]
     return [(_decode_field(display_name), address) for display_name, address in getaddresses(fields)]
 
 
 def _build_context(mail: Mail) -> EmailContext:
+    """Collect the people, subject and date from an email's headers, which help to recognise its quotations."""
     fields = [str(value)[:_MAX_FIELD_LENGTH] for field in ("From", "To", "Cc") for value in mail.get_all(field, [])]
     found = getaddresses(fields)
     sent = _parse_date(_get_header(mail, "Date"))
@@ -459,19 +488,20 @@ def _list_labels(name: str, mail: Mail) -> set[str]:
 
 
 def _is_discarded(name: str, mail: Mail) -> bool:
-    """Whether the mail was never sent, or was deleted. Thunderbird and mutt only flag a deletion."""
+    """Return whether the mail was never sent, or was deleted. Thunderbird and mutt only flag a deletion."""
+    if _list_labels(name, mail) & {"trash", "bin", "deleted items", "deleted messages", "draft", "drafts"}:
+        return True
+    if "D" in _get_header(mail, "X-Status"):
+        return True
     flags = _get_header(mail, "X-Mozilla-Status")
-    return (
-        not _list_labels(name, mail).isdisjoint(
-            ("trash", "bin", "deleted items", "deleted messages", "draft", "drafts")
-        )
-        or "D" in _get_header(mail, "X-Status")
-        or bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & _MOZILLA_EXPUNGED)
-    )
+    return bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & _MOZILLA_EXPUNGED)
 
 
 def _is_spam(name: str, mail: Mail) -> bool:
-    """Whether a folder, label or filter marks the mail as spam, which often forges its recipient as the sender."""
+    """Return whether a folder, label or filter marks the mail as spam.
+
+    Spam often forges its recipient as the sender.
+    """
     verdicts = (_get_header(mail, header).lower() for header in ("X-Spam", "X-Spam-Flag", "X-Spam-Status"))
     return (
         not _list_labels(name, mail).isdisjoint(("spam", "junk", "junk email"))
@@ -481,14 +511,17 @@ def _is_spam(name: str, mail: Mail) -> bool:
 
 
 def _is_sender_doubtful(mail: Mail) -> bool:
-    """Whether a program wrote the mail (RFC 3834), somebody sent it on another's behalf, or DMARC failed."""
-    agent, author = (parseaddr(_get_header(mail, header)) for header in ("Sender", "From"))
-    is_delegated = bool(agent[0]) and agent[0] != author[0] and agent[1] != author[1] and "List-Id" not in mail
+    """Return whether a program wrote the mail (RFC 3834), somebody sent it on another's behalf, or DMARC failed."""
+    agent_name, agent_address = parseaddr(_get_header(mail, "Sender"))
+    author_name, author_address = parseaddr(_get_header(mail, "From"))
+    has_agent = bool(agent_name) and agent_name != author_name and agent_address != author_address
+    is_delegated = has_agent and "List-Id" not in mail
     is_generated = _get_header(mail, "Auto-Submitted").lower().startswith("auto-generated")
     return is_generated or is_delegated or "dmarc=fail" in _get_header(mail, "Authentication-Results").lower()
 
 
 def _get_attachment_name(part: Mail) -> str:
+    """Return a part's file name, "a mail" for an unnamed embedded email, or "" if it is no attachment."""
     named = part.get_filename()
     if part.get_content_maintype() == "message":
         named = named or "a mail"
@@ -496,6 +529,7 @@ def _get_attachment_name(part: Mail) -> str:
 
 
 def _get_header(mail: Mail, key: str) -> str:
+    """Return a header's decoded value, or "" if it is missing."""
     return _decode_field(str(mail.get(key, "")))
 
 
@@ -509,6 +543,7 @@ def _decode_field(value: str) -> str:
 
 
 def _parse_date(text: str) -> datetime | None:
+    """Parse a Date header to UTC, or return None if it is invalid or implausible."""
     try:
         return local_to_utc(parsedate_to_datetime(text), ZoneInfo("UTC"))
     except (ValueError, TypeError, IndexError, OverflowError):

@@ -76,6 +76,8 @@ def parse_outlook_message(name: str, data: bytes) -> Mail:
 
 
 class _Fields:
+    """The properties of a .msg file, read by their hexadecimal tags."""
+
     def __init__(self, container: "olefile.OleFileIO[str]") -> None:
         self._container = container
 
@@ -90,6 +92,7 @@ class _Fields:
         return decode_text("a field", legacy)[0].rstrip("\x00") if legacy else ""
 
     def read_stream(self, path: str) -> bytes:
+        """Read a stream of the container. A missing or oversized one gives no bytes."""
         if not self._container.exists(path) or self._container.get_size(path) > _MAX_BYTES:
             return b""
         with self._container.openstream(path) as stream:
@@ -115,11 +118,13 @@ class _Fields:
 
 
 def _build_message(name: str, fields: _Fields) -> Mail:
+    """Assemble an email from the properties. Reject an encrypted one, and other kinds of Outlook item."""
     kind = fields.read_text(_KIND).upper()
     if kind and not kind.startswith("IPM.NOTE"):
         raise RejectedInputError(
             "unsupported_type", f"{name!r} is an Outlook {kind!r} item, not an email.", "Save mails; calendars as .ics."
         )
+
     mail = _build_headers(fields)
     body = fields.read_text(_BODY)
     html = fields.read_stream(f"__substg1.0_{_HTML}0102")
@@ -129,6 +134,7 @@ def _build_message(name: str, fields: _Fields) -> Mail:
         mail.attach(_build_part(html or fields.read_text(_HTML).encode("utf-8", "replace"), "text/html"))
     elif kind.startswith("IPM.NOTE.SMIME"):
         raise RejectedInputError("encrypted", f"{name!r} is encrypted.", "Open it in Outlook and save its text.")
+
     for filename in fields.iter_attachment_names():
         part = _build_part(b"", "application/octet-stream")
         part.add_header("Content-Disposition", "attachment", filename=filename)
@@ -137,16 +143,17 @@ def _build_message(name: str, fields: _Fields) -> Mail:
 
 
 def _build_headers(fields: _Fields) -> Mail:
+    """Build an empty multipart email with the original headers, and fill in missing ones from the properties."""
     original = HeaderParser().parsestr(fields.read_text(_HEADER).lstrip())
-    mail = Mail()
-    mail["Content-Type"] = "multipart/mixed"
-    mail.set_payload([])
     sent = fields.read_sent_time()
     known = {"From": _format_sender(fields), "Date": format_datetime(sent) if sent else ""}
     known |= {key: fields.read_text(tag) for key, tag in _FIELDS.items()}
-    known |= {
-        key: ", ".join(f'"{recipient.strip()}" <>' for recipient in known[key].split(";")) for key in ("To", "Cc")
-    }
+    for key in ("To", "Cc"):
+        known[key] = ", ".join(f'"{recipient.strip()}" <>' for recipient in known[key].split(";"))
+
+    mail = Mail()
+    mail["Content-Type"] = "multipart/mixed"
+    mail.set_payload([])
     for key in _COPIED_HEADERS:
         if value := " ".join(str(original.get(key) or known.get(key, "")).split()):
             mail[key] = value
@@ -155,11 +162,17 @@ def _build_headers(fields: _Fields) -> Mail:
 
 def _format_sender(fields: _Fields) -> str:
     """Format the sender, using only the name if the address is an Exchange one ("/O=...")."""
-    for name, addresses in _SENDERS:
-        found = (address for tag in addresses if "@" in (address := fields.read_text(tag).strip()))
-        if (address := next(found, "")) or fields.read_text(name).strip():
-            display_name = fields.read_text(name).replace('"', "").strip()
-            return f'"{display_name}" <{address}>' if address and display_name != address else address or display_name
+    for name_tag, address_tags in _SENDERS:
+        addresses = (fields.read_text(tag).strip() for tag in address_tags)
+        address = next((candidate for candidate in addresses if "@" in candidate), "")
+        name = fields.read_text(name_tag)
+        if not (address or name.strip()):
+            continue
+
+        display_name = name.replace('"', "").strip()
+        if address and display_name != address:
+            return f'"{display_name}" <{address}>'
+        return address or display_name
     return ""
 
 

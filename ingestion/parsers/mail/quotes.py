@@ -66,7 +66,7 @@ class EmailContext(NamedTuple):
 
     def normalize(self) -> "EmailContext":
         """Return a case-folded copy in which a subject prefix such as "Re:" is removed and sets `is_reply`."""
-        is_reply = self.is_reply or (_SUBJECT_PREFIX.match(self.subject) is not None or self.is_reply)
+        is_reply = True if _SUBJECT_PREFIX.match(self.subject) else self.is_reply
         addresses = tuple(map(str.casefold, self.addresses))
         return self._replace(subject=_normalize_subject(self.subject), is_reply=is_reply, addresses=addresses)
 
@@ -83,7 +83,8 @@ def strip_quoted_text(text: str, context: EmailContext = EMPTY_CONTEXT) -> str:
     plain = [_normalize_line(line) for line in lines]
     marked = _flag_quoted_lines(plain)
     body = _Body(plain, marked, list(map(_tokenize, context.people)), context.normalize())
-    headers = set[int]()
+
+    headers: set[int] = set()
     for index, line in enumerate(plain):
         if not line or marked[index]:
             continue
@@ -135,9 +136,10 @@ class _Body(NamedTuple):
         """Return the first line of the "On ... wrote:" attribution that ends at line `end`, or None."""
         if not self.lines[end].endswith(":"):
             return end if self._is_attribution_without_colon(end) else None
+
         text = ""
         start = end
-        signals = frozenset[str]()
+        signals: frozenset[str] = frozenset()
         for index in range(end, max(end - _MAX_HEADER_LINES, -1), -1):
             line = self.lines[index]
             ended = not line or self.quoted[index] or (index < end and _SENTENCE_END.search(line))
@@ -179,6 +181,7 @@ class _Body(NamedTuple):
         return frozenset(signal for signal, present in match.items() if present)
 
     def _has_enough_signals(self, signals: frozenset[str], start: int, end: int) -> bool:
+        """Return whether the signals in lines `start` to `end` suffice to take them for an attribution."""
         when = signals & {"day", "clock"}
         who = signals & {"name", "address"}
         if self.is_quoted_below(end):
@@ -186,6 +189,7 @@ class _Body(NamedTuple):
         if self.context.is_reply is False:  # Require more evidence in an email that is not a reply.
             is_short = start > 0 and len(_tokenize(self.lines[end])) < 4  # "Ben Hall wrote:"
             return bool(who) and (len(when) > 1 or ("name" in signals and is_short))
+
         if when and who:
             return True
         if who:  # "Dear Tom Reed:" begins a mail, "Tom Reed wrote:" a quotation
@@ -196,36 +200,44 @@ class _Body(NamedTuple):
         """Return whether a line's date is no later than the email's, or `default` if unknown."""
         if self.context.sent is None:
             return default
-        days = [
-            date(when.year, when.month, when.day) for _, _, when in find_dates(self.lines[index], self.context.sent)
-        ]
+        found = find_dates(self.lines[index], self.context.sent)
+        days = [date(when.year, when.month, when.day) for _, _, when in found]
         return min(days) <= self.context.sent if days else default
 
     def _is_attribution_without_colon(self, index: int) -> bool:
-        """Detect an isolated non-sentence with a date and bracketed address, or in a reply a past time."""
+        """Return whether a line that ends without a colon introduces a quoted email.
+
+        It must stand alone, be no sentence, and have a date and a bracketed address or, in a reply, a past time.
+        """
         line = self.lines[index][:_MAX_HEADER_LENGTH]
-        alone = (index == 0 or not self.lines[index - 1]) and (
-            index + 1 == len(self.lines) or not self.lines[index + 1]
-        )
-        if not alone or _SENTENCE_END.search(line):
+        is_blank_above = index == 0 or not self.lines[index - 1]
+        is_blank_below = index + 1 == len(self.lines) or not self.lines[index + 1]
+        if not (is_blank_above and is_blank_below) or _SENTENCE_END.search(line):
             return False
-        return {"day", "bracket"} <= self._find_signals(line) or (
-            index > 0 and self._has_quoted_timestamp(index, default=False)
-        )
+
+        if {"day", "bracket"} <= self._find_signals(line):
+            return True
+        return index > 0 and self._has_quoted_timestamp(index, default=False)
 
     def _has_quoted_timestamp(self, index: int, *, default: bool = True) -> bool:
-        timed = bool(self.context.is_reply) and {"day", "clock"} <= self._find_signals(
-            self.lines[index][:_MAX_HEADER_LENGTH]
-        )
-        return timed and self._is_past(index, default=default)
+        """Return whether this is a reply, and the line has a time and a date no later than the email's.
+
+        `default` is the answer if the two dates cannot be compared.
+        """
+        if not self.context.is_reply:
+            return False
+        signals = self._find_signals(self.lines[index][:_MAX_HEADER_LENGTH])
+        return {"day", "clock"} <= signals and self._is_past(index, default=default)
 
     def _mentions_participant(self, text: str) -> bool:
+        """Return whether a text has the full name or the address of the sender or of a recipient."""
         words = _tokenize(text)
         plain = text.casefold()
         named = any(len(name) > 1 and name <= words for name in self.names)
         return named or any(address in plain for address in self.context.addresses)
 
     def is_quoted_below(self, index: int) -> bool:
+        """Return whether the next line with text is quoted."""
         below = next((number for number in range(index + 1, len(self.lines)) if self.lines[number]), None)
         return below is not None and self.quoted[below]
 
@@ -234,28 +246,31 @@ class _Body(NamedTuple):
         fields = list(self._iter_field_values(index))
         if len(fields) < 2:
             return False
-        if len(fields) >= _FULL_HEADER_FIELDS and any(
-            map(self._has_quoted_timestamp, range(index, index + len(fields)))
-        ):
+        field_lines = range(index, index + len(fields))
+        if len(fields) >= _FULL_HEADER_FIELDS and any(map(self._has_quoted_timestamp, field_lines)):
             return True
-        dated = any(_DATE.search(field) and _TIME.search(field) for field in fields)
+
+        has_date = any(_DATE.search(field) and _TIME.search(field) for field in fields)
         people = [field for field in fields if _ADDRESS.search(field) is not None or self._is_participant(field)]
-        named = any(map(self._is_subject, fields))
-        if all(map(self._is_sender, people)) and not (dated and self.context.is_reply):
-            return dated and named  # Fields that name only the sender are probably their own list.
-        return (len(fields) >= 3 and len(people) >= 2) or dated + bool(people) + named >= 2
+        has_subject = any(map(self._is_subject, fields))
+        if all(map(self._is_sender, people)) and not (has_date and self.context.is_reply):
+            return has_date and has_subject  # Fields that name only the sender are probably their own list.
+        return (len(fields) >= 3 and len(people) >= 2) or has_date + bool(people) + has_subject >= 2
 
     def _is_participant(self, value: str) -> bool:
+        """Return whether a field's words are all part of the full name of the sender or of one recipient."""
         words = _tokenize(value)
         return bool(words) and any(len(name) > 1 and words <= name for name in self.names)
 
     def _is_sender(self, value: str) -> bool:
+        """Return whether a field has the sender's address or, if it has no address, only words of their name."""
         match = _ADDRESS.search(value)
         if match is not None:
             return match[0].casefold() in self.context.addresses[:1]
         return bool(self.names) and _tokenize(value) <= self.names[0]
 
     def _is_subject(self, value: str) -> bool:
+        """Return whether a field repeats the email's subject, ignoring prefixes such as "Re:"."""
         return bool(self.context.subject) and _normalize_subject(value) == self.context.subject
 
     def is_lotus_header(self, index: int) -> bool:
@@ -287,23 +302,23 @@ class _Body(NamedTuple):
     def is_divider(self, index: int) -> bool:
         """Return whether this line is a client's divider above another email."""
         line = self.lines[index]
-        below = next(
-            (number for number in range(index + 1, min(index + 4, len(self.lines))) if self.lines[number]), index
-        )
-        headers = (
-            below > index and (_FIELD.fullmatch(self.lines[below]) or _ADDRESS.search(self.lines[below])) is not None
-        )
+        following = range(index + 1, min(index + 4, len(self.lines)))
+        below = next((number for number in following if self.lines[number]), index)
+        next_line = self.lines[below]
+        has_headers = below > index and bool(_FIELD.fullmatch(next_line) or _ADDRESS.search(next_line))
         if _RULE.fullmatch(line):
-            return headers and (self.is_header(below) or len(list(self._iter_field_values(below))) > 1)
+            return has_headers and (self.is_header(below) or len(list(self._iter_field_values(below))) > 1)
+
         titled = _TITLED_DIVIDER.fullmatch(line[:_MAX_HEADER_LENGTH])
         if titled is None or not any(map(str.isalpha, titled["title"])):
             return False
         if self.context.is_reply is False:
             return self.is_header(below) or _ADDRESS.search(line) is not None
-        return headers or len(titled["dashes"]) >= _MIN_DIVIDER_DASHES or _ADDRESS.search(line) is not None
+        return has_headers or len(titled["dashes"]) >= _MIN_DIVIDER_DASHES or _ADDRESS.search(line) is not None
 
 
 def _tokenize(text: str) -> set[str]:
+    """Return the distinct case-folded words of a text."""
     return set(LETTERS.findall(text.casefold()))
 
 
@@ -327,6 +342,7 @@ def _flag_quoted_lines(lines: Sequence[str]) -> list[bool]:
         above = "".join(lines[max(index - 2, 0) : index])
         if marked[index] and lines[index - 1] and not marked[index - 1] and above.count("<") > above.count(">"):
             marked[index] = False  # the end of an address that began on a line above
+
     for index in range(1, len(lines) - 1):
         above = lines[index - 1]
         broken = len(above) >= _FULL_WIDTH > len(lines[index]) > 0 and _SENTENCE_END.search(above) is None
@@ -345,17 +361,19 @@ def _rewind_introduction(lines: Sequence[str], end: int) -> int:
 
 
 def _normalize_subject(subject: str) -> str:
+    """Return a subject case-folded and without prefixes such as "Re:"."""
     return _SUBJECT_PREFIX.sub("", subject.strip()).casefold()
 
 
 def _join_new_lines(lines: Sequence[str], marked: Sequence[bool], headers: Iterable[int], end: int) -> str:
-    """Join the lines before `end`, without attributions and trailing quoted lines."""
+    """Join the lines before `end`, without the attributions at `headers` and without trailing quoted lines."""
     dropped = set(headers)
     kept: list[str] = []
     for index, line in enumerate(lines[:end]):
         if index not in dropped:
             quoted = marked[index] and not line.lstrip().startswith(QUOTE_PREFIX)
             kept.append(f"{QUOTE_PREFIX} {line.strip()}" if quoted else line)
+
     while kept and (not kept[-1].strip() or kept[-1].lstrip().startswith(QUOTE_PREFIX)):
         kept.pop()
     return re.sub(r"\n{3,}", "\n\n", "\n".join(line for line in kept if line.strip() != QUOTE_PREFIX)).strip()

@@ -28,8 +28,11 @@ class PictureParser:
 
     def validate(self, name: str, data: bytes) -> None:
         """Reject the file, with the install commands, if the `ocr` extra or Tesseract is missing."""
-        hints = [] if has_extra("ocr") else [format_install_hint("ocr")]
-        hints += [] if tesseract.find_command("eng") else [tesseract.INSTALL_HINT]
+        hints: list[str] = []
+        if not has_extra("ocr"):
+            hints.append(format_install_hint("ocr"))
+        if not tesseract.find_command("eng"):
+            hints.append(tesseract.INSTALL_HINT)
         if hints:
             message = f"{name!r} is a picture, and text recognition is not installed."
             raise RejectedInputError("unsupported_type", message, " ".join(hints))
@@ -62,20 +65,23 @@ class VoiceNoteParser:
 
         Whisper does not tell speakers apart, so more than five minutes of speech, probably a meeting, has no author.
         """
-        seconds = run_sandboxed(name, "media.speech:measure_speech", data, {"name": name}, _allow_cpu(120))
+        seconds = run_sandboxed(name, "media.speech:measure_speech", data, {"name": name}, _build_limits(120))
         if not seconds:
             raise RejectedInputError("no_text", f"{name!r} has no speech.", "Record it again, or upload a transcript.")
+
         try:
             arguments = {"name": name, "model": str(fetch_converted_whisper(options.speech_model))}
         except DownloadError as cause:
             raise RejectedInputError("not_configured", f"{name!r} cannot be transcribed.", str(cause)) from cause
-        text = run_sandboxed(name, "media.speech:transcribe_speech", data, arguments, _allow_cpu(120 + 5 * seconds))
+
+        text = run_sandboxed(name, "media.speech:transcribe_speech", data, arguments, _build_limits(120 + 5 * seconds))
         if seconds > _MAX_NOTE_S:
             return build_meeting_document(name, _guess_media_type(name), [SpokenTurn("", text)], options)
         return build_extracted_document(name, _guess_media_type(name), "voice", text, options)
 
 
-def _allow_cpu(seconds: float) -> ResourceLimits:
+def _build_limits(seconds: float) -> ResourceLimits:
+    """Return the sandbox limits for speech recognition, with this many seconds of CPU time."""
     return ResourceLimits(int(seconds), 5 * seconds, _SPEECH_MEMORY)
 
 

@@ -18,9 +18,10 @@ def read_picture(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     image = Image.open(BytesIO(data), formats=_FORMATS)
     exif = image.getexif()
     taken = exif.get_ifd(ExifTags.IFD.Exif).get(ExifTags.Base.DateTimeOriginal) or exif.get(ExifTags.Base.DateTime, "")
+
     frames: int = getattr(image, "n_frames", 1)
     pages = min(frames, MAX_PAGES if image.format == "TIFF" else 1)
-    texts = list[str]()
+    texts: list[str] = []
     skipped = Counter({"Further pages or frames": frames - pages})
     for number in range(pages):
         image.seek(number)

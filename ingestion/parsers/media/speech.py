@@ -33,7 +33,7 @@ def transcribe_speech(data: bytes, options: dict[str, Any]) -> str:
 
 
 def _decode(name: str, data: bytes) -> NDArray[np.float32]:
-    """Return mono samples from -1 to 1."""
+    """Decode a recording to mono samples from -1 to 1, at 16 kHz. Reject it if it is too long."""
     resampler = av.AudioResampler("flt", "mono", _SAMPLE_RATE)
     samples = bytearray()
     with av.open(BytesIO(data), "r", container_options={"format_whitelist": _CONTAINERS}) as container:

@@ -44,6 +44,7 @@ def recognize_text(command: Sequence[str], width: int, pixels: bytes, skipped: C
     if result.returncode:
         advice = "Check that `tesseract --list-langs` lists every language in PARLEY_INGESTION__OCR_LANGUAGES."
         raise SandboxRejectionError("no_text", f"Tesseract failed with status {result.returncode}.", advice)
+
     rows = csv.DictReader(result.stdout.decode().splitlines(), delimiter="\t", quoting=csv.QUOTE_NONE)
     words = (row for row in rows if (row["text"] or "").strip())
     paragraphs: dict[tuple[str, str], list[str]] = {}
@@ -53,5 +54,6 @@ def recognize_text(command: Sequence[str], width: int, pixels: bytes, skipped: C
             skipped["Illegible lines"] += 1
         else:
             paragraphs.setdefault((block, paragraph), []).append(" ".join(word["text"] for word in line))
+
     text = "\n\n".join(map("\n".join, paragraphs.values()))
     return _WRAPPED_LINE.sub(lambda match: " " if match[1].islower() else "\n", _BAR_FOR_I.sub("I", text))

@@ -36,6 +36,7 @@ def fetch_converted_whisper(name: str) -> Path:
 
 
 def _convert(model: HubModel, folder: Path) -> None:
+    """Download a Whisper checkpoint, and save it in `folder` in CTranslate2's format with 8-bit weights."""
     from ctranslate2 import specs
     from safetensors.numpy import load_file
     from tokenizers import Tokenizer
@@ -43,15 +44,20 @@ def _convert(model: HubModel, folder: Path) -> None:
     config = json.loads(model.fetch("config.json").read_bytes())
     generation = json.loads(model.fetch("generation_config.json").read_bytes())
     spec: Any = specs.WhisperSpec(
-        *(config[f"{side}_{size}"] for side in ("encoder", "decoder") for size in ("layers", "attention_heads"))
+        config["encoder_layers"],
+        config["encoder_attention_heads"],
+        config["decoder_layers"],
+        config["decoder_attention_heads"],
     )
     _assign_weights(spec, load_file(model.fetch("model.safetensors")))
+
     tokenizer = Tokenizer.from_file(str(model.fetch("tokenizer.json")))
     tokens = {index: token for token, index in tokenizer.get_vocab().items()}  # some files omit the timestamps
     spec.register_vocabulary([tokens.get(index, f"<|{index}|>") for index in range(config["vocab_size"])])
     spec.config.suppress_ids = generation["suppress_tokens"]
     spec.config.suppress_ids_begin = generation["begin_suppress_tokens"]
     spec.config.lang_ids = sorted(generation.get("lang_to_id", {}).values())
+
     spec.validate()
     spec.optimize(quantization="int8")
     spec.save(str(folder))
@@ -60,9 +66,11 @@ def _convert(model: HubModel, folder: Path) -> None:
 
 
 def _assign_weights(spec: Any, tensors: dict[str, Any]) -> None:
+    """Fill CTranslate2's model specification with the checkpoint's tensors."""
     import numpy as np
 
     def assign_linear(target: Any, *names: str) -> None:
+        """Give a layer the concatenated weights and biases of the named layers."""
         weights = [tensors[f"{name}.weight"] for name in names]
         no_bias = np.zeros(len(weights[0]), weights[0].dtype)  # the key projections have none
         target.weight = np.concatenate(weights)
@@ -73,13 +81,17 @@ def _assign_weights(spec: Any, tensors: dict[str, Any]) -> None:
         target.beta = tensors[f"{name}.bias"]
 
     def assign_attention(target: Any, name: str, *fused: tuple[str, ...]) -> None:
+        """Fill an attention block. Each tuple of `fused` names the projections that share one linear layer."""
         for linear, parts in zip(target.linear, (*fused, ("out",)), strict=True):
             assign_linear(linear, *(f"{name}.{part}_proj" for part in parts))
         assign_norm(target.layer_norm, f"{name}_layer_norm")
 
     assign_linear(spec.encoder.conv1, "model.encoder.conv1")
     assign_linear(spec.encoder.conv2, "model.encoder.conv2")
-    spec.decoder.embeddings.weight = spec.decoder.projection.weight = tensors["model.decoder.embed_tokens.weight"]
+    embeddings = tensors["model.decoder.embed_tokens.weight"]
+    spec.decoder.embeddings.weight = embeddings
+    spec.decoder.projection.weight = embeddings
+
     for stack, prefix in ((spec.encoder, "model.encoder"), (spec.decoder, "model.decoder")):
         stack.position_encodings.encodings = tensors[f"{prefix}.embed_positions.weight"]
         assign_norm(stack.layer_norm, f"{prefix}.layer_norm")

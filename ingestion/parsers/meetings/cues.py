@@ -32,6 +32,7 @@ def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _iter_turns(captions: Iterable[webvtt.Caption]) -> Iterator[SpokenTurn]:
+    """Yield the words of each cue with their speaker, whom a voice tag, the cue's identifier or a label names."""
     last = SpokenTurn("", "")
     for caption in captions:
         before, *voices = _VOICE.split(caption.raw_text)
@@ -44,13 +45,17 @@ def _iter_turns(captions: Iterable[webvtt.Caption]) -> Iterator[SpokenTurn]:
             text = strip_markup(before)
             continues = text[:1].islower() and not last.text.endswith((".", "?", "!"))
             turns = _split_at_labels(text, last.speaker if continues else "")
+
         for last in turns:
             if last.text:
                 yield last
 
 
 def _restore_sentences(turns: list[SpokenTurn]) -> list[SpokenTurn]:
-    """Where most cues name no speaker, give "The point is: ..." to nobody, and not to "The point is"."""
+    """Put labels that do not look like names back into their text, unless most cues name a speaker.
+
+    "The point is: ..." then belongs to nobody, and not to a speaker called "The point is".
+    """
     if 2 * sum(bool(turn.speaker) for turn in turns) > len(turns):
         return turns
     phrases = {turn.speaker for turn in turns if turn.speaker and not is_written_like_name(turn.speaker)}
@@ -58,6 +63,7 @@ def _restore_sentences(turns: list[SpokenTurn]) -> list[SpokenTurn]:
 
 
 def _split_at_labels(text: str, speaker: str) -> Iterator[SpokenTurn]:
+    """Yield a turn for each line of a cue. It is `speaker`'s until a label changes the speaker."""
     for line in text.splitlines():
         if (label := _LABEL.match(line)) and label[0].strip():
             speaker = label["square"] or label["round"] or label["plain"] or ""

@@ -35,18 +35,18 @@ def build_meeting_document(
     Raises:
         RejectedInputError: If nothing was said.
     """
-    joined = [
-        SpokenTurn(speaker, " ".join(word for turn in group for word in turn.text.split()))
-        for speaker, group in groupby(turns, lambda turn: clean_name(turn.speaker))
-    ]
+    joined: list[SpokenTurn] = []
+    for speaker, group in groupby(turns, lambda turn: clean_name(turn.speaker)):
+        words = [word for turn in group for word in turn.text.split()]
+        joined.append(SpokenTurn(speaker, " ".join(words)))
+
     short_names = {turn.speaker: _NAME_SUFFIX.sub("", turn.speaker) for turn in joined}
     are_distinct = len(set(short_names.values())) == len(short_names)
     collector = MessageCollector()
     for speaker, text in joined:
         if text:
-            collector.add(
-                ExportedMessage(short_names[speaker] if are_distinct else speaker, text, None, thread="Meeting")
-            )
+            author = short_names[speaker] if are_distinct else speaker
+            collector.add(ExportedMessage(author, text, None, thread="Meeting"))
     return report_unnamed(build_chat_document(name, media_type, "meeting", collector, options))
 
 
@@ -75,17 +75,25 @@ class MeetingJsonParser:
 
 
 def _read_json_turns(data: bytes) -> list[SpokenTurn]:
+    """Return the turns in a JSON transcript, which is a list or has one under a known key."""
     root = try_parse_json(data)
-    lists = map(as_records, (root, *(get_first(root, key) for key in _TURN_LIST_KEYS)))
-    return [SpokenTurn(_get_speaker(turn), _get_text(turn)) for turn in next(filter(None, lists), [])]
+    candidates = [root, *(get_first(root, key) for key in _TURN_LIST_KEYS)]
+    for candidate in candidates:
+        if turns := as_records(candidate):
+            return [SpokenTurn(_get_speaker(turn), _get_text(turn)) for turn in turns]
+    return []
 
 
 def _get_text(turn: Record) -> str:
-    words = (get_str(word, "text") or get_str(word, "word") for word in as_records(turn.get("words")))
-    return next(filter(None, (get_str(turn, key) for key in _TEXT_KEYS)), "") or " ".join(words)
+    """Return a turn's text, or else its list of words joined by spaces."""
+    for key in _TEXT_KEYS:
+        if text := get_str(turn, key):
+            return text
+    return " ".join(get_str(word, "text") or get_str(word, "word") for word in as_records(turn.get("words")))
 
 
 def _get_speaker(turn: Record) -> str:
+    """Return the name or number of a turn's speaker, or ""."""
     speaker = get_first(turn, *_SPEAKER_KEYS)
     return str(speaker) if isinstance(speaker, str | int) else str(get_first(speaker, "name", "display_name") or "")
 
@@ -104,6 +112,7 @@ class CaptionParser:
         arguments = {"format": signature.lastgroup if signature else get_suffix(name)[1:]}
         limits = ResourceLimits.for_size(len(data))
         result = run_sandboxed(name, "meetings.cues:parse_in_sandbox", text.encode(), arguments, limits)
+
         document = build_meeting_document(name, "text/plain", map(SpokenTurn._make, result["turns"]), options)
         has_labels = any(speaker for speaker, _ in result["turns"]) or _CHANGE_MARK.search(strip_markup(text))
         if not (has_labels or result["unread"]):

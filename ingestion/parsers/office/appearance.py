@@ -47,7 +47,7 @@ class Display:
     """Turns the runs of one file into plain text, and counts in `skipped` what it leaves out."""
 
     def __init__(self) -> None:
-        self.skipped = Counter[str]()
+        self.skipped: Counter[str] = Counter()
         self._last_omission = ""
 
     def show(self, text: str | None, omission: str = "", position: str = "", font: str = "") -> str:
@@ -63,6 +63,7 @@ class Display:
             self._last_omission = omission
         if omission or not text:
             return ""
+
         if font in SYMBOL_FONTS:
             text = decode_symbols(text, font)
             self.skipped["Unknown symbols"] += text.count(_UNKNOWN)

@@ -21,16 +21,24 @@ from ingestion.parsers.sandbox_child import SandboxRejectionError
 
 
 def _normalize_slides(package: OfficePackage) -> None:
-    """Rewrite the slides in place. anydoc itself marks what is struck out."""
+    """Reduce a presentation to what it shows, in place: without hidden slides and shapes, and with symbols decoded.
+
+    anydoc itself marks what is struck out.
+    """
     for slide in package.select("/p:sld[@show='0' or @show='false']"):
         for part in package.find_related(slide).values():
             if read(part, "/p:notes"):
                 part.clear()
         package.leave_out("Hidden slides", [slide.find("{*}cSld/{*}spTree")])
     package.leave_out("Hidden shapes", package.select(f"/p:sld//*[*/p:cNvPr[{IS_HIDDEN}]]"))
+
     for text in package.select("(/p:sld | /p:notes)//a:t[text()]"):
         offset = float(read(text, "../a:rPr/@baseline").rstrip("%") or 0)
-        position = "superscript" if offset > 0 else "subscript" if offset < 0 else ""
+        position = ""
+        if offset > 0:
+            position = "superscript"
+        elif offset < 0:
+            position = "subscript"
         script = "sym" if all("\uf000" <= character <= "\uf0ff" for character in text.text.strip()) else "latin"
         text.text = package.display.show(text.text, "", position, read(text, f"../a:rPr/a:{script}/@typeface"))
 
@@ -71,19 +79,23 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
         message = f"{name!r} is in an office format that Parley could misread."
         advice = "Open it, and save it as .docx, .xlsx or .pptx."
         raise SandboxRejectionError("unsupported_type", message, advice) from cause
+
     renderer = _TextRenderer(display.skipped)
     if kind in ("xlsx", "ods"):
         sheets = renderer.render_sheets(document.blocks)
-        rows = [cells for _, table in sheets for row in table if (cells := _list_distinct(row))]
+        rows = [_list_distinct(row) for _, table in sheets for row in table]
+        rows = [row for row in rows if row]
         if {len(row) for row in rows} == {1} and rows[0][0].endswith((".", "!")):  # Notes, not a column with a header.
             return {"text": "\n".join(row[0] for row in rows), "skipped": renderer.skipped}
         return {"sheets": sheets, "skipped": renderer.skipped}
+
     body = renderer.render(document.blocks)
     notes = [renderer.render(note.blocks) for note in document.notes if note.id in renderer.cited_notes]
     return {"text": "\n\n".join([body, *notes]), "skipped": renderer.skipped}
 
 
 def _normalize(data: bytes, kind: anydoc.Format | None, display: Display) -> bytes:
+    """Rewrite a file so that it holds only what it shows, or raise `anydoc.UnsupportedError` for its format."""
     if data.startswith(b"{\\rtf"):
         return normalize_rtf(data, display)
     if kind in _NORMALIZERS:
@@ -97,14 +109,19 @@ def _normalize(data: bytes, kind: anydoc.Format | None, display: Display) -> byt
 
 
 def _list_distinct(cells: Sequence[str]) -> list[str]:
+    """Return the distinct cells that have text, in order."""
     return list(dict.fromkeys(filter(None, cells)))
 
 
 def _split_title(name: str, rows: list[list[str]]) -> tuple[str, list[list[str]]]:
-    """Move what no row will show into the title: lone cells above the header, and the names of empty columns."""
+    """Return a sheet's title, and its rows from the header on.
+
+    The title is `name` and what no row will show: lone cells above the header, and the names of empty columns.
+    """
     header = next((number for number, row in enumerate(rows[:-1]) if len(_list_distinct(row)) > 1), None)
     if header is None:
         return name, [[""] * max(map(len, rows), default=0), *rows]
+
     titles = [cell for row in rows[:header] for cell in _list_distinct(row)]
     columns, *body = rows[header:]
     # A second header row has no label of its own in the first column.
@@ -116,15 +133,19 @@ def _split_title(name: str, rows: list[list[str]]) -> tuple[str, list[list[str]]
 
 
 class _TextRenderer:
+    """Renders anydoc's document model as plain text, and records what it skips and which notes are cited."""
+
     def __init__(self, skipped: Counter[str]) -> None:
         self.skipped = skipped
-        self.cited_notes = set[str]()
+        self.cited_notes: set[str] = set()
 
     def render(self, blocks: Sequence[anydoc.Block], separator: str = "\n\n") -> str:
+        """Return the text of the blocks, with `separator` between them."""
         return separator.join(filter(None, map(self._render_block, blocks)))
 
     def render_sheets(self, blocks: Sequence[anydoc.Block]) -> list[tuple[str, list[list[str]]]]:
-        sheets = list[tuple[str, list[list[str]]]]()
+        """Return the title and the rows of cells of each sheet in a workbook."""
+        sheets: list[tuple[str, list[list[str]]]] = []
         title = ""
         for block in blocks:
             if block.table:
@@ -134,26 +155,32 @@ class _TextRenderer:
         return sheets
 
     def _render_block(self, block: anydoc.Block) -> str:
+        """Render a table, list, quotation, heading or paragraph as text, with Markdown's line prefixes."""
         if block.table:
             rows = self._render_cells(block.table)
             if block.table.kind == "layout":
                 return "\n\n".join(cell for row in rows for cell in _list_distinct(row))
             rows = [[cell.replace(" | ", " / ") for cell in row] for row in rows]  # A nested table adds no columns.
             return "\n".join(" | ".join(row).replace("\n", " ") for row in rows)
+
         if block.list:
             items = enumerate((self.render(item.blocks, "\n") for item in block.list.items), block.list.start)
             marker = "- " if block.list.marker == "bullet" else "{}. "
             return "\n".join(marker.format(number) + text.replace("\n", "\n  ") for number, text in items if text)
+
         if block.kind == "block_quote":
             return "\n".join(f"> {line}" for line in self.render(block.blocks or ()).splitlines())
         text = (block.text or self._render_inlines(block.content)).strip()
         return f"{'#' * block.level} {text}" if text and block.level else text
 
     def _render_cells(self, table: anydoc.Table) -> list[list[str]]:
-        """Repeat a merged cell wherever it reaches, and drop the rows and columns in which no text starts."""
+        """Return the texts of a table's cells, row by row.
+
+        A merged cell is repeated wherever it reaches. Rows and columns in which no text starts are dropped.
+        """
         texts: dict[tuple[int, int], str] = {}
-        rows = set[int]()
-        columns = set[int]()
+        rows: set[int] = set()
+        columns: set[int] = set()
         for row, slots in enumerate(table.grid):
             for column, slot in enumerate(slots):
                 if not slot.cell:
@@ -168,6 +195,7 @@ class _TextRenderer:
         return "".join(map(self._render_inline, inlines or ())).replace("\N{NON-BREAKING HYPHEN}", "-")
 
     def _render_inline(self, inline: anydoc.Inline) -> str:
+        """Return an inline element's text. Pictures and struck-out text give "", and count as skipped."""
         if inline.kind == "image" or (inline.style and inline.style.strike):
             self.skipped["Pictures" if inline.kind == "image" else STRUCK] += 1
             return ""

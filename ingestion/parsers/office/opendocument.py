@@ -40,7 +40,7 @@ _ADVICE = "Save it as .docx or .xlsx, or replace them with plain text."
 
 
 def normalize_opendocument(package: OfficePackage) -> None:
-    """Rewrite the body in place, or raise `UnreadableConstructError`."""
+    """Reduce a text or spreadsheet to what it shows, in place, or raise `UnreadableConstructError`."""
     [body] = select(package.parts["content.xml"], "office:body/*")
     styles = _read_styles(package)
     for sheet in select(body, "self::office:spreadsheet/table:table"):
@@ -48,6 +48,7 @@ def normalize_opendocument(package: OfficePackage) -> None:
             package.display.skipped["Hidden sheets"] += 1
             body.remove(sheet)
     _check_readable(body, styles, package)
+
     if select(body, "self::office:text"):
         package.leave_out(appearance.MARGINS, package.select("//style:header | //style:footer"))
     for reason, path in _LEFT_OUT.items():
@@ -55,23 +56,32 @@ def normalize_opendocument(package: OfficePackage) -> None:
     for sheet in select(body, "self::office:spreadsheet/table:table"):
         _normalize_sheet(sheet, package)
     _spell_out_controls(body)
+
+    # anydoc keeps a shape's paragraphs apart only in frames.
     for shape in select(body, ".//draw:*[(text:p or text:list) and not(parent::draw:frame)]"):
-        shape.tag, content = qualify("draw:frame"), list(shape)  # anydoc keeps paragraphs apart only in frames,
+        content = list(shape)
+        shape.tag = qualify("draw:frame")
         etree.SubElement(shape, qualify("draw:text-box")).extend(content)
-    for shape in select(body, "draw:* | .//text:numbered-paragraph"):  # and finds these only inside paragraphs.
-        shape.addprevious(paragraph := etree.Element(qualify("text:p")))
+
+    # anydoc finds these only inside paragraphs.
+    for shape in select(body, "draw:* | .//text:numbered-paragraph"):
+        paragraph = etree.Element(qualify("text:p"))
+        shape.addprevious(paragraph)
         paragraph.append(shape)
+
     page = {"backdrop": "possible"} if package.select(_BACKDROPS) else {}
     _apply_formatting(body, page, styles, package.display)
 
 
 def _read_styles(package: OfficePackage) -> Styles:
+    """Return the properties of every style, including inherited ones, by family and name."""
     definitions: dict[tuple[str, str], Element] = {}
     for part in (package.parts[name] for name in ("styles.xml", "content.xml") if name in package.parts):
         for style in select(part, "*/style:style"):
             definitions[read(style, "@style:family"), read(style, "@style:name")] = style
 
     def resolve(family: str, name: str) -> dict[str, str]:
+        """Return a style's own and inherited properties, with the derived ones "strike" and "backdrop"."""
         if (style := definitions.get((family, name))) is None:
             return {}
         own = {etree.QName(key).localname: value for group in style for key, value in group.items()}
@@ -87,16 +97,20 @@ def _read_styles(package: OfficePackage) -> Styles:
 
 
 def _find_omission(properties: dict[str, str]) -> str:
+    """Return why text with these style properties is left out (it is hidden or struck out), or ""."""
     return appearance.HIDDEN if properties.get("display") == "none" else properties.get("strike", "")
 
 
 def _check_readable(body: Element, styles: Styles, package: OfficePackage) -> None:
+    """Raise `UnreadableConstructError` if the body has anything that could be misread, such as form controls."""
     for construct, path in _UNREADABLE.items():
         if select(body, path):
             raise appearance.UnreadableConstructError(construct, _ADVICE)
+
     for name in select(body, "//style:map/@style:apply-style-name"):
         if _find_omission(styles.get(("table-cell", name), {})):
             raise appearance.UnreadableConstructError(*appearance.STRIKING_RULES)
+
     for name in set(select(body, ".//text:list/@text:style-name")):
         for level in package.select("/*/*/text:list-style[@style:name=$name]/*[1]", name=name):
             font = read(level, "*/@*[local-name()='font-name' or local-name()='font-family']").strip("'")
@@ -105,6 +119,7 @@ def _check_readable(body: Element, styles: Styles, package: OfficePackage) -> No
 
 
 def _count_repeats(element: Element) -> int:
+    """Return how many columns a cell or column element stands for."""
     return int(element.get(qualify("table:number-columns-repeated"), 1))
 
 
@@ -114,9 +129,11 @@ def _normalize_sheet(sheet: Element, package: OfficePackage) -> None:
     hidden = {number for number, column in enumerate(columns) if read(column, "@table:visibility") == "collapse"}
     package.display.skipped["Hidden columns"] += len(hidden)
     package.leave_out("Hidden rows", select(sheet, ".//table:table-row[@table:visibility='collapse']"))
+
     for cell in select(sheet, ".//table:table-cell[text:p and @table:number-columns-repeated]"):
         for _ in range(int(cell.attrib.pop(qualify("table:number-columns-repeated"))) - 1):
             cell.addnext(deepcopy(cell))
+
     for row in select(sheet, ".//table:table-row"):
         number = 0
         for cell in row:
@@ -126,6 +143,7 @@ def _normalize_sheet(sheet: Element, package: OfficePackage) -> None:
             elif number < len(columns) and not read(cell, "@table:style-name"):
                 cell.set(qualify("table:style-name"), read(columns[number], "@table:default-cell-style-name"))
             number += _count_repeats(cell)
+
     for cell in select(sheet, ".//table:table-cell[text:p]"):
         cell.attrib.pop(qualify("office:value-type"), None)  # anydoc would show the value of a cell without text.
         date = read(cell, "@office:date-value")[:19].removesuffix("T00:00:00").replace("T", " ")
@@ -135,6 +153,7 @@ def _normalize_sheet(sheet: Element, package: OfficePackage) -> None:
 
 
 def _spell_out_controls(body: Element) -> None:
+    """Replace check boxes and drop-down lists with the text that they show, in place."""
     for field in select(body, ".//field:*[@field:type]"):
         if read(field, "@field:type").endswith("FORMCHECKBOX"):
             checked = read(field, "*[@field:name='Checkbox_Checked']/@field:value") == "true"
@@ -142,6 +161,7 @@ def _spell_out_controls(body: Element) -> None:
         elif entries := select(field, "*[@field:name='Dropdown_ListEntry']/@field:value"):
             choice = int(read(field, "*[@field:name='Dropdown_Selected']/@field:value") or 0)
             overwrite(field, "text:span", entries[choice] if choice >= 0 else "")
+
     for box in select(body, ".//form:checkbox"):
         checked = (read(box, "@form:current-state") or read(box, "@form:state")) == "checked"
         text = f"{appearance.CHECKED if checked else appearance.UNCHECKED} {read(box, '@form:label')}"
@@ -150,15 +170,23 @@ def _spell_out_controls(body: Element) -> None:
 
 
 def _apply_formatting(element: Element, inherited: dict[str, str], styles: Styles, display: appearance.Display) -> None:
+    """Rewrite the text in and below an element as it is shown, without hidden, struck-out and invisible text."""
     family = _FAMILIES.get(etree.QName(element).localname, "")
     if element.tag in (qualify("text:note"), qualify("draw:frame")) and inherited.get("display") != "none":
         inherited = {"backdrop": "possible"}
     properties = inherited | styles.get((family, read(element, "@text:style-name | @table:style-name")), {})
+
     offset = properties.get("text-position", "0")
-    position = "" if offset.startswith("0") else "subscript" if offset.startswith(("sub", "-")) else "superscript"
+    if offset.startswith("0"):
+        position = ""
+    elif offset.startswith(("sub", "-")):
+        position = "subscript"
+    else:
+        position = "superscript"
     font = re.sub(r"(?<! )\d$", "", properties.get("font-name", ""))  # LibreOffice numbers variants: "Wingdings1".
     is_white = properties.get("color") == "#ffffff" and "backdrop" not in properties
     omission = appearance.WHITE if is_white else _find_omission(properties)
+
     element.text = display.show(element.text, omission, position, font)
     for child in element:
         _apply_formatting(child, properties, styles, display)

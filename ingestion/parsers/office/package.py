@@ -33,6 +33,7 @@ IS_HIDDEN = "(@hidden='1' or @hidden='true')"
 
 @lru_cache
 def _compile(path: str) -> Any:
+    """Compile an XPath that may use the office formats' namespace prefixes."""
     return etree.XPath(path, namespaces=_NAMESPACES, regexp=False, smart_strings=False)
 
 
@@ -93,7 +94,8 @@ class OfficePackage:
 
     def save(self) -> bytes:
         """Return the edited file."""
-        with ZipFile(output := BytesIO(), "w") as edited:
+        output = BytesIO()
+        with ZipFile(output, "w") as edited:
             for name in self._zip.namelist():
                 edited.writestr(name, etree.tostring(self.parts[name]) if name in self.parts else self._zip.read(name))
         return output.getvalue()

@@ -41,14 +41,18 @@ class OfficeParser:
         """Read a document as it stands with all tracked changes accepted, and each sheet like a CSV file."""
         limits = ResourceLimits.for_size(len(data))._replace(memory=_MEMORY_BYTES)
         result = run_sandboxed(name, "office.conversion:convert_office_file", data, {"name": name}, limits)
+
         media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
         if "sheets" in result:
             document = build_table_document(name, media_type, result["sheets"], options)
         else:
             document = build_extracted_document(name, media_type, "office", result["text"], options)
         document = document.replace(saved_at=read_timestamps(name, data), saved_by=read_last_author(name, data))
+
         members = list_members(name, data)
-        unread = Counter(what for what, part in _UNREAD_PARTS.items() for member in members if part.fullmatch(member))
+        unread: Counter[str] = Counter()
+        for reason, pattern in _UNREAD_PARTS.items():
+            unread.update(reason for member in members if pattern.fullmatch(member))
         return document.with_skipped(result["skipped"] | unread)
 
 
@@ -62,15 +66,16 @@ def read_timestamps(name: str, data: bytes) -> list[str]:
 
 def read_last_author(name: str, data: bytes) -> str:
     """Return who last saved an Office Open XML or OpenDocument file. Empty if it has no author, like a template."""
-    names = dict(_XML_NAME.findall(_read_properties(name, data).decode(errors="replace") if is_zip(data) else ""))
+    if not is_zip(data):
+        return ""
+    names = dict(_XML_NAME.findall(_read_properties(name, data).decode(errors="replace")))
     if "dc:creator" not in names:
         return ""
     return clean_line(html.unescape(names.get("cp:lastModifiedBy", names["dc:creator"])))
 
 
 def _read_properties(name: str, data: bytes) -> bytes:
+    """Return the XML with a zipped office file's metadata, such as its authors and dates."""
     archive = Archive(name, data)
-    parts = [
-        archive.read_head(part, _HEAD_BYTES) for part in archive.names() if part in ("docProps/core.xml", "meta.xml")
-    ]
-    return b"".join(parts)
+    parts = [part for part in archive.names() if part in ("docProps/core.xml", "meta.xml")]
+    return b"".join(archive.read_head(part, _HEAD_BYTES) for part in parts)

@@ -25,12 +25,14 @@ def normalize_rtf(data: bytes, display: appearance.Display) -> bytes:
     source = data.decode("latin-1")
     if _UNREADABLE.search(source):
         raise appearance.UnreadableConstructError("form fields, symbols or binary data", _ADVICE)
+
     fonts = dict(reversed(_FONT.findall(source)))
     colours = "".join(_COLOURS.findall(source)).split(";")
     whites = {str(number) for number, colour in enumerate(colours) if r"\red255\green255\blue255" in colour}
     source = source.replace(r"{\shptxt", r"{\shptxt\par")  # anydoc would join a text box to the word before it.
-    output = list[str]()
-    groups = [dict[str, str]()]
+
+    output: list[str] = []
+    groups: list[dict[str, str]] = [{}]
     for token in _TOKEN.finditer(source):
         text = token[0]
         word = token["word"]
@@ -63,20 +65,24 @@ def normalize_rtf(data: bytes, display: appearance.Display) -> bytes:
 def _show_token(token: re.Match[str], state: dict[str, str], display: appearance.Display) -> str:
     """Return the RTF that replaces a token, given the formatting of its group."""
     omission = next(filter(None, map(state.get, _OMISSIONS)), "")
-    if token["word"] == "u" or token["byte"]:
-        text = chr(int(token["byte"], 16) if token["byte"] else int(token["number"]) % 0x10000)
+    if token["byte"]:
+        text = chr(int(token["byte"], 16))
+    elif token["word"] == "u":
+        text = chr(int(token["number"]) % 0x10000)
     elif token[0].startswith("\\"):
         is_character = not token["word"] or _CHARACTER_WORDS.fullmatch(token["word"])
         is_break = token[0].strip() in ("\\par", "\\line", "\\")  # Striking one out does not join the lines.
         return "" if omission and is_character and not (is_break and omission == appearance.STRUCK) else token[0]
     else:
         text = token[0].replace("\r", "").replace("\n", "")
+
     if state.get("white") and text.strip() and not omission:  # Many things can shade it, so it may or may not show.
         raise appearance.UnreadableConstructError("white text", _ADVICE)
     drawn = appearance.decode_symbols(text, state.get("font", ""))
     is_bullet = bool(state.get("group"))
     if (is_bullet and drawn.strip() in appearance.BOXES) or (not is_bullet and drawn != text):
         raise appearance.UnreadableConstructError("check boxes or symbols", _ADVICE)
+
     shown = display.show(text, omission, state.get("position", ""))
     if shown == text:
         return token[0]

@@ -61,13 +61,14 @@ def extract_document(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     blocks = [find_blocks(page) for page in rows]
     words = build_vocabulary(block for page in blocks for block in page)
     texts = [render_blocks(page, words) for page in blocks]
+
     texts = ["\n\n".join(filter(None, (text, rotated))) for text, (_, rotated) in zip(texts, contents, strict=True)]
     texts, skipped = _recognize_scans(document, texts, options["tesseract"])
     _check_text_layer(texts, options["name"], has_ocr=options["tesseract"] is not None)
+
     saved_at = [_read_day(document, field) for field in (b"CreationDate", b"ModDate")]
-    saved_by = (
-        "" if pdfium.FPDF_GetFormType(document) else _read_metadata(document, b"Author")
-    )  # A form's is its maker.
+    is_form = pdfium.FPDF_GetFormType(document)  # A form's author is its maker, not who filled it in.
+    saved_by = "" if is_form else _read_metadata(document, b"Author")
     details = {"title": _find_title(rows[0]), "saved_at": saved_at, "saved_by": saved_by, "skipped": skipped}
     return _join_pages(texts, words) | details
 
@@ -105,6 +106,7 @@ def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Ro
         raise SandboxRejectionError(
             "too_large", f"{name!r} has more than {options['limit_pages']:,} pages.", "Split the file."
         )
+
     try:
         results = [_extract_page(document, form, number, budget) for number in range(count)]
     except CharacterLimitError as cause:
@@ -112,6 +114,7 @@ def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Ro
         raise SandboxRejectionError(
             "too_large", f"{name!r} has more than {maximum} characters.", "Split the file."
         ) from cause
+
     if not any(results):
         raise _damaged_error(name)
     return [page or ([], "") for page in results]
@@ -133,6 +136,7 @@ def _extract_page(document: Any, form: Any, number: int, budget: CharacterBudget
     fields = extract_fields(page, form, get_page_rotation(page))
     budget.spend(sum(len(field.text) for field in fields))
     pdfium.FPDF_ClosePage(page)
+
     grid = Grid(rules)
     rows = group_rows(runs, grid.separates)
     return grid.merge_table_rows(merge_fields(rows, runs, fields) if fields else rows), join_rotated_text(runs)
@@ -152,6 +156,7 @@ def _find_title(rows: list[Row]) -> str:
 
 
 def _check_text_layer(texts: list[str], name: str, has_ocr: bool) -> None:
+    """Reject a PDF whose pages have no text, or too many characters without a Unicode mapping."""
     letters = "".join("".join(text[:2_000].split()) for text in texts)
     if not letters:
         raise SandboxRejectionError(
@@ -168,7 +173,7 @@ def _check_text_layer(texts: list[str], name: str, has_ocr: bool) -> None:
 
 
 def _join_pages(texts: list[str], words: set[str]) -> dict[str, Any]:
-    """Join pages without breaking sentences that continue across them."""
+    """Return the joined "text" and the byte ranges of its "pages". A sentence may continue across pages."""
     parts: list[str] = []
     ranges: list[tuple[int, int]] = []
     position = 0
@@ -177,7 +182,9 @@ def _join_pages(texts: list[str], words: set[str]) -> dict[str, Any]:
         separator = PAGE_BREAK if following or number + 1 < len(texts) else ""
         if text and following and continues_sentence(text, following):
             combined = join_lines(text, following, words).removesuffix(following)
-            text, separator = (combined[:-1], " ") if combined.endswith(" ") else (combined, "")
+            separator = " " if combined.endswith(" ") else ""
+            text = combined.removesuffix(" ")
+
         size = len(text.encode())
         ranges.append((position, position + size))
         position += size + len(separator)
@@ -204,21 +211,26 @@ def _index_edge_text(pages: Sequence[list[Row]]) -> _Positions:
     positions: _Positions = defaultdict(list)
     for number, rows in enumerate(pages):
         edges = rows if len(rows) <= 2 * _EDGE_ROWS else [*rows[:_EDGE_ROWS], *rows[-_EDGE_ROWS:]]
-        for group in (group for row in edges for group in row):
-            positions[_mask_digits(group.text)].append((number, group.y))
+        for row in edges:
+            for group in row:
+                positions[_mask_digits(group.text)].append((number, group.y))
     return positions
 
 
 def _mask_digits(text: str) -> str:
+    """Normalise and case-fold text, and replace each number with "#"."""
     return re.sub(r"\d+", "#", unicodedata.normalize("NFKC", text).casefold())
 
 
 def _strip_page(rows: list[Row], positions: _Positions, number: int, count: int) -> list[Row]:
+    """Remove the repeated header and footer from the rows of page `number`, out of `count` pages."""
     steps = [above[0].y - below[0].y for above, below in pairwise(rows)]
     line_spacing = min(median(steps), 2 * rows[0][0].size) if steps else 0.0
+
     kept = list(rows)
     for index in (0, -1):
-        margin_rows = _count_margin_rows(kept[:: 1 if index == 0 else -1], positions, number, count, line_spacing)
+        from_edge = kept if index == 0 else kept[::-1]
+        margin_rows = _count_margin_rows(from_edge, positions, number, count, line_spacing)
         kept = kept[margin_rows:] if index == 0 else kept[: len(kept) - margin_rows]
         if kept and not margin_rows:
             rest = tuple(group for group in kept[index] if not _is_repeated(group, positions, number, count))
@@ -239,13 +251,15 @@ def _count_margin_rows(rows: list[Row], positions: _Positions, number: int, coun
 
 
 def _is_repeated(group: WordGroup, positions: _Positions, number: int, count: int) -> bool:
+    """Return whether a short text recurs at its height on most pages, or on most even or most odd ones."""
     if len(group.text) > _MAX_LENGTH:
         return False
-    matching_pages = {
-        page for page, y in positions.get(_mask_digits(group.text), ()) if abs(y - group.y) <= _SAME_HEIGHT
-    }
+
+    occurrences = positions.get(_mask_digits(group.text), ())
+    matching_pages = {page for page, y in occurrences if abs(y - group.y) <= _SAME_HEIGHT}
     if len(matching_pages) >= 2 and len(matching_pages) * 2 > count:
         return True
+
     same_side = sum(page % 2 == number % 2 for page in matching_pages)
     sides = (count + (number + 1) % 2) // 2
     return same_side >= 3 and same_side * 2 > sides
@@ -255,7 +269,7 @@ def _is_repeated(group: WordGroup, positions: _Positions, number: int, count: in
 
 
 def _recognize_scans(document: Any, texts: Sequence[str], command: list[str] | None) -> tuple[list[str], Counter[str]]:
-    """Fill in the pages that have a picture and next to no text.
+    """Recognise the text of the pages that have a picture and next to no text layer.
 
     Args:
         document: PDFium's handle.
@@ -266,8 +280,9 @@ def _recognize_scans(document: Any, texts: Sequence[str], command: list[str] | N
         Each page's text, and counts of what was skipped, by reason.
     """
     pages = list(texts)
-    skipped = Counter[str]()
+    skipped: Counter[str] = Counter()
     remaining = MAX_PAGES
+
     for number, text in enumerate(texts):
         if len(text) > _MAX_STAMP_LENGTH or not (page := pdfium.FPDF_LoadPage(document, number)):
             continue
@@ -285,7 +300,7 @@ def _recognize_scans(document: Any, texts: Sequence[str], command: list[str] | N
 
 def _has_picture(page: Any) -> bool:
     objects = (pdfium.FPDFPage_GetObject(page, index) for index in range(pdfium.FPDFPage_CountObjects(page)))
-    return any(pdfium.FPDFPageObj_GetType(each) in _PICTURE_TYPES for each in objects)
+    return any(pdfium.FPDFPageObj_GetType(page_object) in _PICTURE_TYPES for page_object in objects)
 
 
 def _render(page: Any) -> tuple[int, bytes]:

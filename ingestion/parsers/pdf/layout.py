@@ -54,17 +54,23 @@ class Grid:
             rest: list[WordGroup] = []
             for group in row:
                 box = self._find_cell(group) if self._vertical and self._horizontal else None
-                (rest if box is None else boxes[box]).append(group)
+                if box is None:
+                    rest.append(group)
+                else:
+                    boxes[box].append(group)
             if rest:
                 text_rows.append(tuple(rest))
+
         boxes_by_row: dict[tuple[float, float], list[_Box]] = defaultdict(list)
         for box in boxes:
             boxes_by_row[box.bottom, box.top].append(box)
+
         table_rows: list[Row] = []
         for row_boxes in boxes_by_row.values():
-            table_rows += (
-                _build_table_row(sorted(row_boxes), boxes) if len(row_boxes) > 1 else _unwrap_frame(boxes[row_boxes[0]])
-            )
+            if len(row_boxes) > 1:
+                table_rows += _build_table_row(sorted(row_boxes), boxes)
+            else:
+                table_rows += _unwrap_frame(boxes[row_boxes[0]])
         return _merge_rows(text_rows, table_rows)
 
     def _find_cell(self, group: WordGroup) -> _Box | None:
@@ -85,16 +91,22 @@ def _find_enclosing_lines(
     middle = bisect_left(lines, (at,))
     before = next((line[0] for line in reversed(lines[:middle]) if _reaches(line, across)), None)
     after = next((line[0] for line in lines[middle:] if _reaches(line, across)), None)
-    rounded = (None if each is None else round(each / _TOLERANCE) * _TOLERANCE for each in (before, after))
-    first, last = rounded
-    return first, last
+    return _round_position(before), _round_position(after)
+
+
+def _round_position(position: float | None) -> float | None:
+    """Round a line's position to the tolerance, so that the cells of one row get equal borders."""
+    return None if position is None else round(position / _TOLERANCE) * _TOLERANCE
 
 
 def _reaches(line: tuple[float, float, float], across: float) -> bool:
-    return line[1] - _TOLERANCE <= across <= line[2] + _TOLERANCE
+    """Return whether a (position, start, end) line extends over `across`, within the tolerance."""
+    _, start, end = line
+    return start - _TOLERANCE <= across <= end + _TOLERANCE
 
 
 def _build_table_row(row: list[_Box], boxes: dict[_Box, list[WordGroup]]) -> list[Row]:
+    """Join the text in one row of a ruled table into a single line that stands alone."""
     cells = [" ".join(group.text for group in boxes[box]) for box in row]
     first = max((boxes[box][0] for box in row), key=lambda group: group.y)
     return [(WordGroup(_join_cells(cells), row[0].left, row[-1].right, first.y, first.size, alone=True),)]
@@ -112,6 +124,7 @@ def _merge_rows(text_rows: list[Row], table_rows: list[Row]) -> list[Row]:
     """Sort rows top to bottom, rejoining those that a frame split."""
     if not table_rows:
         return text_rows
+
     merged: list[Row] = []
     for row in sorted([*text_rows, *table_rows], key=lambda row: -row[0].y):
         standalone = row[0].alone or (bool(merged) and merged[-1][0].alone)
@@ -126,7 +139,9 @@ def _join_cells(cells: list[str]) -> str:
     """Join non-empty cells as "Name: Ana | Berlin". A cell that ends in a colon labels the next."""
     text = ""
     for cell in filter(None, cells):
-        text += ("" if not text else " " if text.endswith(":") else _CELL_SEPARATOR) + cell
+        if text:
+            text += " " if text.endswith(":") else _CELL_SEPARATOR
+        text += cell
     return text
 
 
@@ -158,6 +173,7 @@ class _Gap:
 
     @property
     def is_gutter(self) -> bool:
+        """Whether the strip separates columns: at least two rows have text on each side of it."""
         return self.left >= 2 and self.right >= 2
 
 
@@ -165,12 +181,14 @@ def find_blocks(rows: Sequence[Row], depth: int = 0) -> list[Block]:
     """Group top-to-bottom rows into columns and tables, in reading order. `depth` limits recursion."""
     if len(rows) > _MAX_ROWS or depth >= _MAX_DEPTH:
         return [TextColumn(tuple(_join_row(row) for row in rows))] if rows else []
-    blocks: list[Block] = []
-    plain: list[Row] = []
+
     low = min((group.x1 for row in rows for group in row), default=0.0)  # A gutter has text on both sides.
     high = max((group.x0 for row in rows for group in row), default=0.0)
     if rows and high <= low:
         return [TextColumn(tuple(map(_join_row, rows)))]
+
+    blocks: list[Block] = []
+    plain: list[Row] = []
     index = 0
     while index < len(rows):
         end, gaps = _find_gutters(rows, index, _Gap(low, high))
@@ -183,12 +201,14 @@ def find_blocks(rows: Sequence[Row], depth: int = 0) -> list[Block]:
             plain = []
         blocks += _split_block(rows[index:end], gaps, depth)
         index = end
+
     if plain:
         blocks.append(TextColumn(tuple(_join_row(row) for row in plain)))
     return blocks
 
 
 def _join_row(row: Row) -> WordGroup:
+    """Join a row's word groups with spaces into one that spans them all."""
     if len(row) == 1:
         return row[0]
     text = " ".join(group.text for group in row)
@@ -199,11 +219,11 @@ def _find_gutters(rows: Sequence[Row], index: int, full_width: _Gap) -> tuple[in
     """Return the end and gutters of the longest run of rows from `index` that share gutters."""
     gaps = [full_width]
     end = index
-    found = list[_Gap]()
+    found: list[_Gap] = []
     for number in range(index, len(rows)):
         row = rows[number]
         min_width = _GUTTER * max(group.size for group in row)
-        gaps = [value for gap in gaps for value in _narrow_gap(gap, row, min_width)]
+        gaps = [part for gap in gaps for part in _narrow_gap(gap, row, min_width)]
         if not gaps:
             break
         if gutters := [gap for gap in gaps if gap.is_gutter]:
@@ -219,6 +239,7 @@ def _narrow_gap(gap: _Gap, row: Row, min_width: float) -> list[_Gap]:
         if group.x1 > gap.x0 and group.x0 < gap.x1:
             edges += [group.x0, group.x1]
     edges.append(gap.x1)
+
     kept: list[_Gap] = []
     for x0, x1 in zip(edges[::2], edges[1::2], strict=True):
         x0 = max(x0, gap.x0)
@@ -235,15 +256,18 @@ def _split_block(rows: Sequence[Row], gaps: list[_Gap], depth: int) -> list[Bloc
     cuts = sorted((gap.x0 + gap.x1) / 2 for gap in gaps)
     grid = [_split_cells(row, cuts) for row in rows]
     columns = [[cells[number] for cells in grid if cells[number]] for number in range(len(cuts) + 1)]
-    shared = sum(sum(bool(cell) for cell in cells) > 1 for cells in grid)
-    if shared * 5 < len(rows) * 2 and any(_is_label_column(grid, index) for index in range(len(columns))):
+
+    shared_rows = sum(sum(map(bool, cells)) > 1 for cells in grid)
+    is_sparse = shared_rows * 5 < len(rows) * 2
+    if is_sparse and any(_is_label_column(grid, index) for index in range(len(columns))):
         return list(_split_labelled_rows(grid, depth))
+
     independent = (
         all(map(_is_prose, columns))
         or _has_unaligned_baselines(grid)
         or any(_flows_across_rows(grid, index) for index in range(len(columns)))
     )
-    if shared * 5 < len(rows) * 2 or independent:
+    if is_sparse or independent:
         return [block for column in columns for block in find_blocks(column, depth + 1)]
     return [TableRows(tuple(_render_table(grid)))]
 
@@ -251,7 +275,7 @@ def _split_block(rows: Sequence[Row], gaps: list[_Gap], depth: int) -> list[Bloc
 def _is_label_column(grid: Sequence[Sequence[Row]], column: int) -> bool:
     """Return whether a sparse column aligns with its neighbours' lines, like the dates in a CV."""
     runs = [len(list(run)) for present, run in groupby(grid, lambda cells: bool(cells[column])) if present]
-    pairs = [[cell[0] for cell in cells if cell] for cells in grid if cells[column]]
+    pairs = [_list_cell_starts(cells) for cells in grid if cells[column]]
     aligned = all(len(pair) > 1 and abs(pair[0].y - pair[-1].y) <= _SAME_LINE * pair[0].size for pair in pairs)
     return aligned and len(runs) > 1 and max(runs) <= 2
 
@@ -260,14 +284,13 @@ def _split_labelled_rows(grid: Sequence[Sequence[Row]], depth: int) -> Iterator[
     """Yield labelled lines as table rows and the lines between them as text."""
     for is_shared, group in groupby(grid, lambda cells: sum(map(bool, cells)) > 1):
         if is_shared:
-            yield TableRows(
-                tuple(_join_cells([_join_row(cell).text if cell else "" for cell in cells]) for cells in group)
-            )
+            yield TableRows(tuple(_join_cells(_list_cell_texts(cells)) for cells in group))
         else:
             yield from find_blocks([next(filter(None, cells)) for cells in group], depth + 1)
 
 
 def _split_cells(row: Row, cuts: Sequence[float]) -> list[Row]:
+    """Divide a row into cells at the horizontal positions `cuts`. A cell may be empty."""
     cells: list[list[WordGroup]] = [[] for _ in range(len(cuts) + 1)]
     for group in row:
         middle = (group.x0 + group.x1) / 2
@@ -275,12 +298,22 @@ def _split_cells(row: Row, cuts: Sequence[float]) -> list[Row]:
     return [tuple(cell) for cell in cells]
 
 
+def _list_cell_starts(cells: Sequence[Row]) -> list[WordGroup]:
+    """Return the first word group of each cell that has text."""
+    return [cell[0] for cell in cells if cell]
+
+
+def _list_cell_texts(cells: Sequence[Row]) -> list[str]:
+    """Return each cell's text, which is "" for an empty one."""
+    return [_join_row(cell).text if cell else "" for cell in cells]
+
+
 def _has_unaligned_baselines(grid: Sequence[Sequence[Row]]) -> bool:
     """Return whether lines are adjacent by chance, as with a sidebar. Table cells are aligned."""
-    pairs = [[cell[0] for cell in cells if cell] for cells in grid]
+    pairs = [_list_cell_starts(cells) for cells in grid]
     offsets = [(pair[-1].y - pair[0].y) / max(group.size for group in pair) for pair in pairs if len(pair) > 1]
     usual = median(offsets) if offsets else 0.0
-    return len(offsets) > 2 and 2 * sum(abs(value - usual) > _SAME_HEIGHT for value in offsets) >= len(offsets)
+    return len(offsets) > 2 and 2 * sum(abs(offset - usual) > _SAME_HEIGHT for offset in offsets) >= len(offsets)
 
 
 def _flows_across_rows(grid: Sequence[Sequence[Row]], column: int) -> bool:
@@ -288,12 +321,12 @@ def _flows_across_rows(grid: Sequence[Sequence[Row]], column: int) -> bool:
     lines = [(_join_row(cells[column]), sum(map(bool, cells)) > 1) for cells in grid if cells[column]]
     if not lines or median(len(line.text.split()) for line, _ in lines) < _PROSE_WORDS:
         return False
+
     right = max(line.x1 for line, _ in lines)
-    breaks = [
-        (is_line_full(above, below, right), below.text[0]) for (above, _), (below, shared) in pairwise(lines) if shared
-    ]
-    full, lowercase = sum(full for full, _ in breaks), sum(full and first.islower() for full, first in breaks)
-    return len(breaks) > 3 and 5 * full >= 4 * len(breaks) and 4 * lowercase >= len(breaks)
+    breaks = [(above, below) for (above, _), (below, is_shared) in pairwise(lines) if is_shared]
+    wrapped = [below for above, below in breaks if is_line_full(above, below, right)]
+    lowercase = sum(line.text[0].islower() for line in wrapped)
+    return len(breaks) > 3 and 5 * len(wrapped) >= 4 * len(breaks) and 4 * lowercase >= len(breaks)
 
 
 def is_line_full(above: WordGroup, below: WordGroup, right: float) -> bool:
@@ -315,17 +348,18 @@ def _is_prose(column: Sequence[Row]) -> bool:
 def _render_table(grid: Sequence[Sequence[Row]]) -> list[str]:
     """Render one line per row. A nearby row with an empty first cell continues the previous one."""
     rows: list[list[str]] = []
-    last: float | None = None
+    last_y: float | None = None
     for cells in grid:
-        texts = [_join_row(cell).text if cell else "" for cell in cells]
+        texts = _list_cell_texts(cells)
         groups = [group for cell in cells for group in cell]
         y = groups[0].y
         size = max(group.size for group in groups)
-        near = last is not None and last - y <= 1.6 * size
+
+        near = last_y is not None and last_y - y <= 1.6 * size
         fewer = bool(rows) and sum(map(bool, texts)) < sum(map(bool, rows[-1]))
         if near and fewer and not texts[0] and all(old for old, new in zip(rows[-1], texts, strict=True) if new):
             rows[-1] = [f"{old} {new}".strip() for old, new in zip(rows[-1], texts, strict=True)]
         else:
             rows.append(texts)
-        last = y
+        last_y = y
     return [_join_cells(texts) for texts in rows]

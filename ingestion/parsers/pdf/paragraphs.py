@@ -66,14 +66,17 @@ def _ends_sentence(text: str) -> bool:
 
 
 def _match_trailing_hyphen(text: str) -> re.Match[str] | None:
+    """Match the last word of a line if it ends in a hyphen."""
     return _HYPHEN.search(text) if text.endswith(_HYPHENS) else None
 
 
 def _render_paragraphs(lines: Sequence[WordGroup], vocabulary: Container[str]) -> str:
+    """Join a column's lines into paragraphs, keeping only the deliberate line breaks."""
     right = max(line.x1 for line in lines)
     steps = [above.y - below.y for above, below in pairwise(lines) if above.y > below.y]
     line_spacing = median(steps) if len(steps) > 2 else 0.0
     is_list = median(len(line.text.split()) for line in lines) < _MIN_SENTENCE_WORDS
+
     text = lines[0].text
     for above, below in pairwise(lines):
         step = above.y - below.y
@@ -124,10 +127,12 @@ def join_lines(before: str, after: str, vocabulary: Container[str]) -> str:
     """
     if before.endswith("\u00ad"):
         return before[:-1] + after
+
     hyphenated = _match_trailing_hyphen(before[-80:])
     tail = _TAIL.match(after)
     if hyphenated is None or tail is None:
         return f"{before} {after}"
+
     head = hyphenated["head"].lower()
     rest = tail.group()
     if rest in _CONJUNCTIONS:
@@ -138,6 +143,7 @@ def join_lines(before: str, after: str, vocabulary: Container[str]) -> str:
 
 
 def _keeps_hyphen(head: str, rest: str, vocabulary: Container[str]) -> bool:
+    """Return whether a hyphen between `head` and `rest` belongs to the word, and is not from typesetting."""
     if not rest[0].islower() or f"{head}-{rest}" in vocabulary:
         return True
     if head + rest in vocabulary:

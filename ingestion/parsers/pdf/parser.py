@@ -45,9 +45,11 @@ class PdfParser:
         if command and b"/Image" in data:
             limits = limits._replace(wall_s=limits.wall_s + tesseract.WALL_S)
         result = run_sandboxed(name, "pdf.document:extract_document", data, arguments | {"tesseract": command}, limits)
+
         text = str(result["text"])
         if conversation := parse_assistant_chat(name, "application/pdf", text.encode(), options):
             return conversation.with_skipped(result["skipped"])
+
         author = clean_line(str(result["title"]), 120) if any(mark in data for mark in _LINKEDIN_MARKERS) else ""
         key = f"linkedin:pdf:{author.lower()}"
         profile = Item(key=key, kind="page", author=author, text=text, start=0, end=len(text.encode()))
@@ -75,6 +77,7 @@ def requires_password(data: bytes) -> bool:
     id = _find_last(_ID, data)
     if encryption is None:
         return False
+
     from pypdf import PdfReader  # Deferred: importing takes 0.25 s.
 
     try:
@@ -85,6 +88,7 @@ def requires_password(data: bytes) -> bool:
 
 
 def _find_encryption_dictionary(data: bytes) -> bytes | None:
+    """Return the raw bytes of a PDF's /Encrypt dictionary, or None if it cannot be found."""
     if pointer := _find_last(_POINTER, data):
         head = re.compile(rb"(?<!\d)%d\s+%d\s+obj" % (int(pointer["number"]), int(pointer["generation"])))
         found = _find_last(head, data)
@@ -92,6 +96,7 @@ def _find_encryption_dictionary(data: bytes) -> bytes | None:
             return None
         end = data.find(b"endobj", found.end(), found.end() + _MAX_DICTIONARY_BYTES)
         return data[found.end() : end] if end >= 0 else None
+
     if inline := _find_last(_INLINE, data):
         end = data.find(b">>", inline.end(), inline.end() + _MAX_DICTIONARY_BYTES)
         return data[inline.start("lock") : end + 2] if end >= 0 else None
@@ -107,12 +112,14 @@ def _find_last(pattern: re.Pattern[bytes], data: bytes) -> re.Match[bytes] | Non
 
 
 def _build_empty_pdf(encryption: bytes, id: bytes) -> bytes:
+    """Build a PDF without pages that has the given encryption dictionary and file ID."""
     objects = (b"<< /Type /Catalog /Pages 2 0 R >>", b"<< /Type /Pages /Kids [] /Count 0 >>", encryption)
     body = b"%PDF-1.7\n"
     table = b""
     for number, content in enumerate(objects, start=1):
         table += b"%010d 00000 n \n" % len(body)
         body += b"%d 0 obj\n%s\nendobj\n" % (number, content)
+
     trailer = b"trailer\n<< /Size 4 /Root 1 0 R /Encrypt 3 0 R /ID %s >>\n" % id
     head = b"xref\n0 4\n0000000000 65535 f \n"
     return body + head + table + trailer + b"startxref\n%d\n%%%%EOF\n" % len(body)

@@ -19,7 +19,8 @@ _LINE_END = "\ufffe"  # what PDFium writes for a hyphen that ends a line
 _object_at = pdfium.FPDFText_GetTextObject
 _object_at.restype = c_void_p  # a plain number: it is compared and nothing else
 
-WORD_GAP, CELL_GAP = 0.15, 1.0  # Gaps, in font sizes, that start a new word and a new group.
+WORD_GAP = 0.15  # The gap that starts a new word, in font sizes.
+CELL_GAP = 1.0  # The gap that starts a new group, in font sizes.
 _CHAR_REPLACEMENTS = str.maketrans(
     dict.fromkeys((*range(0x01, 0x20), 0x7F), "")
     | {
@@ -132,52 +133,62 @@ class _TextPage:
         self._transform = transform
         self._count = pdfium.FPDFText_CountChars(text_page)
         self._buffer = (c_ushort * (self._count + 1))()
-        self._x, self._y, *self._box = (c_double() for _ in range(6))
+        self._x = c_double()
+        self._y = c_double()
+        self._box = [c_double() for _ in range(4)]
         self._matrix = pdfium.FS_MATRIX()
 
     def iter_runs(self) -> Iterator[TextRun]:
         """Yield one run per text object, split at gaps wider than the font size."""
         start = 0
         while start < self._count:
-            text_object = _object_at(self._text_page, start)
-            end = (
-                self._find_object_end(start, text_object) if text_object else start + 1
-            )  # Whitespace inserted by PDFium.
-            if text_object:
+            if text_object := _object_at(self._text_page, start):
+                end = self._find_object_end(start, text_object)
                 yield from self._split_object(start, end)
-            start = end
+                start = end
+            else:
+                start += 1  # Whitespace inserted by PDFium.
 
     def _find_object_end(self, start: int, text_object: int) -> int:
         """Find the end of a text object by exponential search."""
         last = start
         step = 1
         while last + step < self._count and _object_at(self._text_page, last + step) == text_object:
-            last = last + step
-            step = 2 * step
+            last += step
+            step *= 2
+
         end = min(last + step, self._count)
         while end - last > 1:
             middle = (last + end) // 2
-            last, end = (middle, end) if _object_at(self._text_page, middle) == text_object else (last, middle)
+            if _object_at(self._text_page, middle) == text_object:
+                last = middle
+            else:
+                end = middle
         return end
 
     def _split_object(self, start: int, end: int) -> Iterator[TextRun]:
-        size = pdfium.FPDFText_GetText(self._text_page, start, end - start, self._buffer)
-        text = string_at(self._buffer, 2 * max(size - 1, 0)).decode("utf-16-le", "replace").replace(_LINE_END, "-")
+        """Yield the text object at characters [start, end) as one run, or as several if it has wide gaps."""
+        length = pdfium.FPDFText_GetText(self._text_page, start, end - start, self._buffer)
+        text = string_at(self._buffer, 2 * max(length - 1, 0)).decode("utf-16-le", "replace").replace(_LINE_END, "-")
         pdfium.FPDFText_GetMatrix(self._text_page, start, self._matrix)
-        a, b = self._transform.transform_vector(self._matrix.a, self._matrix.b)
+        dx, dy = self._transform.transform_vector(self._matrix.a, self._matrix.b)
         size = pdfium.FPDFText_GetFontSize(self._text_page, start) * math.hypot(self._matrix.c, self._matrix.d)
         if not text or not 0 < size < _MAX_FONT_SIZE:
             return
-        whole = self._build_run(text, start, end, size, abs(b) > abs(a) or a < 0)
+
+        is_rotated = abs(dy) > abs(dx) or dx < 0
+        whole = self._build_run(text, start, end, size, is_rotated)
         gaps = self._find_gaps(text, start, size) if len(text) == end - start and _is_loose(whole) else ()
         if not gaps:
             yield whole
             return
+
         edges = [0, *(edge for gap in gaps for edge in gap), len(text)]
         for first, last in zip(edges[::2], edges[1::2], strict=True):
             yield self._build_run(text[first:last], start + first, start + last, size, whole.rotated)
 
     def _build_run(self, text: str, start: int, end: int, size: float, rotated: bool) -> TextRun:
+        """Build a run that is positioned at the page's characters [start, end)."""
         x, y = self._get_origin(start)
         return TextRun(text, x, max(x, self._get_right_edge(end - 1)), y, size, rotated)
 
@@ -191,22 +202,26 @@ class _TextPage:
         ]
 
     def _get_origin(self, index: int) -> tuple[float, float]:
+        """Return the (x, y) at which a character's baseline starts on the displayed page."""
         pdfium.FPDFText_GetCharOrigin(self._text_page, index, self._x, self._y)
         return self._transform.transform_point(self._x.value, self._y.value)
 
     def _get_right_edge(self, index: int) -> float:
+        """Return the x of a character's right edge on the displayed page."""
         pdfium.FPDFText_GetCharBox(self._text_page, index, *self._box)
-        left, right, bottom, top = (each.value for each in self._box)
+        left, right, bottom, top = (edge.value for edge in self._box)
         transform = self._transform
         return max(transform.a * left, transform.a * right) + max(transform.c * bottom, transform.c * top)
 
 
 def _is_loose(run: TextRun) -> bool:
+    """Return whether a run is so wide for its number of characters that it may hide a gap."""
     return not run.rotated and run.x1 - run.x0 > _LOOSE_SPACING * run.size * len(run.text)
 
 
 def _extract_ruled_lines(page: Any, transform: Matrix) -> list[RuledLine]:
-    rules = list[RuledLine]()
+    """Return a page's horizontal and vertical lines, or none if it has so many points that it is a drawing."""
+    rules: list[RuledLine] = []
     points = 0
     for path, inner in _iter_paths(page, transform):
         count = pdfium.FPDFPath_CountSegments(path)
@@ -223,17 +238,19 @@ def _iter_paths(page: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
         yield from _iter_nested_paths(pdfium.FPDFPage_GetObject(page, number), transform)
 
 
-def _iter_nested_paths(item: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
-    kind = pdfium.FPDFPageObj_GetType(item)
+def _iter_nested_paths(page_object: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
+    """Yield the object if it is a path, or the paths within it if it is a form XObject, each with its transform."""
+    kind = pdfium.FPDFPageObj_GetType(page_object)
     if kind == pdfium.FPDF_PAGEOBJ_PATH:
-        yield item, transform
+        yield page_object, transform
     elif kind == pdfium.FPDF_PAGEOBJ_FORM:
-        inner = _get_matrix(item).then(transform)
-        for number in range(pdfium.FPDFFormObj_CountObjects(item)):
-            yield from _iter_nested_paths(pdfium.FPDFFormObj_GetObject(item, number), inner)
+        inner = _get_matrix(page_object).then(transform)
+        for number in range(pdfium.FPDFFormObj_CountObjects(page_object)):
+            yield from _iter_nested_paths(pdfium.FPDFFormObj_GetObject(page_object, number), inner)
 
 
 def _iter_ruled_lines(path: Any, count: int, transform: Matrix) -> Iterator[RuledLine]:
+    """Yield the straight horizontal and vertical lines among a path's `count` segments."""
     x = c_float()
     y = c_float()
     points: list[tuple[int, tuple[float, float]]] = []
@@ -241,14 +258,15 @@ def _iter_ruled_lines(path: Any, count: int, transform: Matrix) -> Iterator[Rule
         segment = pdfium.FPDFPath_GetPathSegment(path, number)
         pdfium.FPDFPathSegment_GetPoint(segment, x, y)
         points.append((pdfium.FPDFPathSegment_GetType(segment), transform.transform_point(x.value, y.value)))
+
     for (_, start), (kind, end) in pairwise(points):
         if kind == pdfium.FPDF_SEGMENT_LINETO and (abs(start[0] - end[0]) < 1) != (abs(start[1] - end[1]) < 1):
             yield RuledLine(*min(start, end), *max(start, end))
 
 
-def _get_matrix(item: Any) -> Matrix:
+def _get_matrix(page_object: Any) -> Matrix:
     matrix = pdfium.FS_MATRIX()
-    pdfium.FPDFPageObj_GetMatrix(item, matrix)
+    pdfium.FPDFPageObj_GetMatrix(page_object, matrix)
     return Matrix(matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f)
 
 
@@ -288,7 +306,9 @@ def group_rows(runs: Iterable[TextRun], is_separated: Callable[[WordGroup, WordG
         is_separated: Returns whether a ruled line runs between two word groups.
     """
     groups = [WordGroup(normalize_chars(run.text), run.x0, run.x1, run.y, run.size) for run in runs if not run.rotated]
-    groups = sorted((each for each in groups if each.text.strip()), key=lambda each: -each.y)
+    groups = [group for group in groups if group.text.strip()]
+    groups.sort(key=lambda group: -group.y)
+
     rows: list[list[WordGroup]] = []
     top = 0.0
     tallest = 0.0
@@ -305,19 +325,21 @@ def group_rows(runs: Iterable[TextRun], is_separated: Callable[[WordGroup, WordG
 
 def _is_below(group: WordGroup, row: list[WordGroup]) -> bool:
     """Return whether small text stands under a row's large text, and not beside it like a subscript."""
-    higher = takewhile(lambda each: each.y - group.y > 0.6 * group.size, row)
-    return any(each.x0 < group.x1 and group.x0 < each.x1 - group.size for each in higher)
+    higher = takewhile(lambda other: other.y - group.y > 0.6 * group.size, row)
+    return any(other.x0 < group.x1 and group.x0 < other.x1 - group.size for other in higher)
 
 
 def _merge_groups(row: list[WordGroup], is_separated: Callable[[WordGroup, WordGroup], bool]) -> Row:
     """Merge a row's fragments, except across wide gaps and ruled lines."""
     if len(row) == 1:
         return (_build_group(row[0].text, row[0], row[0]),)
-    row.sort(key=lambda each: each.x0)
+
+    row.sort(key=lambda group: group.x0)
     groups: list[WordGroup] = []
     text = ""
     first = row[0]
     last = row[0]
+
     for group in row:
         gap = group.x0 - last.x1
         size = max(group.size, last.size)
@@ -334,13 +356,17 @@ def _merge_groups(row: list[WordGroup], is_separated: Callable[[WordGroup, WordG
             last = group
         else:
             needs_space = gap > WORD_GAP * size or gap < -size
-            text += (" " if needs_space and not text.endswith(" ") else "") + group.text
+            if needs_space and not text.endswith(" "):
+                text += " "
+            text += group.text
             last = group if group.x1 >= last.x1 else replace(last, size=size)
-            first = replace(first, y=group.y, size=group.size) if group.size > first.size else first
+            if group.size > first.size:
+                first = replace(first, y=group.y, size=group.size)
     return (*groups, _build_group(text, first, last))
 
 
 def _build_group(text: str, first: WordGroup, last: WordGroup) -> WordGroup:
+    """Build a word group that spans from `first` to `last`, with the baseline and font size of `first`."""
     return WordGroup(" ".join(text.split()), first.x0, max(first.x1, last.x1), first.y, first.size)
 
 

@@ -63,6 +63,7 @@ def _parse_span(text: str) -> CareerPeriod:
     words = text[:40].strip().split()
     if not words or len(words) > 2 or not re.fullmatch(r"(?:19|20)\d\d", words[-1], re.ASCII):
         return CareerPeriod()
+
     year = int(words[-1])
     if len(words) == 1:
         return CareerPeriod(date(year, 1, 1), date(year + 1, 1, 1))
@@ -117,7 +118,7 @@ class CareerBuilder:
 
         If both are empty and ownership is unknown, the name becomes the item, so that it can be matched to the user.
         """
-        summary = "\n\n".join(text for part in paragraphs if (text := clean_text(part)))
+        summary = "\n\n".join(filter(None, map(clean_text, paragraphs)))
         description = summary or ("" if self._own else self._author)
         self._builder.add_line(f"# {self._author or 'LinkedIn profile'}\n")
         if description:
@@ -144,10 +145,14 @@ class CareerBuilder:
         self._add_skills("Languages", ((name, _parse_fluency(level)) for name, level in spoken))
 
     def _add_entries(self, heading: str, kind: str, entries: Iterable[CareerEntry]) -> None:
-        """Add entries oldest first, so that of two with the same title the later gets the suffixed slot."""
+        """Add a section with a line and a fact for each entry, and an item for each description.
+
+        The oldest comes first, so that of two with the same title the later gets the suffixed slot.
+        """
         ordered = sorted((entry for entry in entries if entry.title), key=_start_key)
         if ordered:
             self._builder.add_line(f"\n## {heading}\n")
+
         for entry in ordered:
             start, end = self._builder.add_line(f"{entry.title}{entry.dates}")
             slot = f"fact:{kind}:{clean_line(entry.organization, 140)}:{clean_line(entry.name, 130)}".lower()[:280]
@@ -162,6 +167,7 @@ class CareerBuilder:
                 self._add_item(f"linkedin:{slot.removeprefix('fact:')}", description)
 
     def _add_skills(self, heading: str, members: Iterable[tuple[str, _Level]]) -> None:
+        """Add a section with a line and a fact for each (name, level) pair."""
         named = [(name, level) for text, level in members if (name := clean_line(text, 100))]
         if named:
             self._builder.add_line(f"\n## {heading}\n")
@@ -171,11 +177,13 @@ class CareerBuilder:
             self._add_fact(StructuredFact(value=skill, slot=skill.key, start=start, end=end))
 
     def _add_fact(self, fact: StructuredFact) -> None:
+        """Record a fact, unless its slot is already taken."""
         if fact.slot not in self._slots:
             self._slots.add(fact.slot)
             self.facts.append(fact)
 
     def _add_item(self, key: str, description: str) -> None:
+        """Append a description to the text, and record it as an item by the profile's owner."""
         start, end = self._builder.add_line(description)
         self.items.append(
             Item(key=key, kind="page", author=self._author, own=self._own, text=description, start=start, end=end)
@@ -183,11 +191,14 @@ class CareerBuilder:
 
 
 def _start_key(entry: CareerEntry) -> str:
+    """Return a key that sorts entries by their start, with undated ones first."""
     return str(entry.period.since or "") if entry.period else ""
 
 
 def _parse_fluency(proficiency: str) -> _Level:
+    """Convert LinkedIn's label for proficiency in a language to a skill level. The default is "competent"."""
     text = proficiency[:100].lower()
-    return next(
-        (level for level, description in _FLUENCY.items() if any(word in text for word in description)), "competent"
-    )
+    for level, words in _FLUENCY.items():
+        if any(word in text for word in words):
+            return level
+    return "competent"

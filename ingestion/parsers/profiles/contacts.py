@@ -20,6 +20,7 @@ class VCardParser:
         result = run_sandboxed(name, "profiles.vcard:parse_in_sandbox", text.encode(), {}, limits)
         if not result["text"]:
             raise RejectedInputError("malformed", f"{name!r} has no readable contacts.", "Export it again.")
+
         builder = TextBuilder(name, options)
         builder.add_line(clean_text(result["text"]))
         return ParsedDocument(

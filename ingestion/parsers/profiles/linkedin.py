@@ -68,6 +68,7 @@ class LinkedInExportParser:
         """Return whether the file is in this format."""
         if not is_zip(data):
             return _detect_table(name, data) is not None
+
         try:
             archive = Archive(name, data)
             named = {table: member for member in archive.names() if (table := _match_table_name(member))}
@@ -91,19 +92,21 @@ class LinkedInExportParser:
         builder = TextBuilder(name, options)
         career = CareerBuilder(builder, owner, own=True)
         _add_career(career, tables, profile)
+
         activity = sorted(_iter_activity(tables, owner), key=lambda item: (item.at or options.now, item.key))
-        skipped = Counter[str]({SkipReason.UNSENT: sum(map(_is_draft, tables["messages"]))})
+        skipped: Counter[str] = Counter()
+        skipped[SkipReason.UNSENT] = sum(map(_is_draft, tables["messages"]))
         items = [*career.items, *_render_items(activity, builder, skipped)]
         for error in damaged:
             builder.add_line(f"\n({error})")
+
         if not items and not career.facts:
-            raise (
-                damaged[0]
-                if damaged
-                else RejectedInputError(
-                    "no_text", f"{name!r} holds no profile, posts or messages.", "Request the export again."
-                )
+            if damaged:
+                raise damaged[0]
+            raise RejectedInputError(
+                "no_text", f"{name!r} holds no profile, posts or messages.", "Request the export again."
             )
+
         return ParsedDocument(
             name=name,
             media_type="application/zip" if is_zip(data) else "text/csv",
@@ -117,6 +120,7 @@ class LinkedInExportParser:
 
 
 def _match_table_name(member: str) -> str | None:
+    """Return the supported table that a file is named after, such as "positions", or None."""
     match = _MEMBER.search(member.replace("\\", "/"))
     return match["table"].lower().replace(" ", "_") if match else None
 
@@ -129,6 +133,7 @@ def _detect_table(name: str, data: bytes) -> str | None:
         text = decode_csv(name, data[:20_000])
     except RejectedInputError:
         return None
+
     named = _match_table_name(name)
     if named in _EXACT_HEADERS:
         return named if _has_exact_header(text, _EXACT_HEADERS[named]) else None
@@ -153,8 +158,11 @@ def _load_tables(name: str, data: bytes) -> tuple[Tables, list[RejectedInputErro
                     raise RejectedInputError(
                         "too_large", f"{name!r} has more than {_MAX_ROWS:,} rows.", "Send it in parts."
                     )
+
                 kept = dict(islice(row.items(), _MAX_COLUMNS))
-                tables[table].append({key.upper(): cell for key, cell in kept.items()} if table == "messages" else kept)
+                if table == "messages":
+                    kept = {column.upper(): cell for column, cell in kept.items()}
+                tables[table].append(kept)
         except RejectedInputError as error:
             if error.code == "too_large":
                 raise
@@ -171,6 +179,7 @@ def _iter_table_files(name: str, data: bytes) -> Iterator[tuple[str, str, bytes]
             )
         yield name, table, data
         return
+
     archive = Archive(name, data)
     for member in sorted(archive.names()):
         if (table := _match_table_name(member)) and (raw := archive.read(member, _MAX_BYTES)).strip():
@@ -182,18 +191,15 @@ def _get_full_name(row: Row) -> str:
 
 
 def _add_career(career: CareerBuilder, tables: Tables, profile: Row) -> None:
+    """Add the export's summary, jobs, education, certificates, skills and languages to `career`."""
     if profile:
         career.add_summary(profile.get("Headline", ""), profile.get("Summary", ""))
-    career.add_roles(
-        _iter_career_entries(tables["positions"], "Title", "Company Name", ("Started On", "Finished On"), "Description")
-    )
-    schools = _iter_career_entries(
-        tables["education"], "Degree Name", "School Name", ("Start Date", "End Date"), "Notes"
-    )
-    career.add_education(schools)
-    career.add_certificates(
-        _iter_career_entries(tables["certifications"], "Name", "Authority", ("Started On", "Finished On"), "")
-    )
+
+    job_dates = ("Started On", "Finished On")
+    school_dates = ("Start Date", "End Date")
+    career.add_roles(_iter_career_entries(tables["positions"], "Title", "Company Name", job_dates, "Description"))
+    career.add_education(_iter_career_entries(tables["education"], "Degree Name", "School Name", school_dates, "Notes"))
+    career.add_certificates(_iter_career_entries(tables["certifications"], "Name", "Authority", job_dates, ""))
     career.add_skills(row.get("Name", "") for row in tables["skills"])
     career.add_languages((row.get("Name", ""), row.get("Proficiency", "")) for row in tables["languages"])
 
@@ -201,6 +207,7 @@ def _add_career(career: CareerBuilder, tables: Tables, profile: Row) -> None:
 def _iter_career_entries(
     rows: list[Row], name_column: str, organization_column: str, dates: tuple[str, str], description_column: str
 ) -> Iterator[CareerEntry]:
+    """Yield an entry for each row, from the given columns. `dates` names those of the start and the end."""
     for row in rows:
         began, ended = (row.get(column, "") for column in dates)
         yield CareerEntry(
@@ -211,23 +218,17 @@ def _iter_career_entries(
         )
 
 
-# --- posts, comments and messages
-
-
 def _iter_activity(tables: Tables, owner: str) -> Iterator[Item]:
     """Yield posts, comments, recommendations and messages, without text offsets."""
     for row in tables["shares"]:
-        yield _build_item(
-            "post",
-            _build_link_key(row.get("ShareLink", "")),
-            _unquote_lines(row.get("ShareCommentary", "")),
-            row,
-            owner,
-        )
+        key = _build_link_key(row.get("ShareLink", ""))
+        yield _build_item("post", key, _unquote_lines(row.get("ShareCommentary", "")), row, owner)
+
     for row in tables["comments"]:
         link = _build_link_key(row.get("Link", ""))
         key = link if not link or "comment" in link else f"{link}:{row.get('Date', '')}"
         yield _build_item("reply", key, row.get("Message", ""), row, owner)
+
     for row in tables["recommendations_given"]:
         yield _build_item("post", "", row.get("Text", ""), row, owner)
     for row in tables["recommendations_received"]:
@@ -240,9 +241,12 @@ def _is_draft(row: Row) -> bool:
 
 
 def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
-    """Key messages by conversation and time, adding a content hash if two share both."""
+    """Yield an item for each message that is not a draft, without the emails that it quotes.
+
+    Its key is its conversation and time, with a hash of its content if two messages share both.
+    """
     sent = [row for row in rows if not _is_draft(row)]
-    names = Counter((row.get("CONVERSATION ID", ""), row.get("DATE", "")) for row in sent)
+    counts = Counter((row.get("CONVERSATION ID", ""), row.get("DATE", "")) for row in sent)
     for row in sent:
         chat = row.get("CONVERSATION ID", "")
         timestamp = row.get("DATE", "")
@@ -250,9 +254,12 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
         context = EmailContext((author, row.get("TO", ""), owner), row.get("SUBJECT", ""))
         content = _strip_markup(row.get("CONTENT", ""))
         own = _is_same_name(author, owner) if owner else _IS_OWN_BY_DIRECTION.get(row.get("DIRECTION", "").upper())
+
         key = f"linkedin:{chat}:{timestamp}" if chat and timestamp else ""
-        if key and names[chat, timestamp] > 1:
-            key += f":{sha256(clean_text(f'{author} {content}').encode()).hexdigest()[:12]}"
+        if key and counts[chat, timestamp] > 1:
+            digest = sha256(clean_text(f"{author} {content}").encode()).hexdigest()
+            key += f":{digest[:12]}"
+
         thread = clean_line(row.get("CONVERSATION TITLE", "") or row.get("TO" if own else "FROM", ""))
         text = strip_flattened_quotes(content, context)
         yield _build_item("message", key, text, row, author, own=own, thread=thread)
@@ -261,6 +268,7 @@ def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
 def _build_item(
     kind: ItemKind, key: str, text: str, row: Row, author: str, *, own: bool | None = True, thread: str = ""
 ) -> Item:
+    """Build an item that is dated by its row. Its offsets are set later, by `_render_items`."""
     at = parse_export_time(row.get("DATE") or row.get("Date") or row.get("Creation Date") or "")
     words = clean_text(text)
     return Item(
@@ -269,15 +277,18 @@ def _build_item(
 
 
 def _render_items(activity: list[Item], builder: TextBuilder, skipped: Counter[str]) -> Iterator[Item]:
+    """Append each item to the text and yield it with its offsets. Count empty and repeated ones in `skipped`."""
     seen: set[tuple[str, str, str]] = set()
     for item in activity:
-        name = (item.key, item.author, item.text)
-        if not item.text or name in seen:
+        identity = (item.key, item.author, item.text)
+        if not item.text or identity in seen:
             skipped[SkipReason.DUPLICATE if item.text else SkipReason.NO_TEXT] += 1
             continue
-        seen.add(name)
+        seen.add(identity)
+
         when = f"{item.at:%Y-%m-%d %H:%M} UTC" if item.at else "undated"
-        builder.add(f"\n[{when}] {item.author or 'own'} {item.kind}{f' ({item.thread})' if item.thread else ''}\n")
+        thread = f" ({item.thread})" if item.thread else ""
+        builder.add(f"\n[{when}] {item.author or 'own'} {item.kind}{thread}\n")
         start, end = builder.add_line(item.text)
         yield item.replace(start=start, end=end)
 
@@ -293,7 +304,7 @@ def parse_export_time(text: str) -> datetime | None:
 
 
 def _build_link_key(link: str) -> str:
-    """Key by the link's URN ("linkedin:urn:li:share:71234"), or by the link if it has none."""
+    """Build an item's key from its link's URN ("linkedin:urn:li:share:71234"), or from the link if it has none."""
     plain = unquote(link[:600])
     urns = _URN.findall(plain)
     return f"linkedin:{urns[-1] if urns else plain}" if plain else ""

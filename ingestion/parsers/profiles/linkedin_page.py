@@ -64,12 +64,14 @@ class LinkedInPageParser:
             raise RejectedInputError(
                 "too_large", f"{name!r} has more than {_MAX_ELEMENTS:,} elements.", "Export your data."
             )
-        person = next((each for each in iter_json_ld(tree) if get_str(each, "@type") == "Person"), {})
+
+        person = next((record for record in iter_json_ld(tree) if get_str(record, "@type") == "Person"), {})
         author = _find_name(tree, person)
         if not author:
             raise RejectedInputError(
                 "malformed", f"{name!r} names nobody.", "Save the profile's page again, or export your data."
             )
+
         builder = TextBuilder(name, options)
         career = CareerBuilder(builder, author, own=None)
         sections = dict(_find_sections(tree))
@@ -79,6 +81,7 @@ class LinkedInPageParser:
         career.add_education(_parse_education(sections.get("education")))
         career.add_skills(lines[0] for lines in _iter_entries(sections.get("skills")) if _is_skill_name(lines[0]))
         career.add_languages((lines[0], " ".join(lines[1:2])) for lines in _iter_entries(sections.get("languages")))
+
         return ParsedDocument(
             name=name,
             media_type="text/html",
@@ -92,10 +95,13 @@ class LinkedInPageParser:
 
 def _find_name(tree: Any, person: dict[str, Any]) -> str:
     """Take the name from the heading, the JSON-LD or the title, in that order."""
-    heading = next((text for each in tree.iter("h1") if (text := clean_line(" ".join(_extract_lines(each)), 120))), "")
-    if heading or get_str(person, "name"):
-        return heading or clean_line(get_str(person, "name"), 120)
-    title = get_meta(tree, "og:title") or next((each.text or "" for each in tree.iter("title")), "")
+    for heading in tree.iter("h1"):
+        if name := clean_line(" ".join(_extract_lines(heading)), 120):
+            return name
+    if name := get_str(person, "name"):
+        return clean_line(name, 120)
+
+    title = get_meta(tree, "og:title") or next((element.text or "" for element in tree.iter("title")), "")
     match = _TITLE.match(clean_line(title))
     return match["name"].strip() if match else ""
 
@@ -119,13 +125,12 @@ def _find_sections(tree: Any) -> Iterator[tuple[str, Any]]:
     section_by_label = {word: section for section, words in SECTIONS.items() for word in words}
     seen: set[str] = set()
     for element in tree.iter("div", "section", "h2", "h3", "span", "a"):
-        heading = element.tag in ("h2", "h3")
-        words = (element.get("id"), element.get("data-section"), " ".join(_extract_lines(element)) if heading else None)
-        section = next(
-            (section_by_label[word.lower()] for word in words if word and word.lower() in section_by_label), None
-        )
+        heading = " ".join(_extract_lines(element)) if element.tag in ("h2", "h3") else None
+        labels = [label.lower() for label in (element.get("id"), element.get("data-section"), heading) if label]
+        section = next((section_by_label[label] for label in labels if label in section_by_label), None)
         if section is None or section in seen:
             continue
+
         container = _find_container(element)
         if container is not None:
             seen.add(section)
@@ -135,17 +140,20 @@ def _find_sections(tree: Any) -> Iterator[tuple[str, Any]]:
 def _find_container(element: Any) -> Any:
     """Return the enclosing `section`, or the nearest ancestor with more than the heading."""
     ancestors = [element, *element.iterancestors()]
-    section = next((each for each in ancestors if each.tag == "section"), None)
-    if section is not None:
-        return section
-    return next(
-        (each for each in ancestors[:5] if each.tag not in ("body", "html") and len(_extract_lines(each)) > 1), None
-    )
+    for ancestor in ancestors:
+        if ancestor.tag == "section":
+            return ancestor
+    for ancestor in ancestors[:5]:
+        if ancestor.tag not in ("body", "html") and len(_extract_lines(ancestor)) > 1:
+            return ancestor
+    return None
 
 
 def _iter_summary_lines(sections: dict[str, Any]) -> Iterator[str]:
     """Yield the summary up to the top skills that newer pages include."""
-    for line in _extract_lines(sections["about"]) if "about" in sections else []:
+    if "about" not in sections:
+        return
+    for line in _extract_lines(sections["about"]):
         if line.lower() in ("top skills", "top-kenntnisse"):
             return
         if line.lower() not in SECTIONS["about"] and not _EXPAND_BUTTON.fullmatch(line):
@@ -153,25 +161,26 @@ def _iter_summary_lines(sections: dict[str, Any]) -> Iterator[str]:
 
 
 def _parse_roles(section: Any) -> Iterator[CareerEntry]:
-    """Parse title, company and dates, or a company with several dated titles below it."""
+    """Yield the jobs in the experience section.
+
+    An entry has a title, a company and dates, or a company with several dated titles below it.
+    """
     for entry in _find_outer_list_items(section):
         lines = _extract_entry_lines(entry)
-        below = [
-            inner
-            for each in entry.iter("li")
-            if each is not entry and any(map(parse_range, inner := _extract_entry_lines(each)))
-        ]
-        if below and lines:
-            yield from (
-                CareerEntry(inner[0], _parse_company(lines[0]), next(filter(None, map(parse_range, inner))))
-                for inner in below
-            )
+        nested = [_extract_entry_lines(inner) for inner in entry.iter("li") if inner is not entry]
+        roles = [role for role in nested if any(map(parse_range, role))]
+        if roles and lines:
+            for role in roles:
+                period = next(filter(None, map(parse_range, role)))
+                yield CareerEntry(role[0], _parse_company(lines[0]), period)
             continue
+
         dated = next((number for number, line in enumerate(lines) if parse_range(line)), None)
         above = lines[:dated]
         if dated != 0 and above:
-            where = _parse_company(above[1]) if len(above) > 1 else ""
-            yield CareerEntry(above[0], where, parse_range(lines[dated]) if dated is not None else None)
+            company = _parse_company(above[1]) if len(above) > 1 else ""
+            yield CareerEntry(above[0], company, parse_range(lines[dated]) if dated is not None else None)
+
     if section is not None and next(section.iter("li"), None) is None:
         yield from _parse_unlisted_roles(_extract_lines(section))
 
@@ -198,6 +207,7 @@ def _iter_entries(section: Any) -> Iterator[list[str]]:
 
 
 def _find_outer_list_items(section: Any) -> list[Any]:
+    """Return a section's `li` elements, without those that are nested in another of them."""
     if section is None:
         return []
     depth = section.xpath("count(ancestor-or-self::li)")
@@ -205,6 +215,7 @@ def _find_outer_list_items(section: Any) -> list[Any]:
 
 
 def _extract_entry_lines(entry: Any) -> list[str]:
+    """Return an entry's visible lines, without buttons such as "see more"."""
     return [line for line in _extract_lines(entry) if not _EXPAND_BUTTON.fullmatch(line)]
 
 
@@ -214,6 +225,7 @@ def _parse_company(line: str) -> str:
 
 
 def _is_skill_name(line: str) -> bool:
+    """Return whether a line in the skills section is anything but a remark such as "12 endorsements"."""
     return _ENDORSED.match(line) is None
 
 
@@ -225,7 +237,7 @@ def _strip_tags(text: str) -> str:
 def _extract_lines(element: Any) -> list[str]:
     """Return the visible lines, without the duplicates meant for screen readers."""
     parts: list[list[str]] = [[]]
-    _walk(element, parts)
+    _collect_lines(element, parts)
     lines: list[str] = []
     for line in (clean_line("".join(words), 4_000) for words in parts):
         if line and line not in lines[-1:]:
@@ -233,16 +245,20 @@ def _extract_lines(element: Any) -> list[str]:
     return lines
 
 
-def _walk(node: Any, parts: list[list[str]]) -> None:
-    block = node.tag in _BLOCKS or node.get("aria-hidden") == "true"
-    if block:
+def _collect_lines(node: Any, parts: list[list[str]]) -> None:
+    """Append the visible text below `node` to `parts`, which holds a list of fragments for each line."""
+    is_block = node.tag in _BLOCKS or node.get("aria-hidden") == "true"
+    if is_block:
         parts.append([])
     parts[-1].append(node.text or "")
-    shown = False
+
+    has_copy_next = False  # An aria-hidden span is followed by its copy for screen readers.
     for child in node:
-        if isinstance(child.tag, str) and child.tag not in _IGNORED_TAGS and not (shown and child.tag == "span"):
-            _walk(child, parts)
-        shown = child.tag == "span" and child.get("aria-hidden") == "true"
+        is_copy = has_copy_next and child.tag == "span"
+        if isinstance(child.tag, str) and child.tag not in _IGNORED_TAGS and not is_copy:
+            _collect_lines(child, parts)
+        has_copy_next = child.tag == "span" and child.get("aria-hidden") == "true"
         parts[-1].append(child.tail or "")
-    if block:
+
+    if is_block:
         parts.append([])

@@ -28,9 +28,9 @@ _PROFILE = re.compile(r"^PROFILE:.*\n", re.MULTILINE | re.IGNORECASE)
 
 
 def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
-    """Return the "text" of a UTF-8 address book and the "skipped" counts. A damaged contact spares the others."""
+    """Return the "text" of a UTF-8 address book and the "skipped" counts. A damaged contact is skipped."""
     text, binaries = _BINARY.subn("", _PROFILE.sub("", data.decode()))
-    contacts = list[str]()
+    contacts: list[str] = []
     skipped = Counter({"Contacts' pictures, sounds and keys": binaries})
     for card in filter(str.strip, CARD_START.split(text)):
         try:
@@ -41,25 +41,32 @@ def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _render_contact(card: Any) -> str:
+    """Render each field of a contact as a line such as "Ben Hall's phone number (work): ..."."""
     names = (_format_value(card.getChildValue(key, "")) for key in ("fn", "n", "org"))
     name = next(filter(None, names), "An unnamed contact")
     custom_labels = {field.group: field.value.strip("_$!<>") for field in card.contents.get("x-ablabel", ())}
+
     lines: list[str] = []
     for field in card.lines():
         if field.name not in _STRUCTURE and (value := _format_value(field.value)):
             label = _LABELS.get(field.name, field.name.removeprefix("X-").lower())
             kind = custom_labels.get(field.group) or ", ".join(field.params.get("TYPE", field.singletonparams))
-            value = _format_date(value) if label in ("birthday", "anniversary", "date") else value
-            lines.append(f"{name}'s {label}{f' ({kind.lower()})' if kind else ''}: {value}")
+            if label in ("birthday", "anniversary", "date"):
+                value = _format_date(value)
+            if kind:
+                label += f" ({kind.lower()})"
+            lines.append(f"{name}'s {label}: {value}")
     return "\n".join(lines) or f"Contact: {name}"
 
 
 def _format_value(value: object) -> str:
+    """Format a field's value as one line, joining a list with commas."""
     text = ", ".join(map(str, value)) if isinstance(value, list) else str(value)
     return " ".join(text.split()).strip(", ")
 
 
 def _format_date(value: str) -> str:
+    """Format a vCard date as "17 April 1988", without the year if it is unknown. Other text stays unchanged."""
     if not (date := _DATE.fullmatch(value)):
         return value
     year = "" if date["year"] in _NO_YEAR else f" {date['year']}"
