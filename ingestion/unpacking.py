@@ -21,7 +21,8 @@ from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonPar
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
 from ingestion.parsers.documents.text import TextParser
 from ingestion.parsers.documents.webpage import WebPageParser
-from ingestion.parsers.mail.messages import EmailParser, split_mailbox
+from ingestion.parsers.mail.mailboxes import split_mailbox
+from ingestion.parsers.mail.messages import EmailParser
 from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
 from ingestion.parsers.office.parser import OFFICE_SUFFIXES
 from ingestion.parsers.pdf.parser import PdfParser

@@ -5,9 +5,7 @@ icalendar and recurring-ical-events handle recurrence. Large or expensive calend
 
 import re
 from collections.abc import Sequence
-from contextlib import suppress
-from datetime import UTC, date, datetime, time, timedelta
-from itertools import accumulate
+from datetime import UTC, datetime, time, timedelta
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
@@ -16,37 +14,25 @@ from icalendar import Calendar
 
 from ingestion.parsers.base import (
     CalendarEvent,
-    CalendarNote,
     CalendarWindow,
     ParsedDocument,
     ParseOptions,
     RejectedInputError,
 )
+from ingestion.parsers.calendars.agenda import render_agenda
 from ingestion.parsers.calendars.limits import estimate_expansion_steps
 from ingestion.parsers.calendars.occurrences import (
     CalendarContext,
-    clean_property,
     expand_calendar,
-    format_time_property,
-    get_recurrence_id,
-    infer_owner,
-    is_invitation,
     normalize_uids,
 )
-from ingestion.parsers.calendars.parsing import ZoneResolver, parse_components
-from ingestion.parsers.calendars.recurrence import Component
+from ingestion.parsers.calendars.parsing import parse_components
 from ingestion.parsers.calendars.unreadable import UnreadableEvent, estimate_times
+from ingestion.parsers.calendars.zones import ZoneResolver
 from ingestion.parsers.documents.text import decode_text
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 from parley.events.imports import CalendarOrigin
 from parley.profile.calendars import hash_uid
-from parley.text.locale import get_locale
-
-_MAX_NOTE_LENGTH = 400
-_PASTED = re.compile(r"(?m)^(?:>|.*:(?: .*)?\r?\n)")
-"""The start of pasted text: a quoted line, or a label such as "From: Otto" with more lines below."""
-_UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}
-_WEEKDAYS = {names[:2].upper(): names.split()[0].title() for names in get_locale("en").weekdays}
 
 LIVE_HEADER = "BEGIN:VCALENDAR\nX-PARLEY-CALENDAR:"
 """How a connector's file starts. The calendar's ID follows."""
@@ -57,133 +43,6 @@ _GOOGLE_ID = re.compile(r"[^_/\\]+@(?:group|import)\.calendar\.google\.com")
 _DOWNLOAD_SUFFIX = re.compile(r"[\s_.-]*(?:\(\d{1,3}\)|\d{4}-?\d{2}-?\d{2}(?:T?\d{4,6})?|- ?(?:copy|kopie|cópia))$")
 _EXPORTS_EVERYTHING = ("-//Google Inc//", "-//Apple Inc.//")  # The PRODIDs of programs that offer no date range.
 _MESSAGE_METHODS = frozenset({"REQUEST", "REPLY", "ADD", "CANCEL", "REFRESH", "COUNTER", "DECLINECOUNTER"})
-
-
-class RenderedAgenda(NamedTuple):
-    """A calendar rendered as text.
-
-    Attributes:
-        lines: Byte range of each event's line, by (uid, recurrence).
-        invitations: Byte ranges written by other people.
-        notes_from: Character offset at which the notes start.
-    """
-
-    text: str
-    lines: dict[tuple[str, str], tuple[int, int]]
-    invitations: tuple[tuple[int, int], ...]
-    notes_from: int
-    notes: tuple[CalendarNote, ...]
-
-
-def _render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
-    """Render the user's own events, then their invitations, then the notes on their own events."""
-    user_zone = ZoneInfo(options.timezone)
-    owner = infer_owner(f"{context.title} {context.name}", events, options.names)
-    own = [event for event in events if not is_invitation(event, owner)]
-    invited = [event for event in events if is_invitation(event, owner)]
-
-    lines = [
-        f"Calendar {context.title or context.name}\n",
-        *(f"{_format_event(event, user_zone)}\n" for event in (*own, *invited)),
-    ]
-    ends = list(accumulate(len(line.encode()) for line in lines))
-    spans: dict[tuple[str, str], tuple[int, int]] = {}
-    for event, start, end in zip((*own, *invited), ends, ends[1:], strict=False):
-        spans.setdefault((str(event["UID"]), get_recurrence_id(event, context.zone)), (start, end - 1))
-
-    text = "".join(lines)
-    invitation_spans = ((ends[len(own)], ends[-1]),) if invited else ()
-    notes_text, notes = _render_notes(own, user_zone, ends[-1])
-    return RenderedAgenda(text + notes_text, spans, invitation_spans, len(text), notes)
-
-
-def _render_notes(
-    events: Sequence[Component], user_zone: ZoneInfo, offset: int
-) -> tuple[str, tuple[CalendarNote, ...]]:
-    """Return the notes section, which starts at byte `offset`, and the individual notes."""
-    lines: list[str] = []
-    notes: list[CalendarNote] = []
-    for event in events:
-        note = clean_property(event.get("DESCRIPTION"))[:_MAX_NOTE_LENGTH]
-        if not note:
-            continue
-
-        day = _format_local_time(event, "DTSTART", user_zone)[:10]
-        head = f"\n{_get_title(event)} ({day}): "
-        if own := _extract_own_note(event):
-            with suppress(ValueError):  # an event without a start
-                notes.append(CalendarNote(text=own, start=offset + len(head.encode()), day=date.fromisoformat(day)))
-        lines.append(f"{head}{note}\n")
-        offset += len(lines[-1].encode())
-    return "".join(lines), tuple(notes)
-
-
-def _extract_own_note(event: Component) -> str:
-    """Return the description up to any pasted or truncated text.
-
-    Events with attendees are skipped, because booking pages put the guest's words there.
-    """
-    note = event.get("DESCRIPTION")
-    if "ATTENDEE" in event or not isinstance(note, str):
-        return ""
-    truncated = note if len(note) <= _MAX_NOTE_LENGTH else note[: note.rfind(". ", 0, _MAX_NOTE_LENGTH) + 1]
-    return clean_property(_PASTED.split(truncated)[0])
-
-
-def _get_title(event: Component) -> str:
-    return clean_property(event.get("SUMMARY")) or "busy"
-
-
-def _format_event(event: Component, user_zone: ZoneInfo) -> str:
-    """Format an event as "Choir: <start> to <end>, repeats weekly on Friday"."""
-    start = _format_local_time(event, "DTSTART", user_zone)
-    parts = [f"{_get_title(event)}: {start}"]
-    if event.get("DTEND") is not None and (end := _format_local_time(event, "DTEND", user_zone)) > start:
-        parts[0] += f" to {end}"
-
-    rule: Any = event.get("RRULE")
-    if rule is not None and not isinstance(rule, list) and rule.get("FREQ"):
-        parts.append(_format_rule(rule, start))
-    if str(event.get("STATUS", "")).upper() == "CANCELLED":
-        parts.append("cancelled")
-    if place := clean_property(event.get("LOCATION")):
-        parts.append(f"at {place}")
-
-    line = ", ".join(parts)
-    if str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL"):
-        return f"Private: {line}"  # The privacy filter recognises this prefix.
-    return line
-
-
-def _format_rule(rule: Any, start: str) -> str:
-    """Describe a recurrence rule, such as "repeats every 2 months until 2026-09-29"."""
-    frequency = str(rule["FREQ"][0]).lower()
-    interval = int((rule.get("INTERVAL") or [1])[0])
-    if interval > 1 and frequency in _UNITS:
-        text = f"repeats every {interval} {_UNITS[frequency]}s"
-    else:
-        text = f"repeats {frequency}"
-
-    days = [_WEEKDAYS.get(day, str(day)) for day in rule.get("BYDAY", ())]
-    if frequency == "weekly" and not days:
-        with suppress(ValueError):  # an event without a start
-            days = [f"{date.fromisoformat(start[:10]):%A}"]
-    if days:
-        text += f" on {' and '.join(days)}"
-
-    text += "".join(f" until {str(last)[:10]}" for last in rule.get("UNTIL", ()))
-    return text + "".join(f", {count} times" for count in rule.get("COUNT", ()))
-
-
-def _format_local_time(event: Component, name: str, user_zone: ZoneInfo) -> str:
-    """Format a property, converting UTC to the user's zone and making all-day ends inclusive."""
-    value = getattr(event.get(name), "dt", None)
-    with suppress(OverflowError):
-        if isinstance(value, datetime) and str(value.tzinfo) == "UTC":
-            return f"{value.astimezone(user_zone):%Y-%m-%d %H:%M} {user_zone}"
-        if name == "DTEND" and type(value) is date:
-            return str(value - timedelta(days=1))
-    return format_time_property(event, name)
 
 
 class CalendarIdentity(NamedTuple):
@@ -265,7 +124,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
     is_snapshot = identity.whole and _is_snapshot(calendar, events, unreadable, identity)
 
     context = CalendarContext(name=name, title=title, zone=zone)
-    rendered = _render_agenda(events, context, options)
+    rendered = render_agenda(events, context, options)
     has_authorship = is_snapshot and not identity.id  # Authorship is unknown in invitations and API responses.
     expanded = expand_calendar(calendar, context, rendered.lines, options)
     cancelled = expanded.cancelled if is_snapshot else [*expanded.cancelled, *expanded.free]

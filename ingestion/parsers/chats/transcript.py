@@ -1,11 +1,9 @@
 """Turn a document that holds a conversation into items, whichever kind of file its text came from."""
 
 import re
-import unicodedata
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
-from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.attribution import is_thread
@@ -29,6 +27,7 @@ from ingestion.parsers.chats.timestamps import (
     guess_order_from_zone,
     infer_date_order,
 )
+from ingestion.parsers.chats.zoom import is_reaction, read_reply
 from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 from ingestion.parsers.meetings.turns import build_meeting_document, report_unnamed
 from ingestion.speakers.labels import Layout
@@ -43,16 +42,6 @@ _UNKNOWN_LAYOUT = (
     "The layout of this file does not show who says what. If several people speak in it, start each turn with a name "
     "and a colon, or upload your own words separately."
 )
-_OPEN = '["\u201c\u201e\u00ab\u300c]'
-_CLOSE = '["\u201d\u201c\u00bb\u300d]'
-_QUOTATION = rf'(?P<before>[^"\n]{{0,40}}?){_OPEN}(?P<quote>.*?){_CLOSE}(?P<after>[^"\n]{{0,24}})'
-_REPLY = re.compile(rf"{_QUOTATION}\n[^\S\n]*\n\s*", re.DOTALL)
-_CUT_REPLY = re.compile(
-    rf"(?P<before>Replying to ){_OPEN}(?P<quote>.{{1,24}}?(?:\.\.\.|\u2026)){_CLOSE}:?\s*", re.DOTALL
-)
-_UNSPACED_REPLY = re.compile(rf"(?P<before>Replying to ){_OPEN}(?P<quote>.*(?=.\s*$)|.*?){_CLOSE}:?\s*", re.MULTILINE)
-_REACTION = re.compile(_QUOTATION, re.DOTALL)
-_ENGLISH = ("Replying to ", "Reacted to ", "Removed a ")
 
 
 def split_speakers(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:
@@ -108,7 +97,7 @@ def _build_items(
             if reply := read_reply(words, earlier):
                 words = words[reply.start :]
                 reply_to = ReplyTo(quote=reply.quote)
-            elif _is_reaction(words, earlier):
+            elif is_reaction(words, earlier):
                 skipped["Reactions"] += 1
                 continue
         if not words:
@@ -162,35 +151,3 @@ def _find_date_line(text: str, today: date) -> date | None:
         if leading and not line[leading[1] :].strip(" \t#*_=-.:"):
             return leading[0]
     return None
-
-
-# --- Separate what a person typed in a Zoom chat from the quotations that Zoom adds. Zoom words replies and reactions
-# in the language of each sender's app, so they are recognised by their form.
-
-
-class ZoomReply(NamedTuple):
-    """The words that a message answers, and the character at which the sender's own words start."""
-
-    quote: str
-    start: int
-
-
-def read_reply(message: str, earlier: Container[str]) -> ZoomReply | None:
-    """Read a header such as 'Replying to "Anything I should kn..."'. `earlier` holds the messages before this one."""
-    match = _CUT_REPLY.match(message) or _REPLY.match(message) or _UNSPACED_REPLY.match(message)
-    return ZoomReply(match["quote"], match.end()) if match and _is_generated(match, earlier) else None
-
-
-def _is_reaction(message: str, earlier: Container[str]) -> bool:
-    """Return whether a message only puts an emoji on one of the `earlier` messages, or takes it off."""
-    match = _REACTION.fullmatch(message)
-    if not match or message.startswith("Replying to ") or not _is_generated(match, earlier):
-        return False
-    has_emoji = any(unicodedata.category(char) == "So" for char in match["before"] + match["after"])
-    return has_emoji or message.startswith("Reacted to ")
-
-
-def _is_generated(match: re.Match[str], earlier: Container[str]) -> bool:
-    """Return whether Zoom added a quotation: it has Zoom's English wording, is cut short or repeats a message."""
-    quote = match["quote"].strip()
-    return match["before"].startswith(_ENGLISH) or quote.endswith(("...", "\u2026")) or quote in earlier

@@ -1,8 +1,6 @@
 """Parse emails (.eml, .emlx, .msg) and mailboxes (.mbox).
 
 Only the sender's new text is kept, without quoted or forwarded emails. Attachments are listed but not opened.
-A large mailbox is first split into smaller ones without attachment data: Google Takeout writes a whole account to one
-file of several gigabytes, nearly all of it attachments.
 """
 
 import re
@@ -15,9 +13,8 @@ from email.header import decode_header, make_header
 from email.message import Message as Mail
 from email.policy import Compat32
 from email.utils import getaddresses, parseaddr, parsedate_to_datetime
-from itertools import pairwise
 from pathlib import PurePosixPath
-from typing import BinaryIO, NamedTuple, cast, override
+from typing import NamedTuple, cast, override
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import (
@@ -31,34 +28,12 @@ from ingestion.parsers.base import (
     clean_line,
     clean_text,
 )
-from ingestion.parsers.chats.messages import format_author, format_quote, local_to_utc, no_messages_error
-from ingestion.parsers.documents.markup import drop_media, parse_html
+from ingestion.parsers.chats.messages import format_author, local_to_utc, no_messages_error
 from ingestion.parsers.documents.text import decode_text, get_suffix
+from ingestion.parsers.mail.html_body import html_to_text
+from ingestion.parsers.mail.mailboxes import ENVELOPE, TRUNCATED_HEADER
 from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
 from ingestion.parsers.mail.quotes import QUOTE_PREFIX, EmailContext, find_quoted_mail, strip_quoted_text
-from parley.iterables import batch_by_size
-
-_BLOCKS = ("p", "div", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "table", "ul", "ol", "pre", "hr")
-QUOTED = "//blockquote | //*[contains(@style, 'border-left') and contains(@style, 'solid')]"
-"""Elements that email clients display as quotations."""
-_REPLY_SEPARATOR = "//*[contains(@id, 'divRplyFwdMsg') or contains(@id, 'appendonsend')]"
-"""Outlook's separators. The quoted email follows them instead of being nested in them."""
-_SEPARATOR_MARK = "\ufdd0"  # Unicode reserves it for internal use.
-_MAX_QUOTE_CHARS = 5_000
-
-_ENVELOPE = re.compile(
-    rb"^From (?:[^\r\n]{3,300}\d{4}(?: [+-]\d{4}| [A-Z]{3,4})?|-)?[ \t]*\r?\n(?=[\w-]{1,60}:)", re.MULTILINE
-)
-"""The "From " line that starts each message in an mbox file. Some programs write no sender or date."""
-_TRUNCATED_HEADER = "X-Parley-Truncated"
-
-_MAX_PART_BYTES = 7_500_000  # Below the default character limit of one file.
-_BLOCK_BYTES = 8 << 20
-_MAX_MESSAGE_BYTES = 100 << 20  # About three times what mail servers accept.
-_MAX_STRIPPED_BYTES = 1 << 20
-_MIN_STRIP_BYTES = 32_768  # Smaller attachments are not worth removing.
-_BOUNDARY = re.compile(rb"(\n--[^\r\n]{4,200}\r?\n)")
-_HEADERS = re.compile(rb".*?\n\r?\n", re.DOTALL)
 
 _EMAIL_SUFFIXES = frozenset({".eml", ".emlx", ".mbox", ".mbx"})
 _EMLX_LENGTH = re.compile(rb"\A(\d{1,10}) *\r?\n(?=[!-9;-~]{1,60}:)")
@@ -93,105 +68,6 @@ _MAX_HEADER_BYTES = 262_144
 _MAX_FIELD_LENGTH = 2_000
 _MAX_RECIPIENTS = 500  # Per file.
 _MAX_ATTACHMENTS = 20  # names of attachments that are listed
-
-
-def html_to_text(name: str, markup: str) -> str:
-    """Convert HTML to text, with ">" before each quoted line.
-
-    Args:
-        name: The name of the uploaded file.
-
-    Raises:
-        RejectedInputError: If the HTML exceeds the limits of `parse_html`.
-    """
-    tree = drop_media(parse_html(name, markup.encode("utf-8", "replace")))
-    for head in tree.xpath("//head"):
-        head.drop_tree()
-    for marker in tree.xpath(_REPLY_SEPARATOR)[:1]:
-        marker.text = _SEPARATOR_MARK + (marker.text or "")
-
-    for element in tree.xpath("//*[not(ancestor-or-self::pre)]"):
-        element.text = _collapse_whitespace(element.text)
-    for element in tree.xpath("//*[not(ancestor::pre)]"):
-        element.tail = _collapse_whitespace(element.tail)
-    for block in tree.iter(*_BLOCKS):
-        if block.tag != "br":
-            block.text = "\n" + (block.text or "")
-        block.tail = ("\n\n" if block.tag == "p" else "\n") + (block.tail or "")
-
-    for quote in reversed(tree.xpath(QUOTED)):  # innermost first
-        text = _quote(quote.text_content())
-        quote.clear(keep_tail=True)
-        quote.text = text
-    new, _, quoted = tree.text_content().partition(_SEPARATOR_MARK)
-    return _tidy_lines(new + _quote(quoted))
-
-
-def _quote(text: str) -> str:
-    """Format the start of a text as a paragraph of lines with ">". An empty text stays empty."""
-    return f"\n{format_quote(_tidy_lines(text)[:_MAX_QUOTE_CHARS])}\n" if text else ""
-
-
-def _tidy_lines(text: str) -> str:
-    """Collapse the whitespace within each line, and runs of blank lines to one."""
-    lines = [" ".join(line.split()) for line in text.splitlines()]
-    return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip()
-
-
-def _collapse_whitespace(text: str | None) -> str | None:
-    return re.sub(r"[ \t\r\n\f]+", " ", text) if text else text
-
-
-def split_mailbox(mailbox: BinaryIO, max_bytes: int) -> Iterator[bytes]:
-    """Stream a mailbox as mbox files of at most `max_bytes`, in order and without large attachments."""
-    limit = min(max_bytes, _MAX_PART_BYTES)
-    mails = (_truncate(_strip_attachments(mail), min(limit, _MAX_STRIPPED_BYTES)) for mail in _iter_messages(mailbox))
-    for batch in batch_by_size(mails, len, limit):
-        yield b"".join(batch)
-
-
-def _truncate(mail: bytes, limit: int) -> bytes:
-    """Cut a long mail and mark it for the report. It must end with a line break, or the next mail would join it."""
-    if len(mail) <= limit:
-        return mail
-    return mail.replace(b"\n", f"\n{_TRUNCATED_HEADER}: yes\n".encode(), 1)[: limit - 1] + b"\n"
-
-
-def _iter_messages(mailbox: BinaryIO) -> Iterator[bytes]:
-    """Yield each message including its envelope line."""
-    rest = b""
-    while block := mailbox.read(_BLOCK_BYTES):
-        rest += block
-        starts = list(_find_envelopes(rest))
-        yield from (rest[start:end] for start, end in pairwise(starts))
-        rest = rest[starts[-1] :] if starts else rest
-        if len(rest) > _MAX_MESSAGE_BYTES:
-            rest = rest[:_MAX_STRIPPED_BYTES] + rest[-_MIN_STRIP_BYTES:]
-    if rest.strip():
-        yield rest
-
-
-def _find_envelopes(data: bytes) -> Iterator[int]:
-    """Yield envelope offsets. Prefiltering with `find` is ten times faster than the regex alone."""
-    offset = data.find(b"From ")
-    while offset >= 0:
-        if _ENVELOPE.match(data, offset):
-            yield offset
-        offset = data.find(b"From ", offset + 1)
-
-
-def _strip_attachments(mail: bytes) -> bytes:
-    """Remove attachment data but keep the headers that hold the file names."""
-    return mail if len(mail) < _MIN_STRIP_BYTES else b"".join(map(_strip_part, _BOUNDARY.split(mail)))
-
-
-def _strip_part(part: bytes) -> bytes:
-    """Reduce a large base64 MIME part to its headers, unless it is inline text. Return other parts unchanged."""
-    if len(part) < _MIN_STRIP_BYTES or (head := _HEADERS.match(part)) is None:
-        return part
-    fields = b" ".join(head[0].lower().split())
-    is_text = b"content-type: text/" in fields and b"content-disposition: attachment" not in fields
-    return part if is_text or b"content-transfer-encoding: base64" not in fields else head[0]
 
 
 class EmailParser:
@@ -250,7 +126,7 @@ class EmailParser:
             "Automatic mails and mails without new text": empty,
             "Quoted or forwarded parts and signatures of mails": quoting,
             "Attachments": attachments,
-            "Ends of very long mails": data.count(f"\n{_TRUNCATED_HEADER}:".encode()),
+            "Ends of very long mails": data.count(f"\n{TRUNCATED_HEADER}:".encode()),
         }
         if not items and spam:
             raise RejectedInputError(
@@ -331,7 +207,7 @@ def _iter_emails(name: str, data: bytes) -> Iterator[_Email | None]:
 def _split_messages(data: bytes) -> Iterator[bytes]:
     """Yield each raw message of an mbox file without its envelope line, or the one message of another file."""
     data = _unwrap_emlx(data).lstrip(b"\xef\xbb\xbf \t\r\n")
-    envelopes = list(_ENVELOPE.finditer(data))
+    envelopes = list(ENVELOPE.finditer(data))
     if not envelopes or envelopes[0].start() > 0:
         yield re.sub(rb"\A>?From [^\r\n]*\r?\n", b"", data)
         return

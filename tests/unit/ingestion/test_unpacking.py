@@ -12,7 +12,7 @@ import pytest
 
 from ingestion import unpacking
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.mail import messages
+from ingestion.parsers.mail import mailboxes
 from ingestion.parsers.registry import parse_file
 from ingestion.unpacking import Unpacker
 from tests.unit.parsers.builders import calendar, make_parse_options, pdf
@@ -210,7 +210,7 @@ def mailbox(mails: int) -> bytes:
 @pytest.mark.slow
 @pytest.mark.parametrize("is_zipped", [False, True])
 def test_large_mailbox_is_split(is_zipped: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(messages, "_BLOCK_BYTES", 70_000)
+    monkeypatch.setattr(mailboxes, "_BLOCK_BYTES", 70_000)
     mails = mailbox(400)
     data = make_zip({"Takeout/Mail/All mail.mbox": mails}) if is_zipped else mails
     documents, rejections = parse_all(

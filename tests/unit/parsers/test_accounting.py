@@ -10,7 +10,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from ingestion.parsers.base import ParsedDocument, RejectedInputError, SkipReason
-from ingestion.parsers.mail.messages import split_mailbox
+from ingestion.parsers.mail.mailboxes import split_mailbox
 from ingestion.parsers.registry import PARSERS, find_parser
 from tests.unit.parsers.builders import calendar, pdf
 from tests.unit.parsers.chats import list_messages, parse_chat

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from ingestion.parsers.mail.messages import html_to_text
+from ingestion.parsers.mail.html_body import html_to_text
 from ingestion.parsers.mail.quotes import EmailContext, strip_quoted_text
 from ingestion.parsers.registry import parse_file
 from tests.unit.parsers.builders import make_parse_options
