@@ -45,7 +45,7 @@ class IMessageTextParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Skips reactions, attachments and system messages."""
         text, _ = decode_text(name, data)
-        skipped = Counter[str]()
+        skipped: Counter[str] = Counter()
         raw_messages = list(_iter_messages(text.removeprefix("\ufeff").replace("\r\n", "\n"), skipped))
         return _build_document(name, "text/plain", raw_messages, options).with_skipped(skipped)
 
