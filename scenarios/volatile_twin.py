@@ -24,7 +24,7 @@ from parley.clock import next_timestamp
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, ItemImported
 from parley.identity import new_transaction, twin_address
-from parley.journal import NewEvent, select
+from parley.journal import NewEvent, StoredEvent, select
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
 from parley.profile.extraction import Author, Caution, ExtractedStatement
@@ -54,12 +54,16 @@ class VolatileMemoryStore:
         single, windows = plan_rows(person, list(self._memories[person].values()))
         rows = [row for row in (*single, *windows) if questions or not row.is_question]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
+
         new = list(dict.fromkeys(text for text in texts if text not in self._vectors))
-        self._vectors.update(zip(new, np.array(await self._embedder.embed(new), dtype=np.float32), strict=True))
+        embedded = np.array(await self._embedder.embed(new), dtype=np.float32)
+        self._vectors.update(zip(new, embedded, strict=True))
+
         vectors = np.array([self._vectors[text] for text in texts])
         cosines = vectors[1:] @ vectors[0]
         best = np.argsort(-cosines, kind="stable")[:limit]
-        return unpack_hits([as_stored(person, rows[i]).with_score(float(cosines[i])) for i in best], limit)
+        hits = [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
+        return unpack_hits(hits, limit)
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, the last written first."""
@@ -87,6 +91,8 @@ class Discard:
 class VolatileTwin:
     """One person, their `journal` and their `twin`. Call `activate` first.
 
+    It also serves as the twin's `PeopleLookup`.
+
     Args:
         model: None means offline mode.
         graph: Without one, the twin answers from its profile and its memories alone.
@@ -103,13 +109,14 @@ class VolatileTwin:
         memory_store: MemoryStore | None = None,
     ) -> None:
         leases = VolatileLeases()
-        discard = cast(Any, Discard())
         self.person = person
         self.clock = clock
         self.model = model
         self.journal = VolatileJournal(clock, leases)
         self._extractor = build_extractor(model)
         self._spoke_at: datetime | None = None
+
+        discard = cast(Any, Discard())
         dependencies = TwinDependencies(
             journal=self.journal,
             leases=leases,
@@ -152,28 +159,27 @@ class VolatileTwin:
         """
         now = self.clock.now()
         earlier = await self.journal.read_all(twin_address(self.person.uid))
-        new_events = {
-            x.key: x for file in files for x in build_file_events(*file, load_tokenizer().offsets, deferred=True)
-        }
-        events = [each.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for each in new_events.values()]
-        own = {str(each.id) for each in select(events, ChunkImported) if each.event.deferred}
-        own |= {str(each.id) for each in select(events, ItemImported) if each.event.is_own_writing}
+        new_events = _build_unread_events(files)
+        events = [new.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for new in new_events]
+        unread_ids = _find_own_texts(events) - {str(stored.id) for stored in earlier}
         claims = ClaimHistory(self.person, earlier, now)
-        texts = rebuild_texts(events, own.difference(str(each.id) for each in earlier), claims)
+        texts = rebuild_texts(events, unread_ids, claims)
 
         uploads = {upload.sha256: upload for _, upload in files}
         sources = [text.source.replace(file=list(uploads).index(text.sha256)) for text in texts]
-        extraction = await self._extractor.extract(sources, self.person, (await self.twin.memory.profile()).current)
-        found = defaultdict[int, list[ExtractedStatement]](list)
-        for each in extraction.statements:
-            found[each.source].append(each)
+        profile = await self.twin.memory.profile()
+        extraction = await self._extractor.extract(sources, self.person, profile.current)
+        found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
+        for extracted in extraction.statements:
+            found[extracted.source].append(extracted)
 
         stated: list[NewEvent] = []
         for number, text in enumerate(texts):
             statements = text.list_statements(found[number], claims)
             stated += hide_successors(statements, self.twin.memory.fold, now)
-            stated += [text.build_event(each, uploads[text.sha256]) for each in statements]
-        await self.append([*map(claims.blank_event, new_events.values()), *stated, *claims.build_silencing_events()])
+            stated += [text.build_event(statement, uploads[text.sha256]) for statement in statements]
+
+        await self.append([*map(claims.blank_event, new_events), *stated, *claims.build_silencing_events()])
         return extraction.cautions
 
     async def build_message(self, text: str, session: str, at: datetime) -> NewEvent[MessageSent]:
@@ -202,8 +208,6 @@ class VolatileTwin:
         await self.twin.memory.observe([])
         return answer
 
-    # --- what the twin needs of `PeopleLookup`
-
     async def get_person(self, uid: str) -> Author:
         """Return the only person whom the twin knows."""
         return self.person
@@ -215,3 +219,19 @@ class VolatileTwin:
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the ID of `PROJECT`."""
         return frozenset([PROJECT.id])
+
+
+def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:
+    """Return the files' events, one for each key, with the person's text left to be read."""
+    by_key: dict[str, NewEvent] = {}
+    for document, upload in files:
+        for new in build_file_events(document, upload, load_tokenizer().offsets, deferred=True):
+            by_key[new.key] = new
+    return list(by_key.values())
+
+
+def _find_own_texts(events: Sequence[StoredEvent]) -> set[str]:
+    """Return the IDs of the chunks and messages that the person wrote."""
+    chunk_ids = {str(chunk.id) for chunk in select(events, ChunkImported) if chunk.event.deferred}
+    message_ids = {str(message.id) for message in select(events, ItemImported) if message.event.is_own_writing}
+    return chunk_ids | message_ids
