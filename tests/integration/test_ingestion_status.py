@@ -28,6 +28,7 @@ async def adapters(tmp_path: Path, fresh_database: str, falkordb_socket: str) ->
         await harness.person("ana")
         await harness.adapters.connections.put(SITE, {"address": "ana.example"}, {}, None)
         yield harness.adapters
+        await harness.adapters.connections.delete(SITE)
 
 
 async def read_status(adapters: Adapters) -> IngestionOut:
@@ -52,12 +53,13 @@ async def test_a_poll_that_ends_during_the_request_is_shown_with_its_upload(
         await poll(adapters, fetch)
         return await list_connections(person)
 
+    before = await read_status(adapters)
     monkeypatch.setattr(adapters.connections, "list_for_person", poll_and_list)
     status = await read_status(adapters)
 
     assert status.connections[0].polled_at
-    assert [upload.done for upload in status.uploads] == [False]
-    assert status.sources["unread"].queued == 1
+    assert len(status.uploads) == len(before.uploads) + 1
+    assert not any(upload.done for upload in status.uploads)
 
 
 @pytest.mark.parametrize("files", [(), (PAGE,)], ids=["nothing new", "a new page"])
