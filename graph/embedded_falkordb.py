@@ -1,14 +1,20 @@
 """The embedded FalkorDB, which also serves as the local Redis, from FalkorDB's own `falkordb-bin` package."""
 
+import shutil
 import socket
+import subprocess
 from pathlib import Path
 
+from parley.errors import DownloadError
 from parley.system import processes
-from parley.system.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder
+from parley.system.downloads import install_conda_packages
+from parley.system.processes import LaunchSpec, ServerFailed, SharedServer, copy_environment, create_socket_folder
 
 _SOCKET = "redis.sock"
 # Snapshots include uninitialised buffers, which would otherwise hold fragments of deleted data.
-_ZERO_MEMORY = ("env", "JE_MALLOC_CONF=zero:true")
+_ZERO_MEMORY = "JE_MALLOC_CONF=zero:true"
+_SYSTEM_LIBRARIES = {"libgomp.so.1": "libgomp==16.2.0", "libssl.so.3": "openssl==3.6.5"}
+"""What FalkorDB expects of a Linux machine, and the conda-forge packages that can stand in."""
 
 
 def start_or_join(folder: Path) -> str:
@@ -34,6 +40,27 @@ def stop(folder: Path) -> bool:
 def is_alive(folder: Path) -> bool:
     """Return whether the server for `folder` is running and answers a ping."""
     return processes.is_alive(_describe_server(folder.resolve()))
+
+
+def install_missing_libraries() -> Path | None:
+    """Download the shared libraries that FalkorDB needs and this machine lacks. Return their folder, if any.
+
+    Raises:
+        ServerFailed: They cannot be downloaded.
+    """
+    if not shutil.which("ldd"):  # as on a Mac
+        return None
+
+    _, module = _find_binaries()
+    linked = subprocess.run(["ldd", module], env=copy_environment(), capture_output=True, text=True, check=False)
+    packages = [package for library, package in _SYSTEM_LIBRARIES.items() if f"{library} => not found" in linked.stdout]
+    if not packages:
+        return None
+
+    try:
+        return install_conda_packages(*packages) / "lib"
+    except DownloadError as cause:
+        raise ServerFailed(f"{cause} Or run: apt-get install libgomp1 libssl3") from cause
 
 
 def _describe_server(folder: Path) -> SharedServer:
@@ -88,4 +115,9 @@ def _prepare_launch(server: SharedServer, executable: Path, module: Path) -> Lau
         "loadmodule": str(module),
     }
     arguments = [argument for name, value in options.items() for argument in (f"--{name}", value)]
-    return LaunchSpec((*_ZERO_MEMORY, str(executable), *arguments, "CMD_INFO", "no"))  # or it keeps recent queries
+    arguments += ["CMD_INFO", "no"]  # or it keeps recent queries
+
+    variables = [_ZERO_MEMORY]
+    if libraries := install_missing_libraries():
+        variables.append(f"LD_LIBRARY_PATH={libraries}")
+    return LaunchSpec(("env", *variables, str(executable), *arguments))

@@ -1,5 +1,6 @@
 """Downloads the models and programs that a server needs, so that no worker has to."""
 
+from graph.embedded_falkordb import install_missing_libraries
 from parley.errors import DownloadError
 from parley.extras import require_extra
 from parley.settings import Settings
@@ -39,3 +40,5 @@ def download_dependencies(settings: Settings) -> None:
 
     if settings.stores.postgres_url is None:
         install_postgres()
+    if not settings.stores.graph_url:
+        install_missing_libraries()
