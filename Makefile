@@ -10,7 +10,7 @@ PARLEY := .venv/bin/parley
 ALONE := tests/e2e/test_chaos.py
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -98,6 +98,9 @@ client: .venv/.dev ## Regenerate parley.client from the OpenAPI document
 lock: .venv/.dev ## Update the lock files from pyproject.toml, keeping existing pins. To upgrade one: LOCK="-P NAME"
 	@tools/lock.sh $(LOCK)
 
+check-locks: .venv/.dev ## Resolve the lock files for macOS and Linux on ARM
+	@tools/check_locks.sh
+
 doctor: .venv/.ready ## Check the installation, the stores and the LLM
 	@$(PARLEY) doctor
 
@@ -112,7 +115,7 @@ load: .venv/.dev ## Load-test a temporary server with Locust: LOAD="--users 50 -
 	@tools/load_test.sh $(LOAD)
 
 clean: ## Delete the environment, caches and reports, but no user data
-	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(NODE_MODULES)
+	@rm -rf .venv .python build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(NODE_MODULES)
 	@find . -name __pycache__ -type d -not -path './.venv/*' -prune -exec rm -rf {} +
 
 reset: .venv/.ready ## Delete all user data, after confirmation

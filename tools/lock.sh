@@ -2,7 +2,7 @@
 # Updates requirements.lock, which pins everything, and its two subsets in requirements/. Arguments go to uv.
 set -euo pipefail
 source tools/package_index.sh
-compile=(.venv/bin/uv pip compile pyproject.toml --quiet --python .venv --generate-hashes --no-header)
+compile=(.venv/bin/uv pip compile pyproject.toml --quiet --python .venv --universal --generate-hashes --no-header)
 "${compile[@]}" --all-extras --group dev --output-file requirements.lock "$@"
 subset=("${compile[@]}" --no-annotate --constraints requirements.lock)
 "${subset[@]}" --extra embedded --output-file requirements/base.lock

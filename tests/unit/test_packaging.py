@@ -31,7 +31,10 @@ def test_runtime_dependencies_have_lower_and_upper_bounds() -> None:
 
 
 def read_pins(lock_file: str) -> dict[str, str]:
-    return dict(re.findall(r"(?m)^([\w.-]+)==(\S+)", (REPOSITORY / lock_file).read_text()))
+    """Return the versions that a lock file installs on this machine, by package."""
+    lines = re.findall(r"(?m)^(\w.*) \\$", (REPOSITORY / lock_file).read_text())
+    pins = map(Requirement, lines)
+    return {pin.name: str(pin.specifier) for pin in pins if pin.marker is None or pin.marker.evaluate()}
 
 
 def test_users_get_the_tested_versions_and_no_development_tools() -> None:
