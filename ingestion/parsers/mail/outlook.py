@@ -85,11 +85,12 @@ class _Fields:
         """Read a Unicode or code page string property, or "" if it is missing."""
         if raw := self.read_stream(f"{folder}__substg1.0_{tag}001F"):
             return raw.decode("utf-16-le", "replace").rstrip("\x00")
-        legacy = self.read_stream(f"{folder}__substg1.0_{tag}001E")
+
+        legacy = self.read_stream(f"{folder}__substg1.0_{tag}001E").rstrip(b"\x00")
         page = self._read_number(_CODE_PAGE) or self._read_number(_INTERNET_CODE_PAGE)
         if stored := _WINDOWS_CODE_PAGES.get(page & 0xFFFF):
-            return legacy.decode(f"cp{stored}", "replace").rstrip("\x00")
-        return decode_text("a field", legacy)[0].rstrip("\x00") if legacy else ""
+            return legacy.decode(f"cp{stored}", "replace")
+        return decode_text("a field", legacy)[0] if legacy else ""
 
     def read_stream(self, path: str) -> bytes:
         """Read a stream of the container. A missing or oversized one gives no bytes."""

@@ -300,6 +300,12 @@ def test_outlook_code_page_is_used(words: str, codec: str, page: int) -> None:
     assert item.text == words
 
 
+def test_outlook_text_without_a_code_page_loses_its_terminator() -> None:
+    """Real files end some strings with NUL, which 0.3.0 turned into a replacement character."""
+    (item,) = parse_file("a.msg", msg_without_unicode(b"I love lakes.\x00", 0), make_parse_options()).items
+    assert item.text == "I love lakes."
+
+
 def test_headers_may_be_plain_utf8() -> None:
     mail = "From: Jürgen Groß <j@mail.example>\nTo: a@mail.example\nSubject: Grüße\n\nHallo.\n"
     [item] = parse_file("a.eml", mail.encode(), make_parse_options()).items
