@@ -56,6 +56,7 @@ class AccessNeed(Limit, title="Access need"):
 
     @override
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        """Return "violated" if the candidate is stated to lack the feature, and otherwise None."""
         if candidate.attributes.access.get(self.need) is False:
             return "violated"
         return None

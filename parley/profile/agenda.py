@@ -52,8 +52,9 @@ class Diary(NamedTuple):
     @classmethod
     def from_profile(cls, profile: Profile, candidate: str = "") -> Self:
         """Select what applies to the candidate with this ID."""
-        entries = [x for x in profile.current if isinstance(x.value, Availability) and candidate not in x.exempt]
-        entries = [each.replace(doubt=None) if candidate in each.undoubted else each for each in entries]
+        timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
+        applying = [entry for entry in timed if candidate not in entry.exempt]
+        entries = [entry.replace(doubt=None) if candidate in entry.undoubted else entry for entry in applying]
         return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
 
 
@@ -91,17 +92,21 @@ class FreeTime:
         """Yield the time that an entry rules out for certain, and all that it may rule out if that is more."""
         if not value.is_hard:
             return
-        has_days = any(each.end - each.start >= WHOLE_DAY for each in value.intervals)
+
+        has_days = any(interval.end - interval.start >= WHOLE_DAY for interval in value.intervals)
         kind = "absence" if has_days and value.state == "unavailable" else "routine"
         blocked = [] if entry.doubt else self._find_taken_time(entry, value, certain=True)
         yield TimeBlock(entry.id, blocked, kind)
-        if (doubtful := self._find_taken_time(entry, value, certain=False)) != blocked:
+
+        doubtful = self._find_taken_time(entry, value, certain=False)
+        if doubtful != blocked:
             yield TimeBlock(entry.id, doubtful, kind, certain=False)
 
     def list_times(self, entry: ProfileEntry, value: Availability, *, widen: bool = False) -> list[Span]:
         """Return an entry's times while it holds. `widen` adds those that a rule without a first day might select."""
         zone = load_zone(value.timezone) if value.timezone else self._zone
         window = Interval(start=self._span[0], end=self._span[1])
+
         intervals = list(value.intervals)
         for recurrence in value.recurrences:
             found = expand(recurrence, window, zone)
@@ -109,15 +114,20 @@ class FreeTime:
                 widened = expand(_drop_counting(recurrence), window, zone)
                 found = [window] if widened is None else widened
             intervals += found or []
-        return intersect(self.find_validity(entry, value), [(each.start, each.end) for each in intervals])
+        return intersect(self.find_validity(entry, value), [(interval.start, interval.end) for interval in intervals])
 
     def find_validity(self, entry: ProfileEntry, value: Availability) -> list[Span]:
         """Return when an entry holds, and no other stands in for it."""
         start = entry.valid_from if entry.begins_later else self._span[0]
         valid = intersect([self._span], [(start, entry.valid_until or self._span[1])])
-        return subtract(valid, [*entry.paused, *((each.start, each.end) for each in value.exceptions)])
+        exceptions = [(interval.start, interval.end) for interval in value.exceptions]
+        return subtract(valid, [*entry.paused, *exceptions])
 
     def _find_taken_time(self, entry: ProfileEntry, value: Availability, *, certain: bool) -> list[Span]:
+        """Return the time that an entry rules out, less the exceptions that other entries make.
+
+        With `certain`, it is only what is surely ruled out, and otherwise all that may be.
+        """
         is_only = value.state == "only"
         taken = self.find_validity(entry, value) if is_only else self.list_times(entry, value, widen=not certain)
         for other, times in self.entries:
@@ -136,9 +146,10 @@ def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, 
         return not (times.recurrences or entry.yields_to(rule)) and entry.stated_at > rule.stated_at
     if times.recurrences and (rule.is_temporary or rule_times.routine == "sleep"):
         return False
+
     if rule.scope.conditions < entry.scope.conditions:
         return True
-    has_end = entry.is_temporary or all(each.last_day for each in times.recurrences)
+    has_end = entry.is_temporary or all(recurrence.last_day for recurrence in times.recurrences)
     return has_end and not entry.yields_to(rule) and entry.stated_at >= rule.stated_at
 
 
@@ -150,10 +161,10 @@ def span_waking_hours(day: date, zone: ZoneInfo) -> Span:
 def is_weekly(value: Availability) -> bool:
     """Whether the value is an open-ended routine on certain weekdays or at certain hours."""
     return not value.intervals and all(
-        each.last_day is None
-        and "BYMONTH=" not in each.rrule
-        and ("BYDAY" in each.rrule or each.start_time or each.end_time)
-        for each in value.recurrences
+        recurrence.last_day is None
+        and "BYMONTH=" not in recurrence.rrule
+        and ("BYDAY" in recurrence.rrule or recurrence.start_time or recurrence.end_time)
+        for recurrence in value.recurrences
     )
 
 
@@ -164,7 +175,7 @@ def _drop_counting(recurrence: Recurrence) -> Recurrence:
 
 
 def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:
-    """Whole days anywhere are the same whole days in `zone`. Other times stay as they are."""
+    """Return a span in UTC. Whole days anywhere are taken as the same whole days in `zone`."""
     if start.time() == end.time() == time() and start < end:
         start = start.replace(tzinfo=zone)
         end = end.replace(tzinfo=zone)
@@ -228,6 +239,7 @@ def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     if agenda.conflicts:
         certain = any(conflict.certain for conflict in agenda.conflicts)
         return TimeStatus("partly" if certain else "unknown", tuple(statuses))
+
     stated = [entry.id for entry, value in agenda.find_covering_entries() if value.state in ("available", "only")]
     evidence = (*agenda.find_covering_calendars(), *stated)
     return TimeStatus("free" if evidence else "unknown", evidence)
@@ -235,13 +247,13 @@ def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
 
 def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     """Return whether the person has said when they sleep, or that these very hours suit them."""
-    if any(isinstance(each.value, Availability) and each.value.routine == "sleep" for each in profile.current):
+    if any(isinstance(entry.value, Availability) and entry.value.routine == "sleep" for entry in profile.current):
         return True
     agenda = _Agenda(Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
     return any(
         value.state != "avoided"
-        and all(each.start_time and each.end_time for each in value.recurrences)
-        and all(each.end - each.start <= MAX_SITTING for each in value.intervals)
+        and all(recurrence.start_time and recurrence.end_time for recurrence in value.recurrences)
+        and all(stated.end - stated.start <= MAX_SITTING for stated in value.intervals)
         for _, value in agenda.find_covering_entries()
     )
 
@@ -256,19 +268,20 @@ class _Agenda:
         self._length = min(end - start, _HORIZON) if end > start else _DEFAULT_DURATION
         self._span = (start, start + self._length)
         self._windows = self._list_windows()
+
         self._time = FreeTime(diary, self._span)
         self._entries = self._time.entries
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
-        conflicts = list[TimeBlock]()
-        unsure = list[TimeBlock]()
-        for block in self._time.list_appointments():
-            (conflicts if block.certain else unsure).append(block)
+
+        appointments = list(self._time.list_appointments())
+        conflicts = [block for block in appointments if block.certain]
+        unsure = [block for block in appointments if not block.certain]
         conflicts += self._find_stated_conflicts()
         unsure = self._select_decisive(unsure, conflicts)
-        self._unsure = {each.evidence_id: each.spans for each in unsure}
+        self._unsure = {block.evidence_id: block.spans for block in unsure}
         conflicts += unsure
-        self.conflicts = [each for each in conflicts if intersect(each.spans, self._windows)]
+        self.conflicts = [block for block in conflicts if intersect(block.spans, self._windows)]
 
     def check_conflicts(self) -> dict[str, LimitStatus]:
         """Return a status for each appointment and entry that overlaps the interval, by journal ID."""
@@ -276,14 +289,15 @@ class _Agenda:
         blocking = [conflict for conflict in certain if self._is_blocked([conflict])]
         if not blocking and self._is_blocked(certain):
             blocking = certain
+
         statuses: dict[str, LimitStatus] = {conflict.evidence_id: "met" for conflict in self.conflicts}
-        statuses.update((each.evidence_id, "unknown") for each in self.conflicts if self._may_block(each))
-        statuses.update((each.evidence_id, "violated") for each in blocking)
+        statuses.update((conflict.evidence_id, "unknown") for conflict in self.conflicts if self._may_block(conflict))
+        statuses.update((conflict.evidence_id, "violated") for conflict in blocking)
         return statuses
 
     def find_covering_calendars(self) -> list[str]:
         """Return the calendars that together cover the interval, or nothing if they leave a gap."""
-        spans = {each.evidence_id: (each.start, each.end) for each in self._diary.calendars}
+        spans = {calendar.evidence_id: (calendar.start, calendar.end) for calendar in self._diary.calendars}
         if subtract(self._windows, subtract(spans.values(), chain(*self._unsure.values()))):
             return []
         return [key for key, span in spans.items() if intersect([span], self._windows)]
@@ -303,49 +317,66 @@ class _Agenda:
         return sum_durations(intersect(self._windows, spans)) / sum_durations(self._windows)
 
     def _list_windows(self) -> list[Span]:
+        """Return the hours that count: the whole interval if it is short, or else the waking hours of each day."""
         if self._length < WHOLE_DAY:
             return [self._span]
+
         first = self._span[0].astimezone(self._zone).date()
         days = (first + timedelta(days=offset) for offset in range(self._length.days + 2))
         return intersect((span_waking_hours(day, self._zone) for day in days), [self._span])
 
     def _is_blocked(self, conflicts: Sequence[TimeBlock]) -> bool:
+        """Return whether these conflicts together rule the interval out.
+
+        Any overlap rules out a few hours. Whole days need a free stretch on each, and no absence. A longer period only
+        has to leave enough days to choose from.
+        """
         taken = [span for conflict in conflicts for span in conflict.spans]
         if self._length < WHOLE_DAY:
             return bool(taken)
+
         absences = [span for conflict in conflicts if conflict.kind == "absence" for span in conflict.spans]
         if self._length > MAX_FIXED_PERIOD:
             return self.measure_share(absences) > 0.5 or self.measure_share(taken) > 0.9
+
+        if sum_durations(intersect(self._windows, absences)) >= _MIN_FREE_STRETCH:
+            return True
+
         only_routines = all(conflict.kind == "routine" for conflict in conflicts)
-        needed = _DEFAULT_DURATION if only_routines else _MIN_FREE_STRETCH
-        return sum_durations(intersect(self._windows, absences)) >= _MIN_FREE_STRETCH or not all(
-            any(end - start >= min(needed, sum_durations([window])) for start, end in subtract([window], taken))
-            for window in self._windows
-        )
+        stretch = _DEFAULT_DURATION if only_routines else _MIN_FREE_STRETCH
+        for window in self._windows:
+            needed = min(stretch, sum_durations([window]))
+            if not any(end - start >= needed for start, end in subtract([window], taken)):
+                return True
+        return False
 
     def _select_decisive(self, unsure: list[TimeBlock], others: Sequence[TimeBlock]) -> list[TimeBlock]:
         """Return the `unsure` appointments if they would rule the interval out. A day survives a tentative call."""
-        certain = [each for each in others if each.certain]
+        certain = [block for block in others if block.certain]
         if any(map(self._takes_much, unsure)) or (unsure and self._is_blocked([*certain, *unsure])):
             return unsure
         return []
 
     def _may_block(self, conflict: TimeBlock) -> bool:
-        """Whether the result depends on something unknown, such as the hour of a whole-day option."""
+        """Return whether a conflict may rule the interval out, depending on something unknown such as its hour."""
         return self._length < WHOLE_DAY or conflict.evidence_id in self._unsure or self._takes_much(conflict)
 
     def _takes_much(self, conflict: TimeBlock) -> bool:
+        """Return whether an appointment takes over half of the relevant hours, or another block at least four."""
         if conflict.kind == "appointment":
             return self.measure_share(conflict.spans) > 0.5
         return sum_durations(intersect(self._windows, conflict.spans)) >= _MIN_FREE_STRETCH
 
     def _find_stated_conflicts(self) -> Iterator[TimeBlock]:
-        """A weekly routine may pause for a trip."""
+        """Yield the time that the person's availability entries block.
+
+        A weekly routine may pause for a trip. Over more than three days it therefore raises at most a doubt.
+        """
         for entry, value in self._entries:
             if not (self._length > _MAX_ROUTINE_CONFLICT and value.state == "unavailable" and is_weekly(value)):
                 yield from self._time.list_blocks(entry, value)
             elif entry.status == "confirmed" and self._length <= MAX_FIXED_PERIOD:
-                yield from (each._replace(certain=False) for each in self._time.list_blocks(entry, value))
+                yield from (block._replace(certain=False) for block in self._time.list_blocks(entry, value))
 
 
 def assess_time(
@@ -364,12 +395,13 @@ def assess_time(
     limits = {entry.id: entry for entry in profile.limits if isinstance(entry.value, Availability)}
     earliest = min(candidate.start or asked_at, asked_at)
     diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
+
     occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
     if occurrences:
         return _assess_series(candidate, _build_agendas(diary, occurrences), limits, is_bare)
 
     statuses: dict[str, LimitStatus] = dict.fromkeys(limits, "met")
-    parts = list[Estimate]()
+    parts: list[Estimate] = []
     recurrence = candidate.attributes.recurrence
     if candidate.start is not None:
         agenda = _Agenda(diary, candidate.start, candidate.end or candidate.start)
@@ -382,6 +414,7 @@ def assess_time(
     elif has_time:
         for entry in diary.entries:
             statuses.pop(entry.id, None)
+
     checks = _build_checks(candidate, statuses, limits)
     return Assessment(checks=checks, estimate=add_up(parts))
 
@@ -389,6 +422,7 @@ def assess_time(
 def _build_checks(
     candidate: Candidate, findings: Mapping[str, Finding], entries: Mapping[str, ProfileEntry]
 ) -> tuple[LimitCheck, ...]:
+    """Turn findings by journal ID into checks: one for each entry, and one for each appointment in the way."""
     checks = []
     for key, finding in findings.items():
         if key in entries:
@@ -399,32 +433,35 @@ def _build_checks(
 
 
 def _build_agendas(diary: Diary, occurrences: Sequence[Interval]) -> list[_Agenda]:
-    """Give each agenda only the appointments near it, since a calendar may hold thousands."""
+    """Build an agenda for each occurrence, with only the appointments near it: a calendar may hold thousands."""
     timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in diary.busy]
     agendas = []
-    for each in occurrences:
-        day = each.start.toordinal()
+    for occurrence in occurrences:
+        day = occurrence.start.toordinal()
         near = tuple(known for first, last, known in timed if first <= day <= last)
-        agendas.append(_Agenda(diary._replace(busy=near), each.start, each.end))
+        agendas.append(_Agenda(diary._replace(busy=near), occurrence.start, occurrence.end))
     return agendas
 
 
 def _assess_series(
     candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry], is_bare: bool
 ) -> Assessment:
-    """Check every occurrence. Unless all of them are blocked, the person decides whether to miss some."""
+    """Assess a series by all of its occurrences. Unless all are blocked, the person decides whether to miss some."""
     results = [agenda.check_conflicts() for agenda in agendas]
     missed = sum("violated" in result.values() for result in results) / len(results)
     obstacles: dict[str, LimitStatus] = {}
-    for key, status in (item for result in results for item in result.items()):
-        if status != "met" and obstacles.get(key) != "violated":
-            obstacles[key] = status if missed > _MAX_MISSED_SHARE else "unknown"
+    for result in results:
+        for key, status in result.items():
+            if status != "met" and obstacles.get(key) != "violated":
+                obstacles[key] = status if missed > _MAX_MISSED_SHARE else "unknown"
+
     appointments = [key for key in obstacles if key not in entries][:_MAX_CITED_APPOINTMENTS]
-    findings = dict[str, Finding]()
+    findings: dict[str, Finding] = {}
     for key in (*entries, *appointments):
         status = obstacles.get(key, "met")
         findings[key] = "disputed" if status == "violated" and missed < 1 else status
     checks = _build_checks(candidate, findings, entries)
+
     if missed:
         key = next(iter(obstacles))
         reason = "would miss some of the dates"
@@ -432,7 +469,8 @@ def _assess_series(
     else:
         counts = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
         calendars = agendas[0].find_covering_calendars()  # few calendars reach to the end of a series
-        scores = [x for x, count in counts.items() if 2 * count >= len(agendas) or x.evidence[0] in calendars]
+        half = len(agendas) / 2
+        scores = [score for score, count in counts.items() if count >= half or score.evidence[0] in calendars]
     return Assessment(checks=checks, estimate=add_up(scores))
 
 
@@ -442,13 +480,17 @@ def _sample_agendas(recurrence: Recurrence, diary: Diary, asked_at: datetime, zo
     occurrences = expand(_drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + _HORIZON), zone) or []
     stated = Diary(diary.zone, diary.entries)
     return [
-        _Agenda(stated, each.start.astimezone(zone), each.end.astimezone(zone))
-        for each in occurrences[:_SAMPLED_OCCURRENCES]
+        _Agenda(stated, occurrence.start.astimezone(zone), occurrence.end.astimezone(zone))
+        for occurrence in occurrences[:_SAMPLED_OCCURRENCES]
     ]
 
 
 def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str, LimitStatus]:
-    """A limit is violated if it blocks every occurrence, and unknown if it may block the next one or several."""
+    """Return the status of each limit, by journal ID, that stands against a recurring option's occurrences.
+
+    It is violated if it blocks all of them. It is unknown if it may block half of them or, unless the option can be on
+    `any_day`, the next one.
+    """
     results = [agenda.check_conflicts() for agenda in agendas]
     statuses: dict[str, LimitStatus] = {}
     for key in dict.fromkeys(key for result in results for key in result):
@@ -461,6 +503,10 @@ def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str
 
 
 def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
+    """Return estimates of how well a time suits the person, from their stated times and their calendar.
+
+    Being free only counts in favour if the option `is_bare`: a time and nothing else.
+    """
     scores = []
     for entry, value in agenda.find_covering_entries():
         weight = _TIME_WEIGHTS[value.state]
@@ -470,6 +516,7 @@ def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
         else:
             reason = value.explain_score(weight)
         scores.append(cite(entry.id, weight, reason, quote_person(entry.quote)))
+
     if conflicts := [conflict for conflict in agenda.conflicts if conflict.certain]:
         taken = agenda.measure_share(span for conflict in conflicts for span in conflict.spans)
         scores.append(cite(conflicts[0].evidence_id, -0.6 * taken, "is busy for part of that time"))
@@ -479,7 +526,11 @@ def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
 
 
 def _is_over(entry: ProfileEntry, now: datetime) -> bool:
-    value = entry.value
-    if isinstance(value, Availability) and not value.recurrences and all(each.end <= now for each in value.intervals):
+    """Return whether an entry has expired, or is only about dates that are past."""
+    if entry.valid_until is not None and entry.valid_until <= now:
         return True
-    return entry.valid_until is not None and entry.valid_until <= now
+
+    value = entry.value
+    if not isinstance(value, Availability) or value.recurrences:
+        return False
+    return all(interval.end <= now for interval in value.intervals)

@@ -18,7 +18,7 @@ UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 def record_answer(
     option: Candidate, limits: Sequence[str], at: datetime, *, possible: bool, room: str = ""
 ) -> OwnChoice:
-    """Build the decision that stores an answer. It replaces an earlier answer to the same question.
+    """Build the `OwnChoice` that stores an answer. It replaces an earlier answer to the same question.
 
     Args:
         option: What the person was asked about.
@@ -56,41 +56,52 @@ def apply_answers(check: LimitCheck, option: Candidate, profile: Profile, asked_
     """
     if check.status == "violated" and not check.question:
         return check
-    for decision_id, decision in reversed(profile.decisions.items()):
-        if decision.answer and decision.valid_until is None and _covers(decision, check, option, profile, asked_at):
-            if decision.polarity > 0:
+
+    for choice_id, choice in reversed(profile.decisions.items()):
+        if choice.answer and choice.valid_until is None and _covers(choice, check, option, profile, asked_at):
+            if choice.polarity > 0:
                 return LimitCheck(evidence_id=check.evidence_id, status="met")
-            return LimitCheck(evidence_id=decision_id, status="violated", reason="has ruled it out before")
+            return LimitCheck(evidence_id=choice_id, status="violated", reason="has ruled it out before")
     return check
 
 
-def _covers(decision: OwnChoice, check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> bool:
-    """A limit that is stated again is the same one. Food and access do not depend on the time or the price."""
-    if (answer := decision.answer) is None or answer.option != option.fingerprint:
+def _covers(choice: OwnChoice, check: LimitCheck, option: Candidate, profile: Profile, asked_at: datetime) -> bool:
+    """Return whether an earlier answer was about this limit and this option, and still applies.
+
+    A limit that is stated again is the same one. Food and access do not depend on the time or the price.
+    """
+    answer = choice.answer
+    if answer is None or answer.option != option.fingerprint:
         return False
-    if decision.polarity > 0 and not set(_hash_contents(option)) <= set(answer.contents):
+    if choice.polarity > 0 and not set(_hash_contents(option)) <= set(answer.contents):
         return False
+
     values = {entry.id: entry.value for entry in profile.entries}
     value = values.get(check.evidence_id)
     scope = _find_scope(value)
-    if option.start is None and scope == "occasion" and asked_at - decision.at >= UNDATED_ANSWER_LIFETIME:
+    if option.start is None and scope == "occasion" and asked_at - choice.at >= UNDATED_ANSWER_LIFETIME:
         return False
-    same = check.evidence_id in answer.limits or (value is not None and value in map(values.get, answer.limits))
-    return same and (scope == "option" or answer.terms == _hash_terms(option))
+
+    is_same_limit = check.evidence_id in answer.limits or (
+        value is not None and value in map(values.get, answer.limits)
+    )
+    return is_same_limit and (scope == "option" or answer.terms == _hash_terms(option))
 
 
 def _find_scope(value: ProfileValue | None) -> str:
+    """Return how far an answer about this value carries: "option", "terms" or "occasion". See `Limit.answer_scope`."""
     if not isinstance(value, Limit):
         return "terms"
     return "occasion" if value.disclosure == "time" else value.answer_scope
 
 
 def _hash_contents(option: Candidate) -> tuple[str, ...]:
-    """What the words already name is part of the fingerprint."""
+    """Hash each stated ingredient or feature that the option's words, and so its fingerprint, do not name."""
     names = {name.casefold() for name in option.attributes.contains}
     return tuple(sorted(derive_id("content", name).hex for name in names if name not in option.description.casefold()))
 
 
 def _hash_terms(option: Candidate) -> str:
+    """Hash an option's times and prices."""
     times = [moment and moment.timestamp() for moment in (option.start, option.end)]
     return derive_id("terms", *times, option.attributes.model_dump_json(include={"prices", "recurrence"})).hex

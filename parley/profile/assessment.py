@@ -49,6 +49,7 @@ def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> 
         if finding == "unknown" and isinstance(entry.value, PriceLimit):  # Neither the limit nor the price is certain.
             return LimitCheck(evidence_id=entry.id, status="met")
         finding = "unknown"
+
     limit = entry.quote if entry.value.disclosure == "time" else entry.scope.qualify(entry.value.describe())
     return LimitCheck(
         evidence_id=entry.id,
@@ -62,6 +63,7 @@ def build_calendar_check(evidence_id: str, candidate: Candidate, finding: Findin
     """Word the check for the appointment with this ID, which is or may be in the way. Its title is never named."""
     if finding == "violated":
         return LimitCheck(evidence_id=evidence_id, status="violated", reason=NOT_FREE)
+
     obstacle = "appointments on some of the dates" if candidate.series else "something then"
     return LimitCheck(
         evidence_id=evidence_id,

@@ -98,7 +98,7 @@ class BaseValue(Value):
 
     @property
     def disclosure(self) -> DisclosureCategory:
-        """What it is about."""
+        """The category of what it reveals, such as food or money."""
         return self._disclosure
 
     @abstractmethod
@@ -175,6 +175,7 @@ class HardOrSoftLimit(Limit):
         return self.soft
 
     def _build_edge(self, target: str, polarity: int) -> Edge:
+        """Return a dealbreaker edge to `target`, or a neutral fact if the limit is soft."""
         if self.soft:
             return Edge("fact", self.describe(), 0, 0.5)
         return Edge("dealbreaker", target, polarity)

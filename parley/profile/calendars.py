@@ -113,7 +113,7 @@ class Booking(Value):
 
     def list_appointments(self) -> list[Busy]:
         """Return one appointment per slot."""
-        return [Busy(start=each.start, end=each.end, all_day=each.all_day, title=self.title) for each in self.slots]
+        return [Busy(start=slot.start, end=slot.end, all_day=slot.all_day, title=self.title) for slot in self.slots]
 
 
 def derive_event_uid(room: str, issue: str, number: int) -> str:
@@ -128,14 +128,15 @@ def build_slot(interval: Interval, option: Option, zone: ZoneInfo) -> Slot:
         zone: The room's time zone. An interval from midnight to midnight, there or in its own zone, is whole days.
     """
     slot = _make_slot(interval, zone)
-    rules = (each.attributes.recurrence for choice in option.choices for each in choice.candidates)
-    hours = next((each for each in rules if each and each.rrule == "FREQ=DAILY" and each.start_time), None)
+    rules = (candidate.attributes.recurrence for choice in option.choices for candidate in choice.candidates)
+    hours = next((rule for rule in rules if rule and rule.rrule == "FREQ=DAILY" and rule.start_time), None)
     if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
         return slot
     return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)
 
 
 def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
+    """Convert an interval to a slot: of whole days if it starts and ends at midnight, in its own zone or `zone`."""
     start = interval.start
     end = interval.end
     for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):

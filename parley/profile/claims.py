@@ -9,14 +9,19 @@ def identify_claim(statement: Statement) -> tuple[object, ...]:
     """Return a value that is equal for statements that repeat each other."""
     match value := statement.value:
         case Preference(score=degree) | Opinion(agreement=degree):
-            content = "for" if degree > 0 else "against" if degree < 0 else "neutral"
+            if degree > 0:
+                content = "for"
+            elif degree < 0:
+                content = "against"
+            else:
+                content = "neutral"
         case _:
             content = value.model_dump_json().casefold()
     return statement.key, statement.is_ending, content
 
 
 def fingerprint_claim(statement: Statement) -> str:
-    """Hash its claim, so that an erased one can be recognised in other words."""
+    """Hash what a statement claims, so that an erased claim can be recognised in other words."""
     return fingerprint_sentence(str(identify_claim(statement)))
 
 
@@ -32,8 +37,8 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
     the person's own edit does.
     """
-    standing = list[ProfileEntry]()
-    successors = dict[str, ProfileEntry]()
+    standing: list[ProfileEntry] = []
+    successors: dict[str, ProfileEntry] = {}
     for entry in reversed(profile.entries):
         key = entry.key
         if entry.superseded_at is None:
@@ -48,6 +53,7 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
 
 
 def _may_add_reason(entry: Statement, later: Statement) -> bool:
+    """Return whether an earlier statement's wording, for others, may give a reason that its repetition lacks."""
     is_corrected = entry.key in later.supersedes
     return entry.origin == "llm" and entry.audience != "self" and not (entry.value.is_hard or is_corrected)
 
@@ -58,8 +64,8 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     A reason is looked up instead of copied, so that it is hidden and erased with its own sentence. A change of mind
     or the person's own edit ends it.
     """
-    reasoned = dict[str, ProfileEntry]()
-    found = dict[str, ProfileEntry]()
+    reasoned: dict[str, ProfileEntry] = {}
+    found: dict[str, ProfileEntry] = {}
     for entry in profile.entries:
         key = entry.key
         earlier = reasoned.pop(key, None)
@@ -73,9 +79,12 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
 
 
 def restore_reasons(profile: Profile) -> Profile:
-    """Return the profile for its person or their twin's judgement, with those reasons on the current entries."""
+    """Return the profile with earlier reasons on the current entries that repeat a view without one.
+
+    It is only for its person, or for their twin's judgement.
+    """
     earlier = _find_earlier_reasons(profile)
-    entries = list[ProfileEntry]()
-    for entry in profile.entries:
-        entries.append(entry.replace(reason=earlier[entry.id].reason) if entry.id in earlier else entry)
+    entries = [
+        entry.replace(reason=earlier[entry.id].reason) if entry.id in earlier else entry for entry in profile.entries
+    ]
     return profile.replace(entries=entries)

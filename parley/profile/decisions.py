@@ -13,7 +13,7 @@ NOT_CHOSEN_SCORE = 1.5
 
 
 USUAL_STRENGTH = 0.8
-"""The strength of a decision that was never corrected."""
+"""The strength of a choice that was never corrected."""
 
 VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
@@ -46,10 +46,10 @@ class LimitAnswer(Value):
 
 
 class OwnChoice(Value):
-    """A choice or a vote.
+    """A person's own choice, vote or answer.
 
     Attributes:
-        subject: A recommendation, a question or `room/<id>#<issue>`. The latest decision on a subject holds.
+        subject: A recommendation, a question or `room/<id>#<issue>`. The latest choice on a subject holds.
         why: The person's reason.
         is_secret: It was cast in a secret poll, so it counts in other rooms only if the person allows that.
         strength: Its weight from 0 to 1, which corrections change.
@@ -72,7 +72,7 @@ class OwnChoice(Value):
     @property
     def best(self) -> RatedOption:
         """The option that the person scored highest."""
-        return max(self.options, key=lambda each: each.score)
+        return max(self.options, key=lambda option: option.score)
 
     @property
     def polarity(self) -> int:
@@ -92,11 +92,17 @@ class OwnChoice(Value):
     @property
     def description(self) -> str:
         """A first-person sentence. The question and label are quoted, as others may have written them."""
-        verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
-        label, question = (" ".join(text.replace('"', "'").split())[:300] for text in (self.best.label, self.question))
+        label = _fit_for_quoting(self.best.label)
         if self.answer is not None:
             return f'"{label}" is {"" if self.polarity > 0 else "not "}possible for me.'
-        return f'I {verb} "{label}" for "{question}". {self.why}'.strip()
+
+        verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
+        return f'I {verb} "{label}" for "{_fit_for_quoting(self.question)}". {self.why}'.strip()
+
+
+def _fit_for_quoting(text: str) -> str:
+    """Shorten a text to one line without double quotes."""
+    return " ".join(text.replace('"', "'").split())[:300]
 
 
 def score_to_polarity(score: float) -> int:

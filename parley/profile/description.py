@@ -26,7 +26,9 @@ def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
     start = start.astimezone(zone)
     end = end.astimezone(zone)
     if start.time() == end.time() == time.min:
-        return " to ".join(dict.fromkeys([format_day(start), format_day(max(start, end - timedelta(days=1)))]))
+        last = max(start, end - timedelta(days=1))
+        return " to ".join(dict.fromkeys([format_day(start), format_day(last)]))
+
     separator = "-" if start.date() == end.date() else f" to {format_day(end)} "
     return f"{format_day(start)} {start:%H:%M}{separator}{end:%H:%M}"
 
@@ -54,23 +56,34 @@ def _describe_rule(rrule: str) -> str:
     fields = {name: value for name, _, value in parts}
     verbatim = f"on the days of {rrule}"
     try:
-        period, step = _PERIODS[fields.pop("FREQ")], fields.pop("INTERVAL", "1")
+        period = _PERIODS[fields.pop("FREQ")]
+        step = fields.pop("INTERVAL", "1")
         days = join_phrases([_DAYS[code] for code in fields.pop("BYDAY", "").split(",") if code])
         months = join_phrases([_MONTHS[number] for number in fields.pop("BYMONTH", "").split(",") if number])
     except KeyError:
         return verbatim
+
     if step != "1":
         text = f"every {step} {period}s" + (f" on {days}" if days else "")
+    elif days and period == "month":
+        text = f"every {days} of the month"
     else:
-        text = f"every {days} of the month" if days and period == "month" else f"every {days or period}"
-    count = f" ({fields.pop('COUNT')} times)" if "COUNT" in fields else ""
-    return verbatim if fields else text + (f" in {months}" if months else "") + count
+        text = f"every {days or period}"
+
+    if months:
+        text += f" in {months}"
+    if "COUNT" in fields:
+        text += f" ({fields.pop('COUNT')} times)"
+    return verbatim if fields else text
 
 
 def _describe_hours(start: time | None, end: time | None) -> str:
+    """Write "10:00-11:00", "after 10:00" or "before 11:00", or "" for the whole day."""
     if start and end:
         return f"{start:%H:%M}-{end:%H:%M}"
-    return f"after {start:%H:%M}" if start else f"before {end:%H:%M}" if end else ""
+    if start:
+        return f"after {start:%H:%M}"
+    return f"before {end:%H:%M}" if end else ""
 
 
 def format_day(day: date) -> str:

@@ -1,4 +1,4 @@
-"""A profile: typed values with their evidence, validity and status, beside the person's calendar and decisions."""
+"""A profile: typed values with their evidence, validity and status, beside the person's calendar and own choices."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime, timedelta
@@ -41,6 +41,7 @@ MAX_UNCONFIRMED_AGE = timedelta(days=365)
 
 
 def _choose_default_audience(fields: dict[str, Any]) -> Audience:
+    """Return a new statement's default audience: the mediator for a hard limit, and otherwise nobody else."""
     return "mediator" if "value" in fields and fields["value"].is_hard else "self"
 
 
@@ -309,11 +310,15 @@ class Profile(Value):
     @cached_property
     def precedents(self) -> dict[str, OwnChoice]:
         """The current choices and votes by journal ID, oldest first, without answers about limits."""
-        return {id: each for id, each in self.decisions.items() if each.valid_until is None and each.answer is None}
+        standing = {id: choice for id, choice in self.decisions.items() if choice.valid_until is None}
+        return {id: choice for id, choice in standing.items() if choice.answer is None}
 
     def excerpt(self, ids: Collection[str]) -> Self:
-        """Keep these entries with their history, the unused ones, these decisions (or subjects), and no appointment."""
-        keys = {each.key for each in self.entries if each.id in ids}
-        entries = [each for each in self.entries if each.unused or (keys and each.key in keys)]
-        decisions = {id: each for id, each in self.decisions.items() if id in ids or each.subject in ids}
+        """Return the part of the profile that these IDs name, without appointments.
+
+        It has those entries with their history, all unused entries, and the choices with such an ID or subject.
+        """
+        keys = {entry.key for entry in self.entries if entry.id in ids}
+        entries = [entry for entry in self.entries if entry.unused or (keys and entry.key in keys)]
+        decisions = {id: choice for id, choice in self.decisions.items() if id in ids or choice.subject in ids}
         return self.replace(entries=entries, decisions=decisions, busy=())

@@ -95,41 +95,45 @@ def add_up(estimates: Iterable[Estimate | None]) -> Estimate | None:
     The confidence is the highest on the side that prevails, less the share of that side which the other one cancels.
     The basis and the explanation come from that side too.
     """
-    parts = [each for each in dict.fromkeys(estimates) if each is not None]
+    parts = [estimate for estimate in dict.fromkeys(estimates) if estimate is not None]
     if not parts:
         return None
+
     score = _add_scores(parts)
     confidence = EVEN_ODDS
-    ranked = sorted(parts, key=lambda each: (-abs(each.lean), each.evidence))
-    prevailing = [each for each in ranked if each.lean * (score - NO_OPINION) > 0]
+    ranked = sorted(parts, key=lambda part: (-abs(part.lean), part.evidence))
+    prevailing = [part for part in ranked if part.lean * (score - NO_OPINION) > 0]
     if prevailing:
         remaining = (score - NO_OPINION) / (_add_scores(prevailing) - NO_OPINION)
-        confidence += remaining * (max(each.confidence for each in prevailing) - EVEN_ODDS)
-    explanations = [each.explanation for each in prevailing or ranked if each.explanation]
+        confidence += remaining * (max(part.confidence for part in prevailing) - EVEN_ODDS)
+
+    explanations = [part.explanation for part in prevailing or ranked if part.explanation]
     return Estimate(
         score=round(score, 3),
         confidence=round(confidence, 3),
-        reasons=_join(each.reasons for each in ranked)[:MAX_REASONS],
-        evidence=_join(each.evidence for each in ranked),
-        basis="stated" if any(each.basis == "stated" for each in prevailing) else "inferred",
+        reasons=_join(part.reasons for part in ranked)[:MAX_REASONS],
+        evidence=_join(part.evidence for part in ranked),
+        basis="stated" if any(part.basis == "stated" for part in prevailing) else "inferred",
         explanation=next(iter(explanations), ""),
-        opposing=_join(each.opposing for each in ranked),
+        opposing=_join(part.opposing for part in ranked),
     )
 
 
 def _add_scores(parts: Sequence[Estimate]) -> float:
     """Return a score from 0 to 5. The parts on each side add up with diminishing returns."""
-    leans = sorted(each.lean for each in parts)
+    leans = sorted(part.lean for part in parts)
     in_favour = 1 - prod(1 - lean for lean in leans if lean > 0)
     against = 1 - prod(1 + lean for lean in leans if lean < 0)
     return round(NO_OPINION * (1 + in_favour - against), 3)
 
 
 def _join[T](groups: Iterable[Iterable[T]]) -> tuple[T, ...]:
+    """Concatenate groups in order, without duplicates."""
     return tuple(dict.fromkeys(chain.from_iterable(groups)))
 
 
 def _quote(text: str) -> str:
+    """Put the start of a text on one line, in quotation marks."""
     line = " ".join(text.split())
     if len(line) > _MAX_QUOTED_CHARS:
         line = f"{line[:_MAX_QUOTED_CHARS]}…"

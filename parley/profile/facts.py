@@ -144,8 +144,8 @@ class WorldFact(ExtractedClaim):
             subject=self.object,
             text=self.detail,
             available=self.available,
-            intervals=tuple(parse_interval(each, zone) for each in self.dates),
-            recurrences=tuple(each.build_recurrence() for each in self.repeats),
+            intervals=tuple(parse_interval(text, zone) for text in self.dates),
+            recurrences=tuple(repeat.build_recurrence() for repeat in self.repeats),
             price=None if self.price is None else parse_amount(self.price),
             currency=(self.currency or "").upper() or None,
         )

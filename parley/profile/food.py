@@ -92,7 +92,7 @@ class Diet(HardOrSoftLimit):
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
-        parts = list[str]()
+        parts: list[str] = []
         if self.name:
             parts.append(self.name.replace("_", "-"))
         if self.excludes:
@@ -112,6 +112,7 @@ class Diet(HardOrSoftLimit):
 
     @override
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        """Return "violated" if the candidate is stated not to suit the named diet, and otherwise None."""
         if self.name and candidate.attributes.diets.get(self.name) is False:
             return "violated"
         return None
@@ -125,6 +126,7 @@ class Diet(HardOrSoftLimit):
         return f"follows a {self._name_diet()}"
 
     def _name_diet(self) -> str:
+        """Return a noun phrase such as "vegan diet" or "diet without pork"."""
         name = f"{self.name.replace('_', '-')} diet" if self.name else "diet"
         return f"{name} without {', '.join(self.excludes)}" if self.excludes else name
 

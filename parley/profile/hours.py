@@ -5,7 +5,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
 from itertools import product
-from math import inf
 
 from pydantic import Field, NonNegativeFloat
 
@@ -60,7 +59,8 @@ class WorkingHours(Value):
     @property
     def total(self) -> float:
         """The hours in the whole period."""
-        return round(min(sum(self.select(self.period).values()), inf if self.limit is None else self.limit), 2)
+        hours = sum(self.select(self.period).values())
+        return round(hours if self.limit is None else min(hours, self.limit), 2)
 
     def select(self, days: Period) -> Daily:
         """Return the hours of those of these days that are in the period."""
@@ -88,14 +88,15 @@ def compute_working_hours(
         extra_days: How many days after the period to add, as if it were extended.
         may_pack: All of a week's or month's capacity may be spent in a period that is shorter than that.
     """
-    sure, most = (_Workdays(profile, period, extra_days, is_sure=x).count(may_pack=may_pack) for x in (True, False))
+    sure = _Workdays(profile, period, extra_days, is_sure=True).count(may_pack=may_pack)
+    most = _Workdays(profile, period, extra_days, is_sure=False).count(may_pack=may_pack)
     return sure if (sure.daily, sure.limit) == (most.daily, most.limit) else sure.replace(if_need_be=most)
 
 
 def spread_hours(amount: float, free: Mapping[date, float]) -> Daily:
     """Spread hours as evenly as each day's free hours allow. What does not fit is left out."""
     shares: Daily = {}
-    for day in sorted(free, key=lambda each: free[each]):
+    for day in sorted(free, key=lambda day: free[day]):
         shares[day] = max(0.0, min(free[day], amount / (len(free) - len(shares))))
         amount -= shares[day]
     return shares
@@ -111,25 +112,33 @@ class _Workdays:
         self._period = period
         self._zone = diary.zone
         self._is_sure = is_sure
-        self._days = [period.start - _MONTH + timedelta(days=n) for n in range(len(self._asked) + 2 * _MONTH.days)]
+
+        day_count = len(self._asked) + 2 * _MONTH.days
+        self._days = [period.start - _MONTH + timedelta(days=offset) for offset in range(day_count)]
         self._waking = {day: span_waking_hours(day, self._zone) for day in self._days}
         self._time = FreeTime(diary, (self._waking[self._days[0]][0], self._waking[self._days[-1]][1]))
         self._has_work_hours = any(_is_work_time(value) for _, value in self._time.entries)
-        self._limits = list[tuple[ProfileEntry, Capacity]]()
+
+        self._limits: list[tuple[ProfileEntry, Capacity]] = []
         for entry in profile.limits:
             if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
                 self._limits.append((entry, entry.value))
+
         blocks = list(self._time.list_appointments())
-        routines = list[TimeBlock]()
+        routines: list[TimeBlock] = []
         for entry, value in self._time.entries:
-            (routines if is_weekly(value) else blocks).extend(self._time.list_blocks(entry, value))
+            group = routines if is_weekly(value) else blocks
+            group.extend(self._time.list_blocks(entry, value))
         self._blocks = [*blocks, *routines]
-        self._absences = self._index(each for each in blocks if each.kind == "absence")
-        self._appointments = self._index(each for each in blocks if each.kind != "absence")
+        self._absences = self._index(block for block in blocks if block.kind == "absence")
+        self._appointments = self._index(block for block in blocks if block.kind != "absence")
         self._usual = self._find_usual_times(self._index(routines))
 
     def count(self, *, may_pack: bool) -> WorkingHours:
-        """An appointment moves a capacity's hours to other days, whereas an absence loses them."""
+        """Compute the hours that are left for new work on each day. See `compute_working_hours` for `may_pack`.
+
+        An appointment moves a capacity's hours to other days, whereas an absence loses them.
+        """
         left = {day: subtract(times, self._appointments[day]) for day, times in self._usual.items()}
         lengths = self._measure_days()
         booked = self._sum_booked()
@@ -141,26 +150,32 @@ class _Workdays:
             daily[day] = min(length, sum_durations(subtract(times, self._absences[day])) / _HOUR) - booked[day]
 
         period = set(self._period.list_days())
-        totals = list[float]()
-        limited = set[date]()
-        cited = list[str]()
+        totals: list[float] = []
+        limited: set[date] = set()
+        cited: list[str] = []
         for entry, limit in self._limits:
             held = self._select_held(entry, self._asked)
             spent = self._sum_booked(entry.scope.project)
             limited |= held
             if held & period:
                 cited.append(entry.id)
+
             if limit.per == "total" and period <= held:
                 is_one_offer = entry.scope.project or entry.is_temporary
                 days = self._select_held(entry, spent) if is_one_offer else period
-                totals.append(max(0, limit.amount - sum(spent[x] for x in days if x >= entry.stated_at.date())))
+                used = sum(spent[day] for day in days if day >= entry.stated_at.date())
+                totals.append(max(0, limit.amount - used))
                 continue
+
             usable = period if may_pack and len(period) < FEWEST_DAYS.get(limit.per, 0) else free
             for days in self._group_days(entry, limit):
-                shares = spread_hours(limit.amount, {x: free[x] - booked[x] + spent[x] for x in days if x in usable})
+                available = {day: free[day] - booked[day] + spent[day] for day in days if day in usable}
+                shares = spread_hours(limit.amount, available)
                 unspent = {day: share - spent[day] for day, share in shares.items() if day in held}
-                for day, share in spread_hours(limit.amount - sum(spent[x] for x in days), unspent).items():
+                remaining = limit.amount - sum(spent[day] for day in days)
+                for day, share in spread_hours(remaining, unspent).items():
                     daily[day] = min(daily[day], share)
+
         return WorkingHours(
             period=self._period,
             daily=tuple(round(max(0.0, daily[day]), 8) for day in self._asked),
@@ -171,42 +186,54 @@ class _Workdays:
 
     def _index(self, blocks: Iterable[TimeBlock]) -> defaultdict[date, list[Span]]:
         """List blocked time under each day whose work it may touch. A night shift belongs to its first day."""
-        index = defaultdict[date, list[Span]](list)
-        for start, end in (span for each in blocks if each.certain or self._is_sure for span in each.spans):
-            for day in range(start.toordinal() - 2, end.toordinal() + 2):
-                index[date.fromordinal(day)].append((start, end))
+        index: defaultdict[date, list[Span]] = defaultdict(list)
+        for block in blocks:
+            if not (block.certain or self._is_sure):
+                continue
+            for start, end in block.spans:
+                for day in range(start.toordinal() - 2, end.toordinal() + 2):
+                    index[date.fromordinal(day)].append((start, end))
         return index
 
     def _find_usual_times(self, routines: Mapping[date, list[Span]]) -> dict[date, list[Span]]:
-        """Take the times that the person has named, else weekdays, else any day, each without weekly routines."""
+        """Return when the person usually can work on each day, without their weekly routines.
+
+        These are the times that they have named, or else weekdays. If that leaves none in the period, other days count.
+        """
         assumed = [span for day, span in self._waking.items() if day.weekday() < SATURDAY]
-        named = list[Span]()
+        named: list[Span] = []
         for entry, value in self._time.entries:
             sets_hours = value.state == "only" or _is_work_time(value)
             if sets_hours and (self._is_sure or not entry.doubt):
                 assumed = subtract(assumed, self._time.find_validity(entry, value))
             if sets_hours or (value.state == "available" and not entry.doubt):
                 named += self._time.list_times(entry, value, widen=True)
+
         for start, end in named:  # "On Saturdays" and "before noon" do not offer the night.
             is_open = end - start > MAX_SITTING or start.astimezone(self._zone).time() == time()
             waking = intersect([(start, end)], self._waking.values()) if is_open else []
             assumed += waking or [(start, end)]
-        usual = {day: list[Span]() for day in self._days}
+
+        usual: dict[date, list[Span]] = {day: [] for day in self._days}
         for span in sorted(assumed):
             day = span[0].astimezone(self._zone).date()
             usual[day] += subtract([span], [*routines[day], *usual[day]])
+
         if any(usual[day] for day in self._period.list_days()):
             return usual
-        return {x: [] if usual[x] else subtract([span], routines[x]) for x, span in self._waking.items()}
+        return {day: [] if usual[day] else subtract([span], routines[day]) for day, span in self._waking.items()}
 
     def _measure_days(self) -> Daily:
         """Return the length of each working day."""
         usual = {day: sum_durations(times) / _HOUR for day, times in self._usual.items()}
         if self._has_work_hours:
             return usual
+
         lengths = dict.fromkeys(usual, FULL_DAY_HOURS)
         for entry, limit in self._limits:
-            for days in self._group_days(entry, limit) if limit.per != "total" else ():
+            if limit.per == "total":
+                continue
+            for days in self._group_days(entry, limit):
                 shares = spread_hours(limit.amount, {day: usual[day] for day in days})
                 lengths |= {day: max(lengths[day], shares[day]) for day in self._select_held(entry, days)}
         return lengths
@@ -215,31 +242,38 @@ class _Workdays:
         """Return the days that share each of a capacity's amounts."""
         if limit.per == "total":
             return [sorted(self._select_held(entry, self._period.list_days()))]
-        groups = defaultdict[str, list[date]](list)
+        groups: defaultdict[str, list[date]] = defaultdict(list)
         pattern = {"day": "%Y %j", "week": "%G %V", "month": "%Y %m"}
         for day in self._days:
             groups[day.strftime(pattern[limit.per])].append(day)
         return groups.values()
 
     def _select_held(self, entry: ProfileEntry, days: Iterable[date]) -> set[date]:
+        """Return those of the days on which the entry holds at noon."""
         noons = (datetime.combine(day, time(12), self._zone) for day in days)
         return {noon.date() for noon in noons if entry.holds_during(noon, noon + _HOUR)}
 
     def _sum_booked(self, project: str | None = None) -> defaultdict[date, float]:
         """Add up the work of closed plans, in one project or in all."""
-        booked = defaultdict[date, float](float)
+        booked: defaultdict[date, float] = defaultdict(float)
         for booking in self._profile.plans.values():
-            for day, hours in booking.work.items() if project in (None, booking.project) else ():
-                booked[day] += hours
+            if project in (None, booking.project):
+                for day, hours in booking.work.items():
+                    booked[day] += hours
         return booked
 
     def _cite_blocks(self) -> list[str]:
         """Return the journal IDs of what takes the most of the period, doubtful time first."""
         days = self._period.list_days()
-        taken = dict[str, tuple[bool, float]]()
-        edges = [at for day in (days[0], days[-1]) for span in (self._waking[day], *self._usual[day]) for at in span]
+        edges: list[datetime] = []
+        for day in (days[0], days[-1]):
+            for span in (self._waking[day], *self._usual[day]):
+                edges += span
+        whole = (min(edges), max(edges))
+
+        taken: dict[str, tuple[bool, float]] = {}
         for block in self._blocks:
-            if (block.certain or self._is_sure) and (spans := intersect([(min(edges), max(edges))], block.spans)):
+            if (block.certain or self._is_sure) and (spans := intersect([whole], block.spans)):
                 taken[block.evidence_id] = not block.certain, sum_durations(spans) / _HOUR
         for id, booking in self._profile.plans.items():
             if hours := sum(booking.work.get(day, 0) for day in days):
@@ -248,10 +282,12 @@ class _Workdays:
 
 
 def _is_work_time(value: Availability) -> bool:
+    """Return whether the value gives working hours in which the person can take on tasks."""
     return value.routine == "work" and value.state in ("only", "preferred", "available")
 
 
 def _take_first(spans: Iterable[Span], hours: float) -> Iterator[Span]:
+    """Yield the spans, cut down to their first `hours` in all. Those beyond that cover no time."""
     for start, end in spans:
         yield start, min(end, start + hours * _HOUR)
         hours -= (end - start) / _HOUR

@@ -137,6 +137,7 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
     else:
         undated = Candidate(id=candidate.id, label=candidate.label)
         timed = assess_time(profile, undated, request.asked_at, request.timezone, has_time=False)
+
     checks = list(timed.checks)
     context = CheckContext(request.group_size)
     for entry in profile.limits:

@@ -62,6 +62,7 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
     @override
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        """Check a candidate's price. Return None if it has none, or may exceed a limit for another category."""
         finding = self.check_price(candidate, context.group_size)
         if finding == "met" or self._covers(candidate):
             return finding
@@ -69,12 +70,16 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
     @override
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
-        """A sum above the limit is unknown, because the person may not pay for every part. A budget is no price."""
+        """Check the total price of an option's parts against the limit.
+
+        A sum above the limit is unknown, because the person may not pay for every part. A budget is no price.
+        """
         parts = [part for part in parts if part.ceiling is None]
         prices = [part.attributes.prices[-1] for part in parts if part.attributes.prices and self._covers(part)]
         total = _sum_prices(prices, context.group_size)
         if total is None:
             return "met"
+
         finding = self._compare([total], Candidate(id="total", label="total"), context.group_size)
         return "unknown" if finding in ("violated", "disputed") else "met"
 
@@ -92,6 +97,7 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
         people = max(1, group_size)
         if not prices:
             return None
+
         stated = [price for price in prices if not price.disputed]
         disputed = [price for price in prices if price.disputed]
         finding = self._compare(stated, candidate, people) if stated else "met"
@@ -102,16 +108,21 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
         return finding
 
     def _covers(self, candidate: Candidate) -> bool:
+        """Return whether the limit applies to the candidate's category."""
         return self.category is None or self.category in candidate.attributes.categories
 
     def _compare(self, prices: Sequence[Price], candidate: Candidate, people: int) -> Finding:
-        comparable = [each for each in prices if len({each.currency, self.currency} - {None}) < 2 or not each.amount]
-        comparable = [each for each in comparable if each.per == self.per] or comparable
+        """Check a candidate's alternative prices against the limit, in its unit. See `check_price` for the rules."""
+        comparable = [
+            price for price in prices if len({price.currency, self.currency} - {None}) < 2 or not price.amount
+        ]
+        comparable = [price for price in comparable if price.per == self.per] or comparable
         if not comparable:
             return "unknown"
-        ranges = [convert_price(each, self.per, candidate, people) for each in comparable]
+
+        ranges = [convert_price(price, self.per, candidate, people) for price in comparable]
         if all(lowest > self.amount for lowest, _ in ranges):
-            fits_if_shared = all(each.per is None and each.amount / people <= self.amount for each in comparable)
+            fits_if_shared = all(price.per is None and price.amount / people <= self.amount for price in comparable)
             return "disputed" if fits_if_shared and self.per == "person" else "violated"
         return "met" if all(highest <= self.amount for _, highest in ranges) else "unknown"
 
@@ -133,6 +144,7 @@ class MaxPrice(ExtractedClaim):
 
 
 def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
+    """Return a candidate's typed prices, or else its bare `price` as one."""
     if candidate.attributes.prices or candidate.price is None:
         return candidate.attributes.prices
     return (Price(amount=Decimal(str(candidate.price))),)
@@ -141,7 +153,7 @@ def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
 def _sum_prices(prices: Sequence[Price], people: int) -> Price | None:
     """Add up one person's share of two or more prices, if they have the same currency and unit."""
     total = Decimal(0)
-    units = list[PriceUnit | None]()
+    units: list[PriceUnit | None] = []
     for price in prices:
         if price.per == "group":
             total += price.amount / people
@@ -149,6 +161,7 @@ def _sum_prices(prices: Sequence[Price], people: int) -> Price | None:
         else:
             total += price.amount
             units.append(price.per)
+
     currencies = {price.currency for price in prices}
     if len(prices) < 2 or len(currencies) > 1 or len({unit or "person" for unit in units}) > 1:
         return None

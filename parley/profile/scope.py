@@ -28,7 +28,7 @@ class Scope(Value):
     @property
     def conditions(self) -> frozenset[str]:
         """What must be the case for it to apply. "A gift" and "gifts" have the same; "wedding gifts" has one more."""
-        found = set[str]()
+        found: set[str] = set()
         if self.project:
             found.add(f"in:{self.project}")
         if self.occasion:
@@ -41,7 +41,7 @@ class Scope(Value):
 
     def describe(self, titles: Mapping[str, str] | None = None) -> str:
         """Return words such as "for lunch, in Choir", given projects' `titles` by ID. They are empty for everywhere."""
-        parts = list[str]()
+        parts: list[str] = []
         if self.occasion:
             parts.append(f"for {self.occasion}")
         if self.project:
@@ -54,5 +54,8 @@ class Scope(Value):
 
 
 def name_category(purpose: str) -> str | None:
-    """Return the category of purchases that a budget's purpose is the whole of: "hotels" is one, and "lunch" is not."""
+    """Return the category for which a budget's purpose is just another name, or None.
+
+    "Hotels" gives "lodging", but "lunch" is only a part of "food", and gives None.
+    """
     return _CATEGORY_NAMES.get(" ".join(list_content_words(purpose)).removesuffix("s"))

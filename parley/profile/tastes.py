@@ -36,9 +36,11 @@ class Leaning(BaseValue):
         return max(-1, min(1, score * _IMPORTANCE_FACTORS[self.importance]))
 
     def _add_condition(self, text: str) -> str:
+        """Append ", if ..." to a text if there is a condition."""
         return f"{text.rstrip('.')}, if {self.condition}" if self.condition else text
 
     def _qualify(self, text: str) -> str:
+        """Append the condition, rank and importance to a text, as far as they are set."""
         text = self._add_condition(text)
         if self.rank:
             text += f" (choice {self.rank})"
@@ -78,6 +80,7 @@ class Preference(Leaning, title="Like or dislike"):
         return 0 < self.score <= _TOLERATED_SCORE and not self.over
 
     def _describe_feeling(self) -> str:
+        """Put the score and the subject into words, such as "Loves Thai food"."""
         if self.is_tolerance:
             return f"Does not mind {self.subject}"
         if self.score == 0:
@@ -124,9 +127,8 @@ class Opinion(Leaning):
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
-        return Edge.from_score(
-            "dislike" if self.agreement < 0 else "like", self._add_condition(self.statement), self.agreement
-        )
+        kind = "dislike" if self.agreement < 0 else "like"
+        return Edge.from_score(kind, self._add_condition(self.statement), self.agreement)
 
     @override
     def explain_score(self, weight: float) -> str:
@@ -150,10 +152,12 @@ class Attitude(ExtractedClaim):
         """Convert this claim to a profile value, given the author's time zone."""
         if abs(self.strength) > 1:
             raise ValueError("give every `strength` on the scale from 0 to 1")
+
         score = abs(self.strength) * (1 if self.kind in ("like", "agree") else -1)
         if self.kind in ("agree", "disagree"):
             value = Opinion(statement=self.object, agreement=score)
         else:
             value = Preference(subject=self.object, score=score, over=self.more.over or None)
+
         more = self.more
         return value.replace(condition=more.only_if or None, importance=more.importance, rank=more.rank or None)

@@ -72,6 +72,7 @@ class Availability(Limit):
 
     @model_validator(mode="after")
     def _check_times(self) -> Self:
+        """Require at least one time, and that hours of sleep are unavailable or avoided."""
         if not self.intervals and not self.recurrences:
             raise ValueError("give at least one of `intervals` and `recurrences`")
         if self.routine == "sleep" and self.state not in ("unavailable", "avoided"):
@@ -151,9 +152,9 @@ class Times(ExtractedClaim):
         zone = TypeAdapter(ZoneInfo).validate_python(self.zone) if self.zone else zone
         return Availability(
             state=self.kind,
-            intervals=tuple(parse_interval(each, zone) for each in self.dates),
-            recurrences=tuple(each.build_recurrence() for each in self.repeats),
-            exceptions=tuple(parse_interval(each, zone) for each in self.except_dates),
+            intervals=tuple(parse_interval(text, zone) for text in self.dates),
+            recurrences=tuple(repeat.build_recurrence() for repeat in self.repeats),
+            exceptions=tuple(parse_interval(text, zone) for text in self.except_dates),
             timezone=self.zone or None,
             routine="sleep" if self.asleep and self.kind == "unavailable" else None,
         )
@@ -176,6 +177,6 @@ def parse_moment(text: str, zone: ZoneInfo, default_time: str) -> datetime:
 
 
 def _parse_time(text: str) -> time | None:
-    """Return None for midnight, at either end of the day."""
+    """Parse a time of day such as "9:30". Return None for midnight, at either end of the day."""
     clock = text.strip().zfill(5)
     return None if clock.startswith(("00:00", "24:00")) else time.fromisoformat(clock)

@@ -47,6 +47,6 @@ def describe_value_summary(statements: Iterable[ValueStatement]) -> str:
     lines = []
     for statement in statements:
         if statement.evidence:
-            cited = dict.fromkeys(each.id for each in statement.evidence)
+            cited = dict.fromkeys(evidence.id for evidence in statement.evidence)
             lines.append(f"{statement.text} [{', '.join(cited)}]")
     return "\n".join(lines)

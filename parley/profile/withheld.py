@@ -23,7 +23,7 @@ def locate_sentences(text: str, offset: int = 0) -> list[LocatedSentence]:
     """Return the sentences of a text that begins at the byte `offset`."""
     data = text.encode()
     end = 0
-    located = list[LocatedSentence]()
+    located: list[LocatedSentence] = []
     for sentence in map(str.strip, split_quotable(text)):
         start = data.index(sentence.encode(), end)
         end = start + len(sentence.encode())
@@ -39,17 +39,21 @@ def fingerprint_sentence(sentence: str) -> str:
 
 def fingerprint_statements(statements: Iterable[Statement]) -> frozenset[str]:
     """Return the hash of every sentence that the statements quote, wholly or in part."""
-    return frozenset(key for each in statements for key in (*fingerprint_texts([each.quote]), *each.sentences))
+    fingerprints: set[str] = set()
+    for statement in statements:
+        fingerprints.update(fingerprint_texts([statement.quote]), statement.sentences)
+    return frozenset(fingerprints)
 
 
 def fingerprint_texts(texts: Iterable[str]) -> frozenset[str]:
     """Return the hash of every sentence in the texts."""
-    return frozenset(fingerprint_sentence(part) for text in texts for part in split_quotable(text) if split_words(part))
+    sentences = (sentence for text in texts for sentence in split_quotable(text))
+    return frozenset(fingerprint_sentence(sentence) for sentence in sentences if split_words(sentence))
 
 
 def fingerprint_clauses(text: str) -> set[str]:
     """Return the hash of every sentence in a text, and of each of their clauses."""
-    parts = list[str]()
+    parts: list[str] = []
     for sentence in split_quotable(text):
         parts += (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
     return set(map(fingerprint_sentence, parts))
@@ -57,7 +61,10 @@ def fingerprint_clauses(text: str) -> set[str]:
 
 def remove_withheld(text: str, withheld: Set[str]) -> str:
     """Remove each sentence whose fingerprint, or that of one of its clauses, is in `withheld`."""
-    for sentence in split_quotable(text) if withheld else ():
+    if not withheld:
+        return text
+
+    for sentence in split_quotable(text):
         if not withheld.isdisjoint(fingerprint_clauses(sentence)):
             text = text.replace(sentence, "", 1).strip()
     return text

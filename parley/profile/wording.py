@@ -33,12 +33,14 @@ def word_statement(statement: Statement, timezone: str) -> str:
         text = _word_without_free_text(value)
     else:
         text = _word_value(value, timezone).rstrip(".")
+
     if statement.scope.occasion:
         text += f" for {statement.scope.occasion}"
     if statement.begins_later:
         text += f" from {statement.valid_from.astimezone(zone):%Y-%m-%d}"
     if statement.valid_until:
         text += f" until {(statement.valid_until - timedelta(seconds=1)).astimezone(zone):%Y-%m-%d}"
+
     if not isinstance(value, Leaning):
         return f"{text}."
     if value.condition:
@@ -47,7 +49,10 @@ def word_statement(statement: Statement, timezone: str) -> str:
 
 
 def _word_without_free_text(limit: TextLimit | Conditional) -> str:
-    """Free text may hold the cause, as in "No ladders until the knee has healed"."""
+    """Word a limit in the first person, without its free text.
+
+    Free text may hold the cause, as in "No ladders until the knee has healed".
+    """
     if isinstance(limit, Conditional):
         return f"I can do {limit.subject} only under a condition"
     if limit.excludes:
@@ -56,8 +61,10 @@ def _word_without_free_text(limit: TextLimit | Conditional) -> str:
 
 
 def _word_value(value: BaseValue, timezone: str) -> str:
+    """Word a value in the first person, such as "I need a quiet place". Other types get their description."""
     description = value.describe(timezone)
     continued = description[0].lower() + description[1:]
+
     match value:
         case Preference():
             text = _word_taste(value)
@@ -81,6 +88,7 @@ def _word_value(value: BaseValue, timezone: str) -> str:
 
 
 def _word_taste(taste: Preference) -> str:
+    """Word a like or dislike in the first person, such as "I love Thai food"."""
     if taste.is_tolerance or taste.score == 0:
         return f"I do not mind {taste.subject}"
     if taste.over and taste.score > 0:
@@ -90,6 +98,7 @@ def _word_taste(taste: Preference) -> str:
 
 
 def _word_opinion(opinion: Opinion) -> str:
+    """Word an opinion: as the claim itself if the person agrees, or else as their disagreement or indecision."""
     claim = opinion.statement.rstrip(".")
     if opinion.agreement > 0:
         return capitalise(claim)

@@ -42,7 +42,10 @@ class Capacity(Limit, title="Capacity for work"):
 
     @override
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
-        """Tasks beyond a daily limit may be spread over several days. The room's solver keeps the other limits."""
+        """Return "unknown" if the person's tasks add up to more than a daily limit, and otherwise "met".
+
+        Tasks beyond a daily limit may be spread over several days. The room's solver keeps the other limits.
+        """
         load = sum(context.task_hours) if self.unit == "hours" else len(context.task_hours)
         return "unknown" if self.per == "day" and load > self.amount else "met"
 
