@@ -14,10 +14,12 @@ _MAX_MODEL_CACHE_SIZE = 4  # Smaller caches, and unbounded ones, hold models and
 def clear_caches() -> None:
     """Clear every bounded, module-level `lru_cache` with more than four slots in Parley's packages."""
     modules = sys.modules.copy()  # noqa: TID251  read only
-    for module in [module for name, module in modules.items() if name.startswith(_PACKAGES)]:
-        for function in [each for each in vars(module).copy().values() if type(each) is _CACHE_TYPE]:
-            if (function.cache_info().maxsize or 0) > _MAX_MODEL_CACHE_SIZE:
-                function.cache_clear()
+    for name, module in modules.items():
+        if not name.startswith(_PACKAGES):
+            continue
+        for member in vars(module).copy().values():
+            if type(member) is _CACHE_TYPE and (member.cache_info().maxsize or 0) > _MAX_MODEL_CACHE_SIZE:
+                member.cache_clear()
 
 
 @cache

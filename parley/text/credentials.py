@@ -62,7 +62,8 @@ _NEARBY = re.compile(
 _HINT = re.compile(
     r"\d(?:(?:[ ./-]|[ ./-]?[A-Za-z]{1,3}[ ./-]?)?\d){2}|[Pp][Aa][Ss][Ss][WwPpCc]|[Kk]ennwort|\b[Pp][Ww]|[Pp]hrase|[Ss]eed|[Rr]ecovery|[Bb]ackup|[Ww]allet|[Mm]nemonic|[Ww]iederher"
 )
-_BEFORE, _AFTER = 120, 160  # characters searched around a hint
+_BEFORE = 120  # characters searched before a hint
+_AFTER = 160  # and after it
 _KNOWN_FORMAT = re.compile(
     r"-----BEGIN [A-Z ]*PRIVATE KEY-----|\b[a-z][a-z\d+.-]{1,20}://[^\s/:@]{1,200}:[^\s/@]{1,200}@|\b(?:sk|pk|rk)[-_][\w-]{16,}|\bgh[pousr]_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
     r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|\beyJ[\w-]{10,}\.[\w-]{10,}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
@@ -97,6 +98,7 @@ def redact_credentials(text: str) -> str:
 
 
 def _scan_text(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the [start, end) span of each credential that a pattern finds, in no particular order."""
     for start, end in _find_search_windows(text):
         for pattern in (_LABELLED, _NEARBY):
             yield from (match.span() for match in pattern.finditer(text, start, end))
@@ -108,7 +110,8 @@ def _scan_text(text: str) -> Iterator[tuple[int, int]]:
 
 def _find_search_windows(text: str) -> Iterator[tuple[int, int]]:
     """Yield the spans around cheap hints. Running the full patterns over a long text takes seconds."""
-    start = end = 0
+    start = 0
+    end = 0
     for hint in _HINT.finditer(text):
         if hint.start() - _BEFORE > end:
             if end:
@@ -126,10 +129,14 @@ def _is_card(digits: str) -> bool:
 
 
 def _has_iban(text: str) -> bool:
-    """Check the ISO 7064 checksum, ignoring any capitalised words that follow the number."""
+    """Return whether the text starts with a valid IBAN. Capitalised words may follow it."""
     groups = re.split(r"[ -]", text)
     return any(_is_iban("".join(groups[:end])) for end in range(len(groups), 0, -1))
 
 
 def _is_iban(number: str) -> bool:
-    return 15 <= len(number) <= 34 and int("".join(str(int(each, 36)) for each in number[4:] + number[:4])) % 97 == 1
+    """Return whether a number without separators has the length and the ISO 7064 checksum of an IBAN."""
+    if not 15 <= len(number) <= 34:
+        return False
+    digits = "".join(str(int(character, 36)) for character in number[4:] + number[:4])
+    return int(digits) % 97 == 1

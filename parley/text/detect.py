@@ -25,6 +25,7 @@ def detect_language(words: Sequence[str]) -> Language:
     """Return the words' locale code, "other" for an unsupported language, or "" if it is unclear."""
     if sum(ord(letter) > 0x24F for word in words for letter in word) * 2 > sum(map(len, words)):
         return "other"  # another script
+
     lowered = [word.lower() for word in words]
     counts = {code: sum(word in known for word in lowered) for code, known in _load_function_words().items()}
     first, second, *_ = sorted(counts, key=lambda code: -counts[code])
@@ -33,6 +34,7 @@ def detect_language(words: Sequence[str]) -> Language:
 
 @cache
 def _load_function_words() -> dict[Language, frozenset[str]]:
+    """Return the function words of each locale by its code, and those of unsupported languages under "other"."""
     known = {locale.code: frozenset(locale.detect.words.split()) for locale in load_locales()}
     unsupported = " ".join(words for code, words in _OTHER_FUNCTION_WORDS.items() if code not in known)
     return known | {"other": frozenset(unsupported.split())}

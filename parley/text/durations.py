@@ -8,7 +8,7 @@ from parley.text.prices import remove_prices
 
 _DURATION = re.compile(
     rf"(?<![\w:.,])(?:(?P<digits>\d{{1,4}}(?:[.,]\d\d?)?)[ -]?"
-    rf"|(?P<word>half an|an|{join_locales(lambda each: each.numbers)})[ -])"
+    rf"|(?P<word>half an|an|{join_locales(lambda locale: locale.numbers)})[ -])"
     r"(?:and a half )?(?:(?P<minutes>min(?:ute[sn]?|s)?)|(?:hours?|hrs?|h|stunden?|std)"
     r"(?: and a half| ?(?P<extra>[1-5]\d)(?: ?min\w*|(?![ :]\w)))?)\b",
     re.IGNORECASE,
@@ -20,10 +20,17 @@ def parse_minutes(text: str) -> int | None:
     text = remove_prices(text).replace("  an hour", "")
     if (match := _DURATION.search(text)) is None:
         return None
-    word = (match["word"] or "").lower()
-    count = float(match["digits"].replace(",", ".")) if match["digits"] else parse_count(word) or int(word == "an")
-    count += 0.5 * ("half" in match[0].lower())
-    return round(count if match["minutes"] else 60 * count + int(match["extra"] or 0)) or None
+
+    if match["digits"]:
+        count = float(match["digits"].replace(",", "."))
+    else:
+        word = (match["word"] or "").lower()
+        count = parse_count(word) or int(word == "an")
+    if "half" in match[0].lower():
+        count += 0.5
+
+    minutes = count if match["minutes"] else 60 * count + int(match["extra"] or 0)
+    return round(minutes) or None
 
 
 def remove_durations(text: str) -> str:

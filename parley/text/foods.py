@@ -17,10 +17,25 @@ from typing import NamedTuple
 from parley.text.words import fold_text
 
 FOLDER = Path(__file__).parent / "foods"
-FOOD, DIET, ALLERGIC, REFUSE, ME, MY, OTHERS, NOT, BUT, SMALL, WITH, WITHOUT, FREE, UNKNOWN = "FDARMYONBSPWZX"
-"""Token roles. Each is one letter, so that a sentence's roles can be searched as a string."""
+
+# Token roles. Each is one character, so that a sentence's roles can be searched as a string.
+FOOD = "F"
+DIET = "D"
+ALLERGIC = "A"
+REFUSE = "R"
+ME = "M"
+MY = "Y"
+OTHERS = "O"
+NOT = "N"
+BUT = "B"
+SMALL = "S"
+WITH = "P"
+WITHOUT = "W"
+FREE = "Z"
+UNKNOWN = "X"
 LIST = ","
 STOP = "."
+
 ENGLISH = "en"
 _MAX_DISH_WORDS = 5
 _KEY_LENGTH = 4  # letters by which entries are looked up
@@ -56,6 +71,8 @@ class FoodToken(NamedTuple):
 
 
 class _Entry(NamedTuple):
+    """One listed form in a lexicon: its `words`, with wildcards, and the English `name` of a food or diet."""
+
     role: str
     name: str
     words: tuple[str, ...]
@@ -75,23 +92,32 @@ class Lexicon:
         once: str = "",  # marks an allergy as past: "used to be"
         still: str = "",  # overrides `once`
     ) -> None:
-        self.once, self.still = (tuple(filter(None, fold_text(each).split(", "))) for each in (once, still))
+        self.once = tuple(filter(None, fold_text(once).split(", ")))
+        self.still = tuple(filter(None, fold_text(still).split(", ")))
         self.instead = frozenset(fold_text(instead).split(", "))
         self._starting: dict[str, list[_Entry]] = defaultdict(list)  # by their first letters
         self._ending: dict[str, list[_Entry]] = defaultdict(list)  # by their last
+
         suffixes = [f"{word}$" for word in fold_text(words.get("free", "")).split(", ") if word]
         suffixes += [word.strip("*!") for word in fold_text(words["allergic"]).split(", ") if " " not in word]
         self._suffix = re.compile("|".join(suffixes) or "(?!)")  # suffixes of any food: "äggfri", "nötallergi"
+
         tables = [(_ROLES[key], "", listed, key == "i_refuse") for key, listed in words.items()]
         tables += [(FOOD, name, listed, False) for name, listed in foods.items()]
         tables += [(DIET, name, listed, False) for name, listed in diets.items()]
-        for entry in (each for table in tables for each in _parse_entries(*table)):
-            first = entry.words[0]
-            if first.startswith("*"):
-                self._ending[first.strip("*")[-_KEY_LENGTH:]].append(entry)
-            else:  # A function word's key includes the following space. A food may start a compound.
-                closed = entry.role != FOOD and not first.endswith("*") and not _UNSPACED.match(first)
-                self._starting[(f"{first} " if closed else first.rstrip("*"))[:_KEY_LENGTH]].append(entry)
+        for table in tables:
+            for entry in _parse_entries(*table):
+                self._index_entry(entry)
+
+    def _index_entry(self, entry: _Entry) -> None:
+        """File an entry under the first letters of its first word or, after a wildcard, under the last."""
+        first = entry.words[0]
+        if first.startswith("*"):
+            self._ending[first.strip("*")[-_KEY_LENGTH:]].append(entry)
+        else:  # A function word's key includes the following space. A food may start a compound.
+            is_whole_word = entry.role != FOOD and not first.endswith("*") and not _UNSPACED.match(first)
+            key = f"{first} " if is_whole_word else first.rstrip("*")
+            self._starting[key[:_KEY_LENGTH]].append(entry)
 
     @property
     def names(self) -> frozenset[str]:
@@ -101,7 +127,8 @@ class Lexicon:
 
     def list_keys(self, roles: str) -> Iterator[str]:
         """Yield the index keys of the entries with one of these roles: prefixes, or "*" and a suffix."""
-        for letters, entries in (*self._starting.items(), *((f"*{end}", each) for end, each in self._ending.items())):
+        endings = [(f"*{suffix}", entries) for suffix, entries in self._ending.items()]
+        for letters, entries in (*self._starting.items(), *endings):
             if any(entry.role in roles for entry in entries):
                 yield letters
 
@@ -109,12 +136,14 @@ class Lexicon:
         """Split a folded text into tokens with roles, by longest match. Compounds are split too."""
         parts = list(_TOKEN.finditer(text))
         tokens: list[FoodToken] = []
-        index = at = 0  # the current word, and how many of its characters are consumed
+        index = 0  # of the current word
+        consumed = 0  # how many of its characters
         while index < len(parts):
             part = parts[index]
-            start = part.start() + at
+            start = part.start() + consumed
             end = part.end()
             unspaced = _UNSPACED.match(text, start) is not None
+
             if part.lastgroup is not None:
                 tokens.append(FoodToken(LIST if part.lastgroup == "list" else STOP, start, end))
             elif (found := self._match_longest(parts, index, start)) is not None:
@@ -123,12 +152,17 @@ class Lexicon:
                     index += 1
                     part = parts[index]
                 end = found.end
-            elif at and not unspaced:
+            elif consumed and not unspaced:
                 tokens[-1] = tokens[-1]._replace(end=end)  # an ending, or a part of a compound that is not a food
             else:
                 end = start + 1 if unspaced else end
                 tokens.append(FoodToken(UNKNOWN, start, end))
-            index, at = (index, end - part.start()) if end < part.end() else (index + 1, 0)
+
+            if end < part.end():
+                consumed = end - part.start()
+            else:
+                index += 1
+                consumed = 0
         return tokens
 
     def _match_longest(self, parts: Sequence[re.Match[str]], index: int, start: int) -> FoodToken | None:
@@ -138,23 +172,23 @@ class Lexicon:
         if start > parts[index].start() and not _UNSPACED.match(first):  # "res" is not a meat inside "pescadores"
             beginning = [entry for entry in beginning if entry.role == FREE or len(entry.words[0]) >= _KEY_LENGTH]
         ending = [entry for size in _KEY_LENGTHS for entry in self._ending.get(first[-size - 1 : -1], ())]
+
         for entries in (beginning, ending):
-            ends = [
-                (end, entry) for entry in entries if (end := self._match_entry(entry, parts, index, start)) is not None
-            ]
+            tried = ((self._match_entry(entry, parts, index, start), entry) for entry in entries)
+            ends = [(end, entry) for end, entry in tried if end is not None]
             if ends:
                 longest = max(end for end, _ in ends)
                 best = [entry for end, entry in ends if end == longest]
-                same = [entry.name for entry in best if entry.role == best[0].role and entry.name]
-                return FoodToken(
-                    best[0].role, start, longest, tuple(dict.fromkeys(same)), best[0].own, best[0].unambiguous
-                )
+                role = best[0].role
+                names = dict.fromkeys(entry.name for entry in best if entry.role == role and entry.name)
+                return FoodToken(role, start, longest, tuple(names), best[0].own, best[0].unambiguous)
         return None
 
     def _match_entry(self, entry: _Entry, parts: Sequence[re.Match[str]], index: int, start: int) -> int | None:
         """Return the end offset of the entry if it matches at `start`, else None."""
         if index + len(entry.words) > len(parts):
             return None
+
         end = start
         for part, pattern in zip(parts[index:], entry.words, strict=False):
             begin = max(start, part.start())
@@ -174,9 +208,10 @@ class Lexicon:
 
 
 def _parse_entries(role: str, name: str, listed: str, own: bool) -> Iterator[_Entry]:
-    for each in filter(None, (part.strip() for part in listed.split(","))):
-        words = tuple(_PATTERN.findall(fold_text(each.rstrip("?!"))))
-        yield _Entry(role, name, words, own or each.endswith("!"), not each.endswith("?"))
+    """Yield an entry for each form in a comma-separated word list. With `own`, all are first-person forms."""
+    for form in filter(None, (part.strip() for part in listed.split(","))):
+        words = tuple(_PATTERN.findall(fold_text(form.rstrip("?!"))))
+        yield _Entry(role, name, words, own or form.endswith("!"), not form.endswith("?"))
 
 
 @cache
@@ -188,6 +223,7 @@ def load_lexicons() -> Mapping[str, Lexicon]:
 
 @cache
 def _index_languages(roles: str) -> Mapping[str, frozenset[str]]:
+    """Map each index key of the entries with one of these roles to the codes of the languages that have it."""
     found: dict[str, set[str]] = defaultdict(set)
     for code, lexicon in load_lexicons().items():
         for letters in lexicon.list_keys(roles):
@@ -202,20 +238,25 @@ def _find_languages(plain: str, roles: str = FOOD + DIET) -> frozenset[str]:
 
 @lru_cache(maxsize=20_000)
 def _find_token_languages(token: str, roles: str) -> frozenset[str]:
+    """Return the codes of the languages in which one word may be, or contain, an entry with one of these roles."""
     letters = _index_languages(roles)
     word = f"{token} "
     inside = _UNSPACED.match(word) is not None or len(word) > _MAX_SIMPLE_WORD_LENGTH
-    beginnings = {word[at : at + size] for at in range(len(word) - 1 if inside else 1) for size in _KEY_LENGTHS}
+    starts = range(len(word) - 1 if inside else 1)
+    beginnings = {word[start : start + size] for start in starts for size in _KEY_LENGTHS}
     beginnings.update(f"*{word[-size - 1 : -1]}" for size in _KEY_LENGTHS)
-    return frozenset[str]().union(*(letters[each] for each in beginnings & letters.keys()))
+    return frozenset[str]().union(*(letters[key] for key in beginnings & letters.keys()))
 
 
 def detect_restriction_languages(plain: str) -> list[str]:
     """List the codes of the languages in which a folded text may state an allergy or a diet, best first."""
     codes = _find_languages(plain, ALLERGIC + REFUSE + DIET)
-    if not codes or len(codes := codes & _find_languages(plain)) < 2:
+    if codes:
+        codes &= _find_languages(plain)
+    if len(codes) < 2:
         return list(codes)
-    known = {code: sum(each.role != UNKNOWN for each in load_lexicons()[code].tokenise(plain)) for code in codes}
+
+    known = {code: sum(token.role != UNKNOWN for token in load_lexicons()[code].tokenise(plain)) for code in codes}
     return sorted(known, key=lambda code: (-known[code], code))
 
 
@@ -260,22 +301,25 @@ def translate_foods(text: str, is_english: Callable[[str], bool] = lambda _: Fal
         _translate_tokens(load_lexicons()[code].tokenise(plain), plain)
         for code in sorted(_find_languages(plain) - {ENGLISH})
     ]
+
     best = max((known for known, _ in readings), default=0)
     taken: list[_Translation] = []
     for known, found in sorted(readings, key=lambda pair: -pair[0]):
         if known >= best - 1:  # people mix two languages; a third only looks like it
-            taken += [each for each in found if all(each.end <= one.start or one.end <= each.start for one in taken)]
+            taken += [new for new in found if all(new.end <= old.start or old.end <= new.start for old in taken)]
+
     if re.search(r"\bnot\b", text, re.IGNORECASE):  # folded, it is also Swedish for a nut
-        taken = [each for each in taken if plain[each.start : each.end] != "not"]
-    changed = [each for each in sorted(taken) if not _is_english_too(plain, each, is_english)]
+        taken = [word for word in taken if plain[word.start : word.end] != "not"]
+    changed = [word for word in sorted(taken) if not _is_english_too(plain, word, is_english)]
     if not changed:
         return text
-    pieces = list[str]()
-    at = 0
+
+    pieces: list[str] = []
+    position = 0
     for start, end, english in changed:
-        pieces += [plain[at:start], english]
-        at = end
-    return "".join([*pieces, plain[at:]])
+        pieces += [plain[position:start], english]
+        position = end
+    return "".join([*pieces, plain[position:]])
 
 
 def _is_english_too(plain: str, found: _Translation, is_english: Callable[[str], bool]) -> bool:
@@ -285,11 +329,8 @@ def _is_english_too(plain: str, found: _Translation, is_english: Callable[[str],
     for first, begin in enumerate(parts):
         for last in parts[first : first + _MAX_DISH_WORDS]:
             inside = begin.start() <= found.start and found.end <= last.end()
-            if (
-                inside
-                and not (is_claim and begin.start() == found.start)
-                and is_english(plain[begin.start() : last.end()])
-            ):
+            starts_with_claim = is_claim and begin.start() == found.start
+            if inside and not starts_with_claim and is_english(plain[begin.start() : last.end()]):
                 return True
     return False
 
@@ -299,16 +340,23 @@ def _translate_tokens(tokens: Sequence[FoodToken], plain: str) -> tuple[int, lis
     known = [token for token in tokens if token.role not in (UNKNOWN, LIST, STOP)]
     if not any(token.names for token in known):
         return 0, []
+
     has_language_context = any(
         token.unambiguous and plain[token.start : token.end] not in _load_english_words() for token in known
     )
+
     found: list[_Translation] = []
     is_absent = False
     for token, after in zip(tokens, [*tokens[1:], None], strict=True):
         free = after is not None and after.role == FREE and after.start == token.end
         is_absent = token.role == WITHOUT or (is_absent and token.role in (SMALL, FOOD))
         if token.names and (token.unambiguous or has_language_context):
-            template = " {}-free " if free else " , without {} , " if is_absent else " {} "
+            if free:
+                template = " {}-free "
+            elif is_absent:
+                template = " , without {} , "
+            else:
+                template = " {} "
             english = "".join(map(template.format, token.names)) if token.role == FOOD else f" {token.names[0]} "
             found.append(_Translation(token.start, after.end if free and after else token.end, english))
     return len(known), found

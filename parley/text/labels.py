@@ -95,11 +95,13 @@ def read_label(text: str) -> ParsedLabel:
     clauses = [list(map(_read_phrase, _split_phrases(clause))) for clause in _PUNCTUATION.split(_translate(text))]
     phrases = [phrase for clause in clauses for phrase in clause]
     unrecognised = tuple(word for phrase in phrases for word in phrase.unrecognised)
-    appended = [word for clause in clauses[1:] for phrase in clause for word in phrase.unrecognised]
-    is_clear = len(appended) < 2 and len(unrecognised) <= MAX_UNRECOGNISED_WORDS
-    general = [phrase for clause in clauses for phrase in _find_general_claims(clause) if is_clear]
+
+    appended = sum(len(phrase.unrecognised) for clause in clauses[1:] for phrase in clause)
+    is_clear = appended < 2 and len(unrecognised) <= MAX_UNRECOGNISED_WORDS
+    general = [phrase for clause in clauses for phrase in _find_general_claims(clause)] if is_clear else []
     absent = frozenset(term for phrase in general for term in phrase.absent)
     diets = frozenset(diet for phrase in general for diet in phrase.diets)
+
     parts = tuple(_expand_phrase(phrase, absent, diets) for phrase in phrases)
     terms = frozenset(term for phrase in phrases for term in phrase.terms)
     return ParsedLabel(parts, merge_contents(part.contents for part in parts), terms, unrecognised)
@@ -127,7 +129,7 @@ def categorise_terms(terms: Iterable[str]) -> Terms:
         terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
     """
     tables = load_tables()
-    categories = set[str]()
+    categories: set[str] = set()
     for term in terms:
         section = tables.sections[term]
         if section == "eatery":
@@ -145,6 +147,7 @@ def read_heading(question: str) -> str:
 
 
 def _translate(text: str) -> str:
+    """Prepare a label for the tables: in lower case, with its foods in English and its symbols spelled out."""
     english = translate_foods("".join(map(_spell_symbol, text)), _is_english)
     return english.casefold().replace("meatless", "meat-free").replace("&", " and ").replace("?", " maybe, ")
 
@@ -156,12 +159,14 @@ def _spell_symbol(character: str) -> str:
 
 
 def _is_english(name: str) -> bool:
+    """Return whether a name is in the English tables or is a stop word, and so needs no translation."""
     key = normalise(name)
     tables = load_tables()
     return key in tables.terms or key in tables.roles or name in STOP_WORDS
 
 
 def _split_phrases(clause: str) -> Iterator[list[LabelToken]]:
+    """Yield the tokens between a clause's separators. A leading negation carries over "or": "no nuts or eggs"."""
     phrase: list[LabelToken] = []
     for token in _tokenise(clause):
         negated = bool(phrase) and phrase[0].role == "negation"
@@ -190,10 +195,11 @@ def _tokenise(clause: str) -> Iterator[LabelToken]:
     tables = load_tables()
     written = split_words(clause)
     keys = normalise(clause).split()
+
     position = 0
     while position < len(keys):
         names = (" ".join(keys[position : position + size]) for size in range(MAX_TERM_WORDS, 0, -1))
-        name = next((each for each in names if each in tables.terms or each in tables.roles), keys[position])
+        name = next((key for key in names if key in tables.terms or key in tables.roles), keys[position])
         if name in tables.terms:
             yield LabelToken("term", tables.terms[name])
         elif name == "free":
@@ -207,23 +213,30 @@ def _tokenise(clause: str) -> Iterator[LabelToken]:
 
 
 def _read_phrase(tokens: Sequence[LabelToken]) -> Phrase:
+    """Sort a phrase's tokens into the things that it names, and what it claims or denies about diets and contents."""
     tables = load_tables()
     roles = [token.role for token in tokens]
     phrase = Phrase(negated="negation" in roles, doubtful="hedge" in roles or roles[-1:] == ["unrecognised"])
     failed = "failure" in roles or roles[-1:] == ["negation"]
+
     for index, (role, text) in enumerate(tokens):
         negated = failed or "negation" in roles[:index]
         if role in tables.diets:
-            (phrase.denied if negated else phrase.diets).add(role)
+            diets = phrase.denied if negated else phrase.diets
+            diets.add(role)
         elif role not in ("term", "unrecognised"):
             continue
         elif roles[index + 1 : index + 2] == ["free"]:
-            (phrase.admitted if negated else phrase.absent).add(text)
+            claims = phrase.admitted if negated else phrase.absent
+            claims.add(text)
         elif roles[:index][-1:] == ["negation"] or (role == "term" and failed and not tables.is_food(text)):
-            (phrase.admitted if roles.count("negation") > 1 and tables.is_food(text) else phrase.absent).add(text)
+            claims = phrase.admitted if roles.count("negation") > 1 and tables.is_food(text) else phrase.absent
+            claims.add(text)
         else:
-            (phrase.terms if role == "term" else phrase.unrecognised).append(text)
+            words = phrase.terms if role == "term" else phrase.unrecognised
+            words.append(text)
             phrase.doubtful |= negated
+
     if "hedge" in roles or len(phrase.unrecognised) > 2:
         phrase.absent = {term for term in phrase.absent if not tables.is_food(term)}
         phrase.diets.clear()
@@ -232,22 +245,26 @@ def _read_phrase(tokens: Sequence[LabelToken]) -> Phrase:
 
 
 def _expand_phrase(phrase: Phrase, general_absent: Terms, general_diets: Terms) -> LabelPart:
+    """Look up what a phrase's things contain, given its own claims and those about the whole label."""
     tables = load_tables()
     absent = general_absent | phrase.absent
     contents = [tables.expand(term) for term in phrase.admitted]
-    preceding = set[str]()
+    preceding: set[str] = set()
+
     for term in phrase.terms:
         is_dish = tables.sections[term] in ("dish", "eatery")
         # "Vegan chicken" is an imitation, but "nut-free walnuts" are still walnuts.
         imitation = bool(phrase.diets) or term in ("cheese", "butter", "cream", "yogurt")
-        claims = frozenset(each for each in phrase.absent if imitation or tables.sections.get(each) == "marker")
+        claims = frozenset(name for name in phrase.absent if imitation or tables.sections.get(name) == "marker")
         found = _expand_dish(term, absent, preceding) if is_dish else tables.expand(term, claims)
         if phrase.diets & {"vegan", "vegetarian"} and found.certain != tables.expand(term).certain:
             found = found._replace(possible=found.possible | {"anything"})  # substitutes are often nuts, soy or wheat
+
         contents.append(found)
         preceding |= {link.target for link in tables.links[term] if link.certain} if is_dish else found.certain
         if term == "vegetable":
             preceding.add("main ingredient")
+
     if _is_unlisted_recipe(phrase):
         contents.append(tables.expand("anything"))
     return LabelPart(phrase, merge_contents(contents), absent, general_diets | phrase.diets, _is_figurative(phrase))
@@ -266,10 +283,9 @@ def _expand_dish(term: str, absent: Terms, preceding: set[str]) -> TermContents:
 def _is_unlisted_recipe(phrase: Phrase) -> bool:
     """Whether bare ingredients form the name of a dish that has more in it, such as "orange chicken"."""
     tables = load_tables()
-    only_ingredients = len(phrase.terms) > 1 and all(
-        tables.sections[term] in INGREDIENT_SECTIONS for term in phrase.terms
-    )
-    return only_ingredients and any(tables.expand(term).certain & {"meat", "seafood"} for term in phrase.terms)
+    if len(phrase.terms) < 2 or any(tables.sections[term] not in INGREDIENT_SECTIONS for term in phrase.terms):
+        return False
+    return any(tables.expand(term).certain & {"meat", "seafood"} for term in phrase.terms)
 
 
 def _is_figurative(phrase: Phrase) -> bool:

@@ -79,6 +79,7 @@ class Locale(BaseModel):
 
     @model_validator(mode="after")
     def _require_keys(self) -> Self:
+        """Raise ValueError if a table lacks a key that the parsers look up."""
         for table, keys in _REQUIRED_KEYS.items():
             if missing := set(keys.split(", ")) - set(getattr(self, table)):
                 raise ValueError(f"[{table}] lacks {', '.join(sorted(missing))}")
@@ -110,6 +111,7 @@ _REQUIRED_KEYS = {
 
 
 def _load_locale(file: Path) -> Locale:
+    """Read and validate one locale file. Raises ValueError with the file's name."""
     try:
         return Locale.model_validate(tomllib.loads(file.read_text(encoding="utf-8")))
     except ValueError as cause:
@@ -152,9 +154,12 @@ def add_folded_keys(table: Mapping[str, int]) -> dict[str, int]:
 
 
 def _number_names(lists: Iterable[tuple[str, ...]], first: int) -> dict[str, int]:
-    return add_folded_keys(
-        {name: number for names in lists for number, each in enumerate(names, first) for name in each.split()}
-    )
+    """Map each name, also folded, to its position in its list, from `first`. An element may hold several names."""
+    numbers: dict[str, int] = {}
+    for names in lists:
+        for number, spellings in enumerate(names, first):
+            numbers |= dict.fromkeys(spellings.split(), number)
+    return add_folded_keys(numbers)
 
 
 MONTHS: Mapping[str, int] = _number_names((locale.months for locale in load_locales()), 1)
@@ -186,8 +191,11 @@ def get_locale(code: str) -> Locale:
 
 def join_month_prefixes(languages: Iterable[Locale]) -> str:
     """Build a regex for the capitalised first three letters of the locales' months: "Jan", "Mär"."""
-    names = {name[:3].capitalize() for locale in languages for names in locale.months for name in names.split()}
-    return f"(?:{'|'.join(sorted(names)) or '(?!)'})"
+    prefixes: set[str] = set()
+    for locale in languages:
+        for spellings in locale.months:
+            prefixes.update(name[:3].capitalize() for name in spellings.split())
+    return f"(?:{'|'.join(sorted(prefixes)) or '(?!)'})"
 
 
 def parse_month(name: str) -> int | None:

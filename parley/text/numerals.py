@@ -6,21 +6,19 @@ from parley.text.locale import add_folded_keys, date_word, join_locales, join_pa
 
 _VALUES = {name: value for locale in load_locales() for name, value in locale.numerals.items()} | {"½": 0.5}
 _NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
-_CURRENCY = join_locales(
-    lambda locale: (name for name in locale.currencies if len(name) > 3)
-)  # not "kr": "ein Kraftakt"
+# Short names are left out: "kr" would match in "ein Kraftakt".
+_CURRENCY = join_locales(lambda locale: (name for name in locale.currencies if len(name) > 3))
 _AND = date_word("and")  # As a separate word, it continues a number only after a hundred or more.
 _LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
 _SPELLED = rf"(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}"
 _VAGUE = join_locales(lambda locale: locale.around.get("vague", ()))
-_MULTIPLIER = (
-    rf"(?<![.,])(?P<digits>\d{{1,3}}(?:[.,]\d\d?)?) ?(?=½|{join_patterns(x for x in _VALUES if _VALUES[x] >= 100)})"
-)
+_LARGE_NUMERAL = join_patterns(name for name, value in _VALUES.items() if value >= 100)
+_MULTIPLIER = rf"(?<![.,])(?P<digits>\d{{1,3}}(?:[.,]\d\d?)?) ?(?=½|{_LARGE_NUMERAL})"
 _AMOUNT = re.compile(
     rf"\b(?:a |(?P<vague>{_VAGUE}) |{_MULTIPLIER})?(?P<spelled>{_SPELLED})\b(?=(?P<money> {_CURRENCY})?)"
 )
 _IDIOMS = {
-    re.compile(rf"\b(?:{idiom})\b"): plain for each in load_locales() for idiom, plain in each.number_idioms.items()
+    re.compile(rf"\b(?:{idiom})\b"): plain for locale in load_locales() for idiom, plain in locale.number_idioms.items()
 }
 _COUNTS = add_folded_keys({name: value for locale in load_locales() for name, value in locale.numbers.items()})
 _COUNT = re.compile(rf"\b(?!{join_locales(lambda locale: locale.numbers_that_are_words)}\b){join_patterns(_COUNTS)}\b")
@@ -47,14 +45,20 @@ def digitise_numbers(lowered: str, minimum: int = 100) -> str:
 
 
 def _convert_amount(amount: re.Match[str], minimum: int) -> str:
+    """Write a spelled-out amount in digits. It stays as it is if it is vague, or below `minimum` and no price."""
     if amount["vague"]:
         return amount[0]
+
     total = 0.0
     rest = float((amount["digits"] or "0").replace(",", "."))
-    for value in (_VALUES[name] for name in re.findall(_NUMERAL, amount["spelled"])):
+    for name in re.findall(_NUMERAL, amount["spelled"]):
+        value = _VALUES[name]
         if value >= 1000:
             total = total + (rest or 1) * value
             rest = 0
+        elif value == 100:
+            rest = (rest or 1) * 100
         else:
-            rest = (rest or 1) * 100 if value == 100 else rest + value
+            rest += value
+
     return f"{total + rest:.15g}" if amount["money"] or total + rest >= minimum else amount[0]

@@ -39,7 +39,8 @@ _UNITS: dict[PriceUnit, str] = {  # periods come first: "per person per night" i
     "group": r"total|altogether|insgesamt|between us|(?:for|per) (?:all|everyone|everybody|(?:the )?(?:whole )?group)",
 }
 _UNIT_PATTERNS = {unit: re.compile(rf"(?:{pattern})\b") for unit, pattern in _UNITS.items()}
-_PREFIX, _SUFFIX = ("|".join(map(re.escape, sorted(names, reverse=True))) for names in (CURRENCY_PREFIXES, CURRENCIES))
+_PREFIX = "|".join(map(re.escape, sorted(CURRENCY_PREFIXES, reverse=True)))
+_SUFFIX = "|".join(map(re.escape, sorted(CURRENCIES, reverse=True)))
 _NUMBER = r"(?:\d{1,3}(?:(?:,\d\d){0,3}[.,' ]\d{3}(?!\d)){1,3}|\d{1,12})(?:[.,]\d\d?)?(?!\d)"
 _PRICE = re.compile(
     rf"(?:(?:\b|(?=\W))(?P<prefix>{_PREFIX}) ?|(?<![\d.:]))(?:(?P<low>{_NUMBER})(?:-| to )(?:{_PREFIX})?)?"
@@ -59,15 +60,18 @@ def parse_prices(text: str) -> list[Price]:
     """
     plain = fold_text(digitise_numbers(text.lower()))
     matches = list(_PRICE.finditer(plain))
+
     prices: list[Price] = []
     for index, match in enumerate(matches):
         end = matches[index + 1].start() if index + 1 < len(matches) else len(plain)
         after = _CLAUSE_END.split(plain[match.end() : end])[0].split()[:5]
         before = [] if index else _CLAUSE_END.split(plain[: match.start()])[-1].split()[-3:]
         unit = _find_unit(after) or _find_unit([word for word in before if word not in ("a", "an")])
+
         currency = CURRENCIES.get(match["prefix"] or match["suffix"])
         numbers = filter(None, (match["low"], match["number"]))
         amounts = (_parse_number(number) * _SCALES.get(match["scale"], 1) for number in numbers)
+
         gap = plain[matches[index - 1].end() : match.start()].split() if prices else []
         if {"plus", "+"} & set(gap) and currency == prices[-1].currency and unit in (None, prices[-1].per or "person"):
             amounts = [prices[-1].amount + amount for amount in amounts]
@@ -92,9 +96,13 @@ def remove_prices(text: str) -> str:
 
 
 def _find_unit(words: list[str]) -> PriceUnit | None:
+    """Return the unit of a price that these words state, such as "night" for "per night", or None."""
     return next((unit for unit, pattern in _UNIT_PATTERNS.items() if pattern.search(" ".join(words))), None)
 
 
 def _parse_number(digits: str) -> Decimal:
-    """Read "1,200" and "1.200" as thousands, and "12.50" and "12,50" as decimals."""
+    """Parse a number with either style of separators.
+
+    Read "1,200" and "1.200" as thousands, and "12.50" and "12,50" as decimals.
+    """
     return Decimal(_THOUSANDS_SEPARATOR.sub("", digits).replace(",", "."))

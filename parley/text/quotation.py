@@ -49,6 +49,7 @@ def split_by_author(text: str, offset: int, others: Iterable[Sequence[int]]) -> 
     """
     data = text.encode()
     stop = offset + len(text.encode())
+
     position = offset
     for start, end in [*others, (stop, stop)]:
         start = max(position, min(start, stop))
@@ -73,13 +74,12 @@ def escape_label(label: str) -> str:
 
 def name_or_default(name: str, default: str) -> str:
     """Return a person's name, or `default` if it is blank, too long or reads like a statement."""
-    return (
-        default
-        if not name.strip() or len(name) > _MAX_NAME_LENGTH or ":" in name or _looks_like_statement(name)
-        else name
-    )
+    if not name.strip() or len(name) > _MAX_NAME_LENGTH or ":" in name or _looks_like_statement(name):
+        return default
+    return name
 
 
 @lru_cache(maxsize=1024)
 def _looks_like_statement(name: str) -> bool:
+    """Return whether a name has a first-person pronoun, a quotation mark, a sentence's end or a line break."""
     return any(pattern.search(name) for pattern in (FIRST_PERSON, _QUOTE_MARKS, _SENTENCE_END, _LINE_END))

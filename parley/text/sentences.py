@@ -63,7 +63,7 @@ ENTRY = re.compile(
 LABEL_ALONE = re.compile(r"^(?!.*\b(?:wrote|schrieb)\b)[\s*_]*[^\W\d_][\w '’/&(),-]{0,58}[*_]*:[*_\s]*$")
 BOLD_ALONE = re.compile(r"^\s*(\*\*|__)(?P<title>[^*_]{2,60})\1:?\s*$")
 CAPITALS = re.compile(r"^\s*[^\Wa-z\d_][^a-z]{2,50}$")
-CONNECTOR = re.compile(rf"(?:,|\b{join_locales(lambda each: each.connectors)})\s*$", re.I)
+CONNECTOR = re.compile(rf"(?:,|\b{join_locales(lambda locale: locale.connectors)})\s*$", re.I)
 NESTED_HEADING_LEVEL = 100  # added to the indent of an item that heads a nested list
 WRAP_WIDTH = 56  # a line shorter than this was probably ended on purpose
 _MAX_WRAP_SLACK = 30  # and so was a line this much shorter than the next
@@ -86,12 +86,14 @@ def split_blocks(text: str) -> Sequence[Block]:
     found: list[Block] = []
     fenced = False
     lines = list(_find_lines(text))
-    log = _is_log(text)
+    is_log = _is_log(text)
+
     for number, (start, end) in enumerate(lines):
         line = text[start:end]
         if FENCE.match(line):
             fenced = not fenced
             continue
+
         if fenced:
             _append_block(found, text, BlockKind.CODE, start, end, start)
         elif not line.strip(" \t\r\f\ufeff\xa0"):
@@ -101,11 +103,12 @@ def split_blocks(text: str) -> Sequence[Block]:
                 found[-1] = found[-1].as_heading(1)
         elif RULE.match(line):
             found.append(_BREAK)
-        elif log and (dated := _LOG_DATE.match(line)) is not None:
+        elif is_log and (dated := _LOG_DATE.match(line)) is not None:
             kind = BlockKind.ENTRY if ENTRY.match(line[dated.end() :]) else BlockKind.PARAGRAPH
             _append_block(found, text, kind, start + dated.end(), end, start)
         else:
             _read_line(found, text, start, end)
+
     return [
         _promote_to_heading(block, found, number, text) for number, block in enumerate(found) if block is not _BREAK
     ]
@@ -114,30 +117,28 @@ def split_blocks(text: str) -> Sequence[Block]:
 def _promote_to_heading(block: Block, found: list[Block], number: int, text: str) -> Block:
     """Make a heading of a question, or an item ending in a colon, that directly precedes a list."""
     below = found[number + 1] if number + 1 < len(found) else _BREAK
-    is_question = text[block.start : block.end].endswith("?") and block.end - block.start < 100
-    if (
-        below is _BREAK
-        or block.kind not in (BlockKind.ITEM, BlockKind.PARAGRAPH)
-        or "\n" in text[block.start : block.end]
-    ):
+    words = text[block.start : block.end]
+    if below is _BREAK or block.kind not in (BlockKind.ITEM, BlockKind.PARAGRAPH) or "\n" in words:
         return block
+
+    is_question = words.endswith("?") and block.end - block.start < 100
     if block.kind is BlockKind.ITEM:
         has_sublist = below.kind is BlockKind.ITEM and below.level > block.level
-        title = has_sublist and (is_question or text[block.start : block.end].endswith(":"))
+        title = has_sublist and (is_question or words.endswith(":"))
         return block.as_heading(NESTED_HEADING_LEVEL + block.level) if title else block
+
     has_answers = below.kind in (BlockKind.ITEM, BlockKind.ENTRY) or text[below.start : below.start + 1] in "[(☐☑☒"
     return block.as_heading(6) if is_question and has_answers else block
 
 
 _DATE_COLUMN = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # the date column of a log
-_DAY_FIRST = re.compile(
-    rf"\d{{1,2}}\.? {join_month_prefixes(load_locales())}[^\W\d]*(?: \d{{4}})?[.:] "
-)  # a diary's next entry
+# The start of a diary's next entry.
+_DAY_FIRST = re.compile(rf"\d{{1,2}}\.? {join_month_prefixes(load_locales())}[^\W\d]*(?: \d{{4}})?[.:] ")
 _BREAK = Block(kind=BlockKind.PARAGRAPH, start=-1, end=-1, line=-1)
 
 
 def _is_heading_mark(text: str, lines: list[tuple[int, int]], number: int) -> bool:
-    """A line of === or --- right below a single short line makes that line a heading."""
+    """Return whether the line with this index is a row of === or --- that makes the short line above a heading."""
     if number == 0 or not UNDERLINE.match(text[slice(*lines[number])]):
         return False
     above = text[slice(*lines[number - 1])]
@@ -146,7 +147,9 @@ def _is_heading_mark(text: str, lines: list[tuple[int, int]], number: int) -> bo
 
 
 def _read_line(found: list[Block], text: str, start: int, end: int) -> None:
+    """Add the line at [start, end) to `found`: as a block of its kind, or as the continuation of the last one."""
     line = text[start:end].replace("\ufeff", " ")
+
     if mark := HASHES.match(line):
         _append_block(found, text, BlockKind.HEADING, start + mark.end(), end, start, len(mark[1]))
     elif mark := QUOTE.match(line):
@@ -176,13 +179,16 @@ def _is_continuation(found: list[Block], text: str, line: str) -> bool:
         return False
     if ITEM.match(line) and not line.lstrip().startswith(("–", "—", "-")):
         return False
+
     before = text[max(found[-1].line, text.rfind("\n", found[-1].line, found[-1].end) + 1) : found[-1].end]
     if ITEM.match(line) or _DATE_COLUMN.match(line) or (before.endswith((".", "!", "?")) and _DAY_FIRST.match(line)):
         return False
+
     stripped = line.strip()
     answered = "? " in before and not CONNECTOR.search(before)
     if (found[-1].kind is BlockKind.ENTRY or answered) and stripped[:1].isupper() and "? " in stripped:
         return False  # the next question of a form
+
     if CONNECTOR.search(before):
         return True
     if found[-1].kind is BlockKind.ITEM and line[:1] in " \t":
@@ -197,6 +203,7 @@ def _is_continuation(found: list[Block], text: str, line: str) -> bool:
 def _append_block(
     found: list[Block], text: str, kind: BlockKind, start: int, end: int, line: int, level: int = 0
 ) -> None:
+    """Append a block for [start, end) without its surrounding white space, unless it is blank."""
     while start < end and (text[start].isspace() or text[start] == "\ufeff"):
         start += 1
     while end > start and text[end - 1].isspace():
@@ -206,14 +213,15 @@ def _append_block(
 
 
 def _find_lines(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the [start, end) offsets of each line, including its line feed or form feed."""
     position = 0
     for line in re.split(r"(?<=\n)|(?<=\f)", text):
         yield position, position + len(line)
         position += len(line)
 
 
-ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda each: each.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
-_MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(each for each in load_locales() if each.dotted_ordinals))
+ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda locale: locale.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
+_MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(locale for locale in load_locales() if locale.dotted_ordinals))
 _SENTENCE_END = re.compile(
     r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
 )
@@ -237,13 +245,16 @@ _NUMBERED = re.compile(r"\bno\. +\d", re.IGNORECASE)  # "No. 12"; any other "no.
 
 
 def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
+    """Return whether a punctuation mark ends a sentence, unlike the dot of an abbreviation, ordinal or date."""
     after = text[mark.end() : min(end, mark.end() + 12)].lstrip()
     if _NUMBERED.match(text, max(0, mark.start() - 2), end):
         return False
+
     if mark.group()[:1] in ".…" and after[:1].islower() and not re.match(r"i\b|i'", after):
         if mark.group().startswith(("..", "…")) or _DAY_AND_MONTH.search(text, max(0, mark.start() - 6), mark.end()):
             return False
         return not ABBREVIATION.search(text[max(0, mark.start() - 8) : mark.start() + 1])
+
     if mark.group() == ".":
         before = text[max(0, mark.start() - 8) : mark.start() + 1]
         if re.search(r"(?:a\.m|p\.m|etc)\.$", before, re.I):
@@ -255,6 +266,7 @@ def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
 
 
 def _append_trimmed(found: list[tuple[int, int]], text: str, start: int, end: int) -> None:
+    """Append the span [start, end) without its surrounding white space, unless it is blank."""
     while start < end and text[start].isspace():
         start += 1
     while end > start and text[end - 1].isspace():

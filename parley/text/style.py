@@ -87,15 +87,17 @@ class StyleTally(Value):
         """Count one message, post or passage. A text without sentences gives an empty tally."""
         plain = unicodedata.normalize("NFC", text).replace("’", "'")
         parts = [plain[slice(*span)] for span in find_own_sentences(plain)]
-        greeting = _match_form(style_forms.GREETINGS, [each[:120] for each in parts[:1]])
+        greeting = _match_form(style_forms.GREETINGS, [part[:120] for part in parts[:1]])
         sign_off = _find_sign_off(parts)
         has_salutation = bool(greeting) and len(parts) > 1 and len(parts[0].split()) <= _MAX_SALUTATION_WORDS
+
         counter = _TextCounter()
         for index, sentence in enumerate(parts[: sign_off.place] if sign_off else parts):
             if index or not has_salutation:
                 counter.add_sentence(sentence, follows_salutation=has_salutation and index == 1)
         if not counter.totals["sentences"] and not counter.emoji and not greeting:
             return cls()
+
         return cls(
             texts=1,
             **cast("dict[str, Any]", counter.totals),
@@ -118,11 +120,13 @@ class StyleTally(Value):
         return self._combine(other, sub)
 
     def _combine(self, other: Self, operator: Callable[[int, int], int]) -> Self:
+        """Return a tally with `operator` applied to each pair of counts. Keys whose count becomes 0 are dropped."""
         fields: dict[str, Any] = {}
         for name, counts in self:
             if isinstance(counts, int):
                 fields[name] = operator(counts, getattr(other, name))
                 continue
+
             fields[name] = dict(counts)
             for key, count in getattr(other, name).items():
                 if total := operator(fields[name].pop(key, 0), count):
@@ -148,12 +152,16 @@ class _TextCounter:
         emoji = [_normalise_emoji(match) for match in style_forms.EMOJI.finditer(text)]
         self.emoji.update(emoji)
         text = style_forms.EMOJI.sub(" ", text)
+
         words = COMPOUND.findall(text)
         if not words:
             return
+
         self.lengths[min(len(words), _MAX_SENTENCE_WORDS)] += 1
-        self.marks.update({mark: found for mark, pattern in _MARKS.items() if (found := len(pattern.findall(text)))})
+        mark_counts = {mark: len(pattern.findall(text)) for mark, pattern in _MARKS.items()}
+        self.marks.update({mark: count for mark, count in mark_counts.items() if count})
         self.vocabulary.update(crc32(word.lower().encode()) % _VOCABULARY_SLOTS for word in words)
+
         first = words[0][0]
         cased = first.lower() != first.upper() and not follows_salutation
         self.totals.update(
@@ -164,6 +172,7 @@ class _TextCounter:
             open=int(_END_MARK.search(text.rstrip()[-4:]) is None),
             shouted=sum(len(word) >= 4 and word.isalpha() and word.isupper() for word in words),
         )
+
         self.register.update(_count_register_markers(words))
         if language := detect_language(words):
             self.languages[language] += len(words)
@@ -183,6 +192,7 @@ def _normalise_emoji(match: re.Match[str]) -> str:
 def _count_register_markers(words: list[str]) -> Counter[str]:
     """Count formality markers by kind."""
     found: Counter[str] = Counter()
+
     for index, written in enumerate(words):
         word = written.lower()
         if index and written in style_forms.SIE:
@@ -208,6 +218,8 @@ def _match_form(patterns: tuple[tuple[str, re.Pattern[str]], ...], texts: list[s
 
 
 class _SignOff(NamedTuple):
+    """A closing phrase in a text, by its canonical name."""
+
     name: str
     place: int  # the index of its sentence; any later lines are the signature
 
@@ -225,13 +237,13 @@ def find_own_sentences(text: str) -> list[tuple[int, int]]:
 
     Only Markdown headings are skipped: a line in capitals counts as a sentence.
     """
-    return [
-        span
-        for block in split_blocks(text)
-        if block.kind not in _SKIPPED_BLOCKS and not HASHES.match(text[block.line : block.end])
-        for start, end in pairwise([block.start, *_find_line_breaks(text, block), block.end])
-        for span in _attach_emoji(text, split_sentences(text, start, end))
-    ]
+    spans: list[tuple[int, int]] = []
+    for block in split_blocks(text):
+        if block.kind in _SKIPPED_BLOCKS or HASHES.match(text[block.line : block.end]):
+            continue
+        for start, end in pairwise([block.start, *_find_line_breaks(text, block), block.end]):
+            spans += _attach_emoji(text, split_sentences(text, start, end))
+    return spans
 
 
 def _find_line_breaks(text: str, block: Block) -> Iterator[int]:
@@ -247,8 +259,13 @@ def _attach_emoji(text: str, spans: list[tuple[int, int]]) -> list[tuple[int, in
     """Attach trailing emoji, and other spans without letters, to the preceding sentence."""
     found = spans[:1]
     for start, end in spans[1:]:
-        emoji = TRAILING_EMOJI.match(text, start, end)
-        boundary = end if not any(map(str.isalpha, text[start:end])) else emoji.end() if emoji else start
+        if not any(map(str.isalpha, text[start:end])):
+            boundary = end
+        elif emoji := TRAILING_EMOJI.match(text, start, end):
+            boundary = emoji.end()
+        else:
+            boundary = start
+
         if boundary > start:
             found[-1] = (found[-1][0], boundary)
         if rest := text[boundary:end].lstrip():
@@ -281,10 +298,12 @@ def measure_formality(tally: StyleTally) -> float | None:
     """
     if tally.sentences < _MIN_SENTENCES:
         return None
+
     marks = tally.register_marks
     impersonal = marks.get("impersonal", 0)
     personal = marks.get("personal", 0)
     depth = impersonal / (impersonal + personal) if impersonal + personal >= 10 else 0.5
+
     polite = marks.get("formal", 0) + marks.get("sie", 0)
     casual = sum(marks.get(name, 0) for name in ("slang", "contraction", "du")) + _count_emoji(tally) + tally.lower
     tilt = max(-1.0, min(1.0, (polite - casual) / tally.sentences))
@@ -306,8 +325,8 @@ def _count_emoji(tally: StyleTally) -> int:
 
 
 def _list_favourites(counts: dict[str, int], minimum: int = 1) -> list[str]:
-    """List the most frequent keys first, breaking ties alphabetically."""
-    ranked = sorted(counts.items(), key=lambda each: (-each[1], each[0]))
+    """List the three most frequent keys that have at least `minimum`, breaking ties alphabetically."""
+    ranked = sorted(counts.items(), key=lambda pair: (-pair[1], pair[0]))
     return [name for name, count in ranked[:_MAX_FAVOURITES] if count >= minimum]
 
 
@@ -318,6 +337,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
     """Return the style metrics that the API reports. A rate without any data is None or empty."""
 
     def rate(count: int, total: int, scale: int = 1) -> Number:
+        """Return the count per `scale` of the total, rounded, or None if the total is 0."""
         return round(count * scale / total, 3) if total else None
 
     def round_measure(value: float | None) -> Number:
@@ -367,21 +387,33 @@ def describe_style(tally: StyleTally, name: str) -> str:
 
 
 def _describe_sentences(tally: StyleTally, subject: str) -> str:
+    """Say how long the sentences of `subject` are, and whether they lack capitals or full stops."""
     length = measure_median_length(tally)
-    size = "very short" if length <= 5 else "short" if length <= 9 else "medium-long" if length <= 16 else "long"
-    ways = [
-        "mostly begun in lower case" if tally.lower >= 0.6 * max(tally.cased, 1) else "",
-        "often without a full stop" if tally.open >= 0.6 * tally.sentences else "",
-    ]
-    how = " and ".join(way for way in ways if way)
-    return f"{subject} writes {size} sentences{f', {how}' if how else ''}."
+    if length <= 5:
+        size = "very short"
+    elif length <= 9:
+        size = "short"
+    elif length <= 16:
+        size = "medium-long"
+    else:
+        size = "long"
+
+    habits = []
+    if tally.lower >= 0.6 * max(tally.cased, 1):
+        habits.append("mostly begun in lower case")
+    if tally.open >= 0.6 * tally.sentences:
+        habits.append("often without a full stop")
+    details = f", {' and '.join(habits)}" if habits else ""
+    return f"{subject} writes {size} sentences{details}."
 
 
 def _describe_punctuation(tally: StyleTally) -> str:
+    """Name the typical emoji and punctuation in one sentence, or return "" if nothing stands out."""
     emoji_count = _count_emoji(tally)
     often = "often" if emoji_count >= 0.25 * tally.sentences else "now and then"
     named = _list_favourites(tally.emoji, 2) or _list_favourites(tally.emoji)[:1]
     habits = [f"{often} {' '.join(named)}"] if emoji_count >= max(2, 0.04 * tally.sentences) else []
+
     for count, minimum, habit in (
         (tally.marks.get("!", 0), 3, "many exclamation marks"),
         (tally.marks.get("?", 0), 4, "many questions"),
@@ -391,41 +423,57 @@ def _describe_punctuation(tally: StyleTally) -> str:
     ):
         if count >= 3 and count * 100 >= minimum * tally.words:
             habits.append(habit)
+
     if not habits:
         return "No emoji." if not emoji_count and tally.sentences >= 20 else ""
     return f"Typical: {', '.join(habits)}."
 
 
 def _describe_greetings(tally: StyleTally) -> str:
+    """Name the usual greeting, sign-off and form of address in one sentence, or return "" if there are none."""
     minimum = max(2, tally.texts // 20)
     clauses = [f'greets with "{greeting}"' for greeting in _list_favourites(tally.greetings, minimum)[:1]]
     clauses += [f'signs off with "{sign_off}"' for sign_off in _list_favourites(tally.sign_offs, minimum)[:1]]
-    du, sie = (tally.register_marks.get(word, 0) for word in ("du", "sie"))
+
+    du = tally.register_marks.get("du", 0)
+    sie = tally.register_marks.get("sie", 0)
     if du + sie >= 3 and max(du, sie) >= 0.75 * (du + sie):
         clauses.append(f'addresses people with "{"du" if du > sie else "Sie"}"')
+
     sentence = " and ".join([", ".join(clauses[:-1]), clauses[-1]] if len(clauses) > 1 else clauses)
     return f"{sentence[:1].upper()}{sentence[1:]}." if sentence else ""
 
 
 def _describe_tone(tally: StyleTally) -> str:
+    """Describe the formality in one sentence, with the vocabulary and language if enough is known of them."""
     level = measure_formality(tally) or 0.0
-    clauses = [f"the tone is {'casual' if level < 0.42 else 'formal' if level > 0.6 else 'neither casual nor formal'}"]
+    if level < 0.42:
+        tone = "casual"
+    elif level > 0.6:
+        tone = "formal"
+    else:
+        tone = "neither casual nor formal"
+
+    clauses = [f"the tone is {tone}"]
     lexical_diversity = _measure_diversity(tally) or 0.0
     if tally.words >= _MIN_WORDS and not 0.8 <= lexical_diversity <= 0.88:
         clauses.append(f"the vocabulary {'varied' if lexical_diversity > 0.88 else 'plain'}")
     if language := _describe_languages(tally):
         clauses.append(f"the language {language}")
+
     sentence = ", ".join(clauses)
     return f"{sentence[0].upper()}{sentence[1:]}."
 
 
 def _describe_languages(tally: StyleTally) -> str:
+    """Return a phrase such as "mostly English, some of it German", or "" if too few words were identified."""
     total = sum(tally.languages.values())
     if total < 20:
         return ""
-    names = {each.code: each.name or each.code for each in load_locales()}
+
+    names = {locale.code: locale.name or locale.code for locale in load_locales()}
     names["other"] = f"neither {' nor '.join(sorted(names.values()))}"
-    ranked = sorted(tally.languages.items(), key=lambda each: (-each[1], each[0]))
+    ranked = sorted(tally.languages.items(), key=lambda pair: (-pair[1], pair[0]))
     main = ranked[0][0]
     more = [name for name, count in ranked[1:] if count >= 0.1 * total]
     if not more:

@@ -74,13 +74,16 @@ class Tables:
             self._read_terms(DATA_FOLDER / name)
         for links in self.links.values():
             links[:] = [link._replace(target=self.terms[normalise(link.target)]) for link in links]
+
         lists = tomllib.loads((DATA_FOLDER / "words.toml").read_text(encoding="utf-8"))
         self.diets = {name: DietRule(**_split_values(row)) for name, row in lists["diets"].items()}
         self.access = {name: AccessibilityRule(**_split_values(row)) for name, row in lists["access"].items()}
-        self.topics = {normalise(word): set[str]() for row in _split_values(lists["topics"]).values() for word in row}
+
+        self.topics: dict[str, set[str]] = {}
         for topic, row in _split_values(lists["topics"]).items():
             for word in row:
-                self.topics[normalise(word)].add(topic)
+                self.topics.setdefault(normalise(word), set()).add(topic)
+
         roles = _split_values(lists["words"]) | {name: diet.labels for name, diet in self.diets.items()}
         self.roles = {normalise(word): role for role, row in roles.items() for word in row}
 
@@ -99,17 +102,18 @@ class Tables:
             current, certain, named = pending.pop()
             if absent and self.is_covered(current, absent):
                 continue
+
             section = self.sections.get(current)
             if named and section == "group":
                 unspecified.add((current, certain))
             if (current, certain) not in reached:
                 reached.add((current, certain))
                 links = (link for link in self.links.get(current, ()) if defaults or not link.default)
-                pending += [
-                    (link.target, certain and link.certain, section not in INGREDIENT_SECTIONS) for link in links
-                ]
-        certain_terms = frozenset(each for each, certain in reached if certain)
-        return TermContents(certain_terms, frozenset(each for each, _ in reached), frozenset(unspecified))
+                names_targets = section not in INGREDIENT_SECTIONS
+                pending += [(link.target, certain and link.certain, names_targets) for link in links]
+
+        certain_terms = frozenset(name for name, certain in reached if certain)
+        return TermContents(certain_terms, frozenset(name for name, _ in reached), frozenset(unspecified))
 
     def is_covered(self, term: str, absent: Terms) -> bool:
         """Whether a claim covers a term. "Nut-free" covers walnut, but "lactose-free" does not cover milk.
@@ -120,7 +124,7 @@ class Tables:
         """
         if term in absent or self.sections.get(term) not in INGREDIENT_SECTIONS:
             return term in absent or (term == "lactose" and "milk" in absent)
-        return any(self.sections[each] in INGREDIENT_SECTIONS for each in self.expand(term).certain & absent)
+        return any(self.sections[name] in INGREDIENT_SECTIONS for name in self.expand(term).certain & absent)
 
     def is_food(self, term: str) -> bool:
         """Whether a term is something to eat or drink, or a place that serves it."""
@@ -133,13 +137,14 @@ class Tables:
         return any(link.target in ("tracked", "animal") for link in self.links.get(term, ()))
 
     def _read_terms(self, path: Path) -> None:
+        """Add the terms of one table file, with their synonyms, sections and links."""
         section = ""
         for line in path.read_text(encoding="utf-8").splitlines():
             if line.startswith("["):
                 section = line.strip("[]")
             elif line and not line.startswith("#"):
                 names, targets = line.split(":")
-                links = [TermLink(each.strip("(?)"), "?" not in each, "(" in each) for each in sorted(_split(targets))]
+                links = [TermLink(link.strip("(?)"), "?" not in link, "(" in link) for link in sorted(_split(targets))]
                 for synonyms in (name.split("/") for name in names.split(", ")):
                     term = self.terms.get(normalise(synonyms[0]), synonyms[0])
                     self.terms.update((normalise(name), term) for name in synonyms)
@@ -169,6 +174,7 @@ def normalise(text: str) -> str:
 
 
 def _drop_plural(word: str) -> str:
+    """Reduce an English word to a form that its singular and plural share."""
     if len(word) < 4 or word.endswith("ss") or word in _DISTINCT_PLURALS:
         return word
     word = word.removesuffix("s")
@@ -178,10 +184,12 @@ def _drop_plural(word: str) -> str:
 
 
 def _split(text: str) -> Terms:
+    """Split a comma-separated list into a set of trimmed names."""
     return frozenset(filter(None, map(str.strip, text.split(","))))
 
 
 def _split_values(row: dict[str, str]) -> dict[str, Terms]:
+    """Split each comma-separated value of a table's row into a set of names."""
     return {key: _split(text) for key, text in row.items()}
 
 

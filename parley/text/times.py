@@ -97,10 +97,10 @@ def parse_times(text: str, today: date, zone: ZoneInfo) -> ParsedTimes:
         zone: The writer's time zone.
     """
     patterns = [parse_time_pattern(part, today) for part in _split_times(normalise_ranges(_normalise(text)), today)]
-    times = dict.fromkeys(each for pattern in patterns for each in place_pattern(pattern, today, zone))
+    times = dict.fromkeys(placed for pattern in patterns for placed in place_pattern(pattern, today, zone))
     return ParsedTimes(
-        intervals=tuple(each for each in times if isinstance(each, Interval)),
-        recurrences=tuple(each for each in times if isinstance(each, Recurrence)),
+        intervals=tuple(placed for placed in times if isinstance(placed, Interval)),
+        recurrences=tuple(placed for placed in times if isinstance(placed, Recurrence)),
         rest=" ".join(pattern.rest for pattern in patterns if pattern.rest),
     )
 
@@ -119,10 +119,12 @@ def parse_time_pattern(
     plain = _HOLIDAY.sub(lambda match: str(_find_holiday(match[0], today)), plain)
     monthly = _MONTHLY.search(plain)
     plain, fortnightly = _FORTNIGHTLY.subn(" ", _MONTHLY.sub(r" \2", plain))
+
     dates, rest = take_dates(f" {plain} " if fortnightly else plain, today, missing_year)
     hours, rest = _take_hours(f" {rest} ", minutes, is_dated=bool(dates))
     weekdays, rest = _take_certain_weekdays(rest, has_other_times=bool(dates or hours))
     rest = _strip_connectors(rest)
+
     if exception:
         excluded, other = take_weekdays(f" {exception[0]} ")
         remaining = (weekdays or frozenset(range(7))) - excluded
@@ -130,6 +132,7 @@ def parse_time_pattern(
             weekdays = remaining
         else:
             rest = f"{rest} except{exception[0]}".strip()
+
     rule = _make_monthly_rule(*monthly.groups()) if monthly else make_weekly_rule(weekdays, 2 if fortnightly else 1)
     return TimePattern(tuple(sorted(dates)), weekdays, tuple(hours), rule, rest)
 
@@ -145,9 +148,12 @@ def place_pattern(pattern: TimePattern, today: date, zone: ZoneInfo) -> list[Int
 def _build_time(
     pattern: TimePattern, days: DateRange, hours: Minutes | None, today: date, zone: ZoneInfo
 ) -> Interval | Recurrence:
-    start, end = (to_time(hours[0]), to_time(hours[1])) if hours else (None, None)
+    """Build one time of a pattern: an interval for one day or a run of whole days, and otherwise a recurrence."""
+    start = to_time(hours[0]) if hours else None
+    end = to_time(hours[1]) if hours else None
     if days.first == days.last:
         return span_hours(days.first, start, end, zone)
+
     first, last = (None if day in (date.min, date.max) else day for day in days)
     if last and not hours and not pattern.weekdays:
         return span_days(first or min(today, last), last, zone)
@@ -157,6 +163,7 @@ def _build_time(
 
 
 def _normalise(text: str) -> str:
+    """Fold a text, separate days from their hours, and replace words such as "tonight" with plainer ones."""
     plain = _ISO_SEPARATOR.sub(" ", split_day_compounds(" ".join(fold_text(text).split())))
     for written, meant in _SYNONYMS.items():
         plain = plain.replace(written, meant)
@@ -164,6 +171,7 @@ def _normalise(text: str) -> str:
 
 
 def _find_holiday(name: str, today: date) -> date:
+    """Return the next date of a named holiday, from today on."""
     when = look_up_pattern(_HOLIDAYS, name)
     years = (today.year, today.year + 1)
     days = (easter(year) + timedelta(days=when) if isinstance(when, int) else date(year, *when) for year in years)
@@ -171,12 +179,16 @@ def _find_holiday(name: str, today: date) -> date:
 
 
 def _make_monthly_rule(ordinal: str, weekday: str) -> str:
+    """Write the RRULE for a weekday of each month, such as the "first" "monday"."""
     index = _ORDINALS[ordinal]
     return f"FREQ=MONTHLY;BYDAY={index + 1 if index >= 0 else index}{WEEKDAY_CODES[WEEKDAYS[weekday]]}"
 
 
 def _split_times(text: str, today: date) -> list[str]:
-    """Split "Mondays 9-12 and Friday evenings", but not "Monday and Friday evenings"."""
+    """Split a text into its independent times.
+
+    "Mondays 9-12 and Friday evenings" has two, but "Monday and Friday evenings" has one.
+    """
     first, *others = _SEPARATOR.split(text, maxsplit=20)
     parts = [first]
     for separator, piece in zip(others[::2], others[1::2], strict=True):
@@ -193,9 +205,13 @@ def _split_times(text: str, today: date) -> list[str]:
 
 
 def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minutes], str]:
-    """Clock times take precedence over parts of the day: "Friday evening at 8" starts at 20:00."""
+    """Return the hours in a text, and the text without them. A mere start lasts for `minutes`.
+
+    Clock times take precedence over parts of the day: "Friday evening at 8" starts at 20:00.
+    """
     text = _NIGHTS_AS_UNIT.sub(r"\g<0>_", text)
     digits = digitise_clock_times(text)
+
     clocks = []
     for clock in find_clock_times(digits):
         start, end = clock.chars
@@ -207,7 +223,9 @@ def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minute
             or (find_weekdays(digits) and not _strip_connectors(take_weekdays(without)[1]))
         ):
             clocks.append(clock)
-            text = digits = without
+            text = without
+            digits = without
+
     parts, rest = take_parts_of_day(text)
     hours = [(clock.start, clock.end) if clock.kind == "span" else clock.to_minutes(minutes) for clock in clocks]
     if [clock.kind for clock in clocks] == ["before", "after"] and clocks[1].start < clocks[0].end:
@@ -216,7 +234,10 @@ def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minute
 
 
 def _take_certain_weekdays(text: str, *, has_other_times: bool) -> tuple[frozenset[int], str]:
-    """A lone "sun" or "sat" among other words is not a weekday."""
+    """Return the weekdays in a text, and the text without them.
+
+    A lone "sun" or "sat" among other words is not a weekday.
+    """
     weekdays, rest = take_weekdays(text)
     removed = set(split_words(text)) - set(split_words(rest))
     if removed in ({"sun"}, {"sat"}) and not has_other_times and _strip_connectors(rest):

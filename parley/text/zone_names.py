@@ -50,10 +50,12 @@ def _list_zones() -> list[ZoneInfo]:
 
 
 def _list_offsets(zone: ZoneInfo) -> tuple[timedelta | None, ...]:
+    """Return a zone's UTC offsets in January and in July."""
     return tuple(map(zone.utcoffset, _SEASONS))
 
 
 def _find_fixed_zone(offset: timedelta) -> tuple[str, ...]:
+    """Return one IANA zone that has this UTC offset all year, or () if there is none."""
     hours, rest = divmod(offset, timedelta(hours=1))
     if not rest and -12 <= hours <= 14:
         return (f"Etc/GMT{-hours:+}" if hours else "UTC",)  # the tz database inverts the sign
@@ -71,10 +73,12 @@ def _keep_distinct(zones: list[ZoneInfo]) -> tuple[str, ...]:
 @cache
 def _load_regions() -> dict[str, str]:
     """Map each CLDR metazone, such as "America_Eastern", to a zone with the clock changes that most of it has."""
-    members = defaultdict[str, list[ZoneInfo]](list)
+    members: defaultdict[str, list[ZoneInfo]] = defaultdict(list)
     windows = get_global("windows_zone_mapping")
     for zone in _list_zones():
-        members[get_global("meta_zones").get(get_global("zone_aliases").get(zone.key, zone.key), "")].append(zone)
+        canonical = get_global("zone_aliases").get(zone.key, zone.key)
+        members[get_global("meta_zones").get(canonical, "")].append(zone)
+
     regions = {}
     for region, names in Locale("en").meta_zones.items():
         if zones := members[region]:
@@ -87,11 +91,15 @@ def _load_regions() -> dict[str, str]:
 
 @cache
 def _load_abbreviations() -> dict[str, tuple[str, ...]]:
-    """CLDR's letters take precedence over those of the tz database, in which "PST" is also Manila."""
-    users = defaultdict[str, list[ZoneInfo]](list)
+    """Map lower-case abbreviations such as "cet" to the IANA zones that they may mean.
+
+    CLDR's letters take precedence over those of the tz database, in which "PST" is also Manila.
+    """
+    users: defaultdict[str, list[ZoneInfo]] = defaultdict(list)
     for zone in (*map(ZoneInfo, sorted(_load_regions().values())), *_list_zones()):
         for name in list_abbreviations(zone.key):
             users[name.lower()].append(zone)
+
     found = {name: _keep_distinct(zones) for name, zones in users.items() if name.isalpha()}
     for language in ("de", "en_SG", "en_AU", "en_GB", "en"):
         found |= _name_regions(language, "short")
@@ -100,14 +108,18 @@ def _load_abbreviations() -> dict[str, tuple[str, ...]]:
 
 @cache
 def _load_names() -> dict[str, tuple[str, ...]]:
-    """Small islands are left out, because "Christmas time" and "Easter time" are not zones."""
-    places = defaultdict[str, list[ZoneInfo]](list)
+    """Map lower-case names such as "berlin time" and "asia/kolkata" to the IANA zones that they may mean.
+
+    Small islands are left out, because "Christmas time" and "Easter time" are not zones.
+    """
+    places: defaultdict[str, list[ZoneInfo]] = defaultdict(list)
     english = Locale("en")
     for zone in _list_zones():
         territory = str(find_territory(zone.key))
         places[english.territories.get(territory, territory)].append(zone)
         if not zone.key.startswith(("Indian/", "Pacific/Easter", "Chile/")):
             places[zone.key.rpartition("/")[2].replace("_", " ")].append(zone)
+
     names = {fold_text(f"{place} time"): _keep_distinct(zones) for place, zones in places.items()}
     names |= {zone.key.lower(): (zone.key,) for zone in _list_zones()}
     return names | _name_regions("en", "long") | {"uk time": ("Europe/London",)}
@@ -115,6 +127,7 @@ def _load_names() -> dict[str, tuple[str, ...]]:
 
 @cache
 def _name_regions(language: str, width: str) -> dict[str, tuple[str, ...]]:
+    """Map CLDR's "long" or "short" names of regions in a language, such as "pacific time", to their zones."""
     names = Locale.parse(language).meta_zones
     return {
         fold_text(name): (zone,)

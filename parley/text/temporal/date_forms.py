@@ -67,7 +67,10 @@ def build_date_pattern(*, strict: bool = False) -> str:
             be a section number.
     """
     article = rf"(?:{date_word('article')} )?"
-    iso, lead, gap, optional = (_YEAR_FIRST, "", " ?", "") if strict else (ISO, rf"\b{article}", "", "?")
+    iso = _YEAR_FIRST if strict else ISO
+    lead = "" if strict else rf"\b{article}"
+    gap = " ?" if strict else ""
+    optional = "" if strict else "?"
     return (
         rf"(?:{iso}|{lead}(?P<day>{NUMBER})[ -]?(?:{date_word('of')} )?(?P<month>{MONTH})\b\.?{YEAR.format('year')}"
         rf"|\b(?P<month2>{MONTH})\.? {article}(?P<day2>{NUMBER})(?!:?\d){YEAR.format('year2')}"
@@ -100,6 +103,7 @@ def parse_day(parts: Groups, suffix: str = "") -> DayOfMonth | None:
     if iso := parts.get(f"iso{suffix}"):
         year, month, day = map(int, re.split(r"\D", iso))
         return DayOfMonth(month, day, year)
+
     for form in ("", "2", "3"):
         if day := parts.get(f"day{form}{suffix}"):
             month = parts[f"month{form}{suffix}"]
@@ -123,6 +127,7 @@ def parse_ordinal(day: str) -> int:
 
 
 def _expand_year(year: int) -> int:
+    """Read a two-digit year as one from 2000 on."""
     return year + 2000 if year < 100 else year
 
 
@@ -131,7 +136,8 @@ def resolve_range(first: DayOfMonth, last: DayOfMonth, context: DateContext) -> 
 
     The last day's year comes from the context. The first day is the latest occurrence up to the last day.
     """
-    for year in [last.year] if last.year else list_candidate_years(context):
+    years = [last.year] if last.year else list_candidate_years(context)
+    for year in years:
         end = last.to_date(year)
         start = first.to_date(first.year or year)
         if start is not None and end is not None and start > end and first.year is None:
@@ -164,7 +170,9 @@ def digitise_days(text: str) -> str:
     """Rewrite spelled-out days before a month: "the third of April" becomes "the 3rd of April"."""
 
     def convert(match: re.Match[str]) -> str:
-        ending = re.search(rf"{join_locales(lambda locale: locale.ordinal_endings)}$", word := match[0].lower())
+        """Write one spelled-out day in digits, with its ordinal ending or a dot."""
+        word = match[0].lower()
+        ending = re.search(rf"{join_locales(lambda locale: locale.ordinal_endings)}$", word)
         return f"{look_up_pattern(_load_spelled_days(), word)}{ending[0] if ending else '.'}"
 
     return _compile_spelled_day().sub(convert, text)
@@ -172,12 +180,13 @@ def digitise_days(text: str) -> str:
 
 @cache
 def _load_spelled_days() -> dict[str, int]:
+    """Map the pattern of each spelled-out day of a month, such as "tenth", to its number, in all locales."""
     return {name: day for locale in load_locales() for day, name in enumerate(locale.days_spelled, 1)}
 
 
 @cache
 def _compile_spelled_day() -> re.Pattern[str]:
-    """Match a spelled-out day, but not in "a third of May" or "the first April weekend"."""
+    """Compile the regex for a spelled-out day before a month, but not "a third of May" or "first April weekend"."""
     day = join_patterns(_load_spelled_days())
     article = date_word("article")
     another = rf" (?:{date_word('to')}|{date_word('and')}|{date_word('or')}) (?:{article} )?{day}"

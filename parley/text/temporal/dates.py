@@ -50,6 +50,13 @@ _WEEK = timedelta(days=7)
 _CYCLE = 610  # days within which each day of a month falls on each weekday
 _SOON = timedelta(days=120)  # People name the month of any later date.
 
+_ARTICLE = rf"(?:{date_word('article')} )?"
+_ORDINALS = {name: number for locale in load_locales() for name, number in locale.ordinals.items()}
+_NUMBERS = {name: number for locale in load_locales() for name, number in locale.numbers.items()}
+_SEASONS = {name: months for locale in load_locales() for name, months in locale.seasons.items()}
+
+type _Form = tuple[str, Callable[[Groups, DateContext], DateRange | None]]
+type _CompiledForm = tuple[re.Pattern[str], Callable[[Groups, DateContext], DateRange | None]]
 
 _TIME_WORDS = join_locales(lambda locale: locale.time_words)
 TIME_WORD = re.compile(
@@ -72,6 +79,7 @@ def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tu
     found: list[DateRange] = []
     rest = normalise_ranges(digitise_days(text))
     context = DateContext(today, missing_year)
+
     for expression, parse in _compile_forms():
         while match := expression.search(rest):
             parts = {name: part for name, part in match.groupdict().items() if part}
@@ -83,6 +91,7 @@ def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tu
                 before, days, after = extend_range(leading, days, after) or (before, days, after)
                 found.append(days)
             rest = f"{before}{' ' if days else '_'}{after}"
+
     match sorted(found):  # "from 15 January until March"
         case [DateRange(date.min, last), DateRange(first, date.max)] if first <= last:
             return [DateRange(first, last)], rest
@@ -96,18 +105,20 @@ def find_month_end(day: date) -> date:
 
 
 def _parse_single_date(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "13 June" as a range of one day, or return None if there is no such day."""
     day = parse_day(parts)
     return None if day is None else resolve_range(day, day, context)
 
 
 def _parse_date_range(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse a range between two full dates, such as "28 May to 3 June"."""
     first = parse_day(parts, "_a")
     last = parse_day(parts, "_b")
     return None if first is None or last is None else resolve_range(first, last, context)
 
 
 def _parse_range_in_month(parts: Groups, context: DateContext) -> DateRange | None:
-    """Parse "5 to 12 June", "June 5 to 12": the month once."""
+    """Parse a range that names its month only once, such as "5 to 12 June" or "June 5 to 12"."""
     last = parse_day(parts, "_b")
     if last is None:
         year = parts.get("year")
@@ -123,32 +134,38 @@ def _parse_open_range(parts: Groups, context: DateContext) -> DateRange | None:
     days = _parse_month({**parts, "month": name}, when) if name else _parse_single_date(parts, when)
     if days is None or (name and context.missing_year == "latest"):
         return days
+
     if parts.get("before") or parts.get("until"):
         return DateRange(date.min, days.first - _DAY if parts.get("before") else days.last)
     return DateRange(days.last + _DAY if parts.get("after") else days.first, date.max)
 
 
 def _parse_month_range(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "June to August" as all the days of those months."""
     end = _parse_month(parts, context)
     start = end and _parse_month({"month": parts["first"]}, DateContext(end.first, "latest"))
     return DateRange(start.first, end.last) if start and end else None
 
 
 def _parse_month(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "June" or "June 2027" as all the days of that month."""
     month = MONTHS[parts["month"]]
-    year = parts.get("year")
-    for each in [int(year)] if year else list_candidate_years(context):
-        if each not in SUPPORTED_YEARS:
+    stated_year = parts.get("year")
+    years = [int(stated_year)] if stated_year else list_candidate_years(context)
+    for year in years:
+        if year not in SUPPORTED_YEARS:
             continue
-        first = date(each, month, 1)
-        if year or fits_context(first, find_month_end(first), context):
+        first = date(year, month, 1)
+        if stated_year or fits_context(first, find_month_end(first), context):
             return DateRange(first, find_month_end(first))
     return None
 
 
 def _parse_part_of_month(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "early June", "mid June" or "late June" as about a third of that month."""
     if (whole := _parse_month(parts, context)) is None:
         return None
+
     first, last = whole
     if parts.get("early"):
         return DateRange(first, first.replace(day=10))
@@ -161,41 +178,50 @@ def _parse_nth_of_month(parts: Groups, context: DateContext) -> DateRange | None
     """Parse "the first weekend of July", "last Friday in August", "second week of June", "last two weeks of May"."""
     if (month := _parse_month(parts, context)) is None:
         return None
+
     nth = look_up_pattern(_ORDINALS, parts["nth"])
     if parts.get("half"):
-        return (
-            DateRange(month.first.replace(day=16), month.last)
-            if nth
-            else DateRange(month.first, month.first.replace(day=15))
-        )
+        if nth:
+            return DateRange(month.first.replace(day=16), month.last)
+        return DateRange(month.first, month.first.replace(day=15))
+
     if parts.get("week"):
         length = _WEEK * (parse_count(parts.get("many", "1")) or 1)
         first = month.last - length + _DAY if nth < 0 else month.first + nth * length
         return DateRange(first, first + length - _DAY)
+
     weekday = WEEKDAYS[parts["weekday"]] if parts.get("weekday") else 5
     start = month.first + timedelta(days=(weekday - month.first.weekday()) % 7)
-    starts = [day for number in range(5) if (day := start + number * _WEEK) <= month.last]
+    weekly = (start + number * _WEEK for number in range(5))
+    starts = [day for day in weekly if day <= month.last]
     if nth >= len(starts):
         return None
     return DateRange(starts[nth], starts[nth] + (timedelta() if parts.get("weekday") else _DAY))
 
 
 def _parse_season(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "in summer" as all the days of that season's months."""
     first, last = look_up_pattern(_SEASONS, parts["season"])
-    year = parts.get("year")
-    for each in (
-        [int(year)] if year else (context.on.year - 1, *list_candidate_years(context))
-    ):  # the winter we are in began last year
-        if each not in SUPPORTED_YEARS:
+    stated_year = parts.get("year")
+    # The current winter may have begun last year.
+    years = [int(stated_year)] if stated_year else (context.on.year - 1, *list_candidate_years(context))
+    for year in years:
+        if year not in SUPPORTED_YEARS:
             continue
-        days = DateRange(date(each, first, 1), find_month_end(date(each + (last < first), last, 1)))
-        if year or fits_context(days.first, days.last, context):
+        days = DateRange(date(year, first, 1), find_month_end(date(year + (last < first), last, 1)))
+        if stated_year or fits_context(days.first, days.last, context):
             return days
     return None
 
 
 def _parse_relative_day(parts: Groups, context: DateContext) -> DateRange | None:
-    day = context.on + timedelta(days=0 if parts.get("today") else 1 if parts.get("tomorrow") else 2)
+    """Parse "today", "tomorrow" or "the day after tomorrow"."""
+    if parts.get("today"):
+        day = context.on
+    elif parts.get("tomorrow"):
+        day = context.on + _DAY
+    else:
+        day = context.on + 2 * _DAY
     return DateRange(day, day)
 
 
@@ -207,6 +233,7 @@ def _parse_relative_period(parts: Groups, context: DateContext) -> DateRange | N
         return DateRange(monday + timedelta(days=5), monday + timedelta(days=6))
     if parts.get("week"):
         return DateRange(monday, monday + timedelta(days=6))
+
     is_next = parts.get("this") is None
     if parts.get("year"):
         return DateRange(date(context.on.year + is_next, 1, 1), date(context.on.year + is_next, 12, 31))
@@ -225,19 +252,28 @@ def _parse_coming_period(parts: Groups, context: DateContext) -> DateRange | Non
     """Parse "within the next two weeks": from tomorrow on."""
     number = parts["number"]
     count = int(number) if number.isdigit() else look_up_pattern(_NUMBERS, number)
-    length = 1 if parts.get("days") else 7 if parts.get("weeks") else 30
-    return DateRange(context.on + _DAY, context.on + timedelta(days=count * length))
+
+    if parts.get("days"):
+        unit_days = 1
+    elif parts.get("weeks"):
+        unit_days = 7
+    else:
+        unit_days = 30
+    return DateRange(context.on + _DAY, context.on + timedelta(days=count * unit_days))
 
 
 def _parse_calendar_week(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse the number of an ISO week as its days from Monday to Sunday."""
     for year in list_candidate_years(context):
         monday = date.fromisocalendar(year, 1, 1) + (int(parts["number"]) - 1) * _WEEK
-        if fits_context(monday, sunday := monday + 6 * _DAY, context):
+        sunday = monday + 6 * _DAY
+        if fits_context(monday, sunday, context):
             return DateRange(monday, sunday)
     return None
 
 
 def _parse_coming_weekday(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "this Friday" (from today on), "coming Friday" (after today) or "next Friday" (in next week)."""
     weekday = WEEKDAYS[parts["weekday"]]
     ahead = (weekday - context.on.weekday()) % 7
     if parts.get("next"):
@@ -259,19 +295,7 @@ def _parse_weekday_and_day(parts: Groups, context: DateContext) -> DateRange | N
 def _extend_to_day(first: date, day: int) -> DateRange:
     """Return the range from `first` to the next occurrence of a day of the month."""
     following = (first + timedelta(days=ahead) for ahead in range(31))
-    return DateRange(first, next((each for each in following if each.day == day), first))
-
-
-# --- patterns
-
-
-_ARTICLE = rf"(?:{date_word('article')} )?"
-_ORDINALS = {name: number for locale in load_locales() for name, number in locale.ordinals.items()}
-_NUMBERS = {name: number for locale in load_locales() for name, number in locale.numbers.items()}
-_SEASONS = {name: months for locale in load_locales() for name, months in locale.seasons.items()}
-
-type _Form = tuple[str, Callable[[Groups, DateContext], DateRange | None]]
-type _CompiledForm = tuple[re.Pattern[str], Callable[[Groups, DateContext], DateRange | None]]
+    return DateRange(first, next((later for later in following if later.day == day), first))
 
 
 @cache
@@ -283,6 +307,7 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
     between = rf"\b{date_word('between')} "
     and_ = rf"\s*(?:-|\b{date_word('and')}\b)\s*"
     joined = rf"(?:{to}|{and_}| ?[/&] ?)"
+
     start = rf"{_ARTICLE}(?P<start>{NUMBER})"
     year = YEAR.format("year")
     month = rf"(?P<month>{MONTH})\b\.?"
@@ -293,6 +318,7 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
     nth = join_patterns(_ORDINALS)
     numbers = join_patterns(_NUMBERS)
     bound = "|".join(rf"(?P<{name}>{date_word(name)})" for name in ("before", "until", "after", "from"))
+
     forms: tuple[_Form, ...] = (
         (rf"{between}{date_a}{and_}{date_b}", _parse_date_range),
         (rf"{suffix_groups(ISO, '_a')}/{suffix_groups(ISO, '_b')}", _parse_date_range),
@@ -319,6 +345,7 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
 
 
 def _list_relative_forms(weekday: str, numbers: str) -> tuple[_Form, ...]:
+    """Return (pattern, parser) pairs for dates that count from today, given regexes for weekdays and numbers."""
     which = rf"(?:(?P<this>{date_word('this')})|(?P<next>{date_word('next')})|(?P<coming>{date_word('coming')}))"
     units = "|".join(rf"(?P<{name}>{unit_word(name)})" for name in ("weekend", "week", "month", "year"))
     return (

@@ -38,7 +38,8 @@ CLOCK = rf"{_HOUR}(?:(?:[:.][0-5]\d){{0,2}} ?{CLOCK_WORD}|(?::[0-5]\d){{1,2}})"
 ANY_CLOCK = rf"{_HOUR}(?:[:.h][0-5]\d){{0,2}}(?: ?(?:{CLOCK_WORD}|h\b))?(?![\w%]|[.:]\d)"
 """A regex for a possible clock time: "6", "18.30", "18h"."""
 PART_OF_DAY = rf"{join_locales(lambda locale: locale.parts_of_day)}s?\b"
-_UNIT = re.compile(rf" ?(?:%|{join_locales(lambda each: (*each.currencies, *each.money_slang, *each.counted))})(?!\w)")
+_UNIT_WORD = join_locales(lambda locale: (*locale.currencies, *locale.money_slang, *locale.counted))
+_UNIT = re.compile(rf" ?(?:%|{_UNIT_WORD})(?!\w)")
 """A unit that makes the preceding number an amount rather than an hour."""
 _FRACTIONS = {name: minutes for locale in load_locales() for name, minutes in locale.fractions_of_hours.items()}
 _SPOKEN = re.compile(rf"\b({join_patterns(_FRACTIONS)}) ([1-9]\d?)\b")
@@ -61,8 +62,9 @@ class ClockTime(NamedTuple):
 
     def to_minutes(self, length: int = 60) -> Minutes:
         """Return [from, to) in minutes, clipped to the day. A point in time lasts `length` minutes."""
+        start = 0 if self.kind == "before" else self.start
         end = {"after": DAY_MINUTES, "at": self.start + length}.get(self.kind, self.end)
-        return 0 if self.kind == "before" else self.start, min(end, DAY_MINUTES)
+        return start, min(end, DAY_MINUTES)
 
 
 def find_clock_times(text: str, earliest: int = 8) -> list[ClockTime]:
@@ -72,9 +74,8 @@ def find_clock_times(text: str, earliest: int = 8) -> list[ClockTime]:
         text: A folded text from which dates have been removed.
         earliest: An ambiguous hour below this is read as p.m., as in "after 6".
     """
-    return sorted(
-        _scan_clock_times(text, earliest), key=lambda each: ("span", "before", "after", "at").index(each.kind)
-    )
+    order = ("span", "before", "after", "at")
+    return sorted(_scan_clock_times(text, earliest), key=lambda clock: order.index(clock.kind))
 
 
 def _is_late(text: str) -> bool:
@@ -86,6 +87,7 @@ def digitise_clock_times(text: str) -> str:
     """Rewrite "half past seven" as "7:30" in a folded text. Other small numbers become digits too."""
 
     def clock(match: re.Match[str]) -> str:
+        """Write one spoken time, such as "half past 7", as "7:30"."""
         hour, minute = divmod(int(match[2]) * 60 + look_up_pattern(_FRACTIONS, match[1]), 60)
         return f"{hour or 12}:{minute:02}"
 
@@ -109,6 +111,7 @@ def split_day_compounds(text: str) -> str:
 
 @cache
 def _load_parts_of_day() -> dict[str, tuple[float, float]]:
+    """Map the name of each part of the day, in all locales, to the hours at which it starts and ends."""
     return {name: hours for locale in load_locales() for name, hours in locale.parts_of_day.items()}
 
 
@@ -121,12 +124,14 @@ def _compile_parts_of_day() -> dict[re.Pattern[str], Minutes]:
 
 @cache
 def _compile_compound() -> re.Pattern[str]:
+    """Compile the regex for a weekday that is joined to a part of the day, as in "samstagabend"."""
     parts = join_patterns(name for name in _load_parts_of_day() if name.isalpha())
     return re.compile(rf"\b({join_patterns(name for name in WEEKDAYS if len(name) > 5)})(?={parts}s?\b)")
 
 
 @cache
 def _compile_clock_phrase() -> re.Pattern[str]:
+    """Compile the regex for a clock time `a`, with an optional leading word and an optional end `b`."""
     leads = "|".join(rf"(?P<{key}>{hour_word(key)})" for key in ("before", "after", "at"))
     to = rf"\s*(?:-|{date_word('to')}|(?(between){date_word('and')}|-))\s*"
     clock = rf"(?:{ANY_CLOCK}|\b{hour_word('noon')}\b)(?!\.? ?{MONTH}\b|\.(?:\)| ?-| \(| {date_word('to')}))"
@@ -135,29 +140,38 @@ def _compile_clock_phrase() -> re.Pattern[str]:
 
 
 def _scan_clock_times(text: str, earliest: int) -> Iterator[ClockTime]:
+    """Yield the clock times of a text from left to right. An ambiguous hour below `earliest` is read as p.m."""
     for match in _compile_clock_phrase().finditer(text):
-        kind = "span" if match["b"] else "before" if match["before"] else "after" if match["after"] else "at"
+        if match["b"]:
+            kind = "span"
+        elif match["before"]:
+            kind = "before"
+        elif match["after"]:
+            kind = "after"
+        else:
+            kind = "at"
+
         marked = re.search(CLOCK, match[0]) is not None
-        if not marked and (
-            _UNIT.match(text, match.end()) or (kind == "at" and not (match["at"] and match["a"][0].isdigit()))
-        ):
+        is_bare = kind == "at" and not (match["at"] and match["a"][0].isdigit())
+        if not marked and (is_bare or _UNIT.match(text, match.end())):
             continue
+
         start = _parse_clock(match["a"])
         end = _parse_clock(match["b"] or match["a"])
         if _is_ambiguous(match["a"]):
             start += NOON * _is_after_noon(match, earliest)
         if match["b"] and end <= start:
             end += NOON if _is_ambiguous(match["b"]) and end + NOON > start else DAY_MINUTES
-        marked = marked or (
-            kind == "span" and re.search(rf"\d[.h]\d|(?:1[3-9]|2\d) ?h|{hour_word('noon')}", match[0]) is not None
-        )
+
+        if not marked and kind == "span":
+            marked = re.search(rf"\d[.h]\d|(?:1[3-9]|2\d) ?h|{hour_word('noon')}", match[0]) is not None
         is_certain = marked or match.start() < match.start("a")
         chars = (match.start("a"), match.end())
         yield ClockTime(kind, start, end if match["b"] else start, is_certain, chars)
 
 
 def _is_after_noon(match: re.Match[str], earliest: int) -> bool:
-    """Decide an ambiguous start. It is p.m. in "9-11 pm", but not in "10 to 2 pm" or "before 7"."""
+    """Return whether an ambiguous start is p.m. It is in "9-11 pm", but not in "10 to 2 pm" or "before 7"."""
     start = _parse_clock(match["a"])
     if match["b"] and not _is_ambiguous(match["b"]):
         return "p" in match["b"] and start + NOON < _parse_clock(match["b"])
@@ -165,21 +179,27 @@ def _is_after_noon(match: re.Match[str], earliest: int) -> bool:
         return False
     if match["b"] and not start <= _parse_clock(match["b"]) < NOON:  # "nine to five", "7 to 12"
         return False
+
     literal = re.search(rf"{hour_word('whole')}|^{date_word('before')} ", match[0])
     return _is_late(match.string) or start < 60 * (6 if literal else earliest)
 
 
 def _is_early(match: re.Match[str]) -> bool:
+    """Return whether a word such as "morning" stands near a clock time."""
     near = match.string[max(0, match.start() - _CONTEXT_CHARS) : match.end() + _CONTEXT_CHARS]
     return re.search(rf"\b{hour_word('early')}\b", near) is not None
 
 
 def _is_ambiguous(clock: str) -> bool:
+    """Return whether a clock time has an hour from 1 to 12, without a leading zero, "am" or "pm"."""
     return re.match(r"(?:[1-9]|1[0-2])(?!\d|.*[ap]\.?m)", clock) is not None
 
 
 def _parse_clock(clock: str) -> int:
-    hour, minute, *_ = *map(int, re.findall(r"\d+", clock) or ["12"]), 0
+    """Convert a clock time to minutes since midnight. One without digits is noon."""
+    numbers = [int(digits) for digits in re.findall(r"\d+", clock)] or [12]
+    hour = numbers[0]
+    minute = numbers[1] if len(numbers) > 1 else 0
     if (half := re.search(r"\d ?([ap])\.?m", clock)) and hour <= 12:
         hour = hour % 12 + 12 * (half[1] == "p")
     return min(hour * 60 + minute, DAY_MINUTES)

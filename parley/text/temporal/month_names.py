@@ -36,10 +36,9 @@ def parse_foreign_date(line: str) -> date | None:
     A month without a day, as in "octobre 2023", means its first day.
     """
     match = _FOREIGN.fullmatch(line.strip(" *#.:;"))
-    month = (
-        find_cldr_month(match["month"].casefold(), "es fr it pt nl")
-        if match and match["month"].lower() not in MONTHS
-        else None
-    )
+    if match is None or match["month"].lower() in MONTHS:
+        return None
+
+    month = find_cldr_month(match["month"].casefold(), "es fr it pt nl")
     with suppress(ValueError):
-        return date(int(match["year"]), month, int(match["day"] or 1)) if match and month else None
+        return date(int(match["year"]), month, int(match["day"] or 1)) if month else None

@@ -60,6 +60,7 @@ def extend_range(before: str, days: DateRange, after: str) -> tuple[str, DateRan
         if (length := _compile_length_after().match(after)) is not None:
             return re.sub(rf"{_OPTIONAL_WEEKDAY}$", "", before), _apply_length(first, length), after[length.end() :]
         last = first
+
     if (week := _compile_week_phrase().search(before)) is not None and (last - first).days < 6:
         return before[: week.start()], _expand_to_week(first, week[0]) if first == last else days, after
     return None
@@ -67,16 +68,16 @@ def extend_range(before: str, days: DateRange, after: str) -> tuple[str, DateRan
 
 @cache
 def _compile_range() -> re.Pattern[str]:
-    """Match a range. Trailing hours belong to its end only if its start has hours too."""
+    """Compile the regex for a range of dates. Trailing hours belong to its end only if its start has hours too."""
     lead = rf"(?:{hour_word('at')}|{hour_word('after')}|{date_word('of')} {date_word('article')})"
     hours = rf",? (?:{lead} )?(?:{CLOCK}|{PART_OF_DAY})"
     day = rf"(?:(?P<weekday>{_WEEKDAY})(?P<part> {PART_OF_DAY})?,? (?:{date_word('article')} )?)?"
-    a = suffix_groups(day, "_a")
-    b = suffix_groups(day, "_b")
+    first_day = suffix_groups(day, "_a")
+    last_day = suffix_groups(day, "_b")
     back = rf"(?:{date_word('and')} )?{date_word('back')}:? (?:{date_word('on')} )?"
     to = rf" ?[-\u2013\u2014] ?|,? {date_word('to')} |,? {back}"
     return re.compile(
-        rf"{a}(?<![\d:.])(?P<a>{_DATE}|{NUMBER})(?P<hours_a>{hours})?(?P<to>{to}){b}(?P<b>{_DATE})"
+        rf"{first_day}(?<![\d:.])(?P<a>{_DATE}|{NUMBER})(?P<hours_a>{hours})?(?P<to>{to}){last_day}(?P<b>{_DATE})"
         rf"(?P<hours_b>(?(hours_a){hours}|(?(part_a){hours}|(?!))))?"
     )
 
@@ -95,13 +96,14 @@ def _reduce_to_dates(span: re.Match[str]) -> str:
 
 @cache
 def _compile_end_weekday() -> re.Pattern[str]:
-    """Match the weekday in "until Thursday 15 October", which must not exclude other weekdays."""
+    """Compile the regex for the weekday in "until Thursday 15 October", which must not exclude other weekdays."""
     bound = rf"(?:^|\()(?:{date_word('until')}|{date_word('before')})"
     return re.compile(rf"({bound} ){join_patterns(WEEKDAYS)},? (?={_DATE})")
 
 
 @cache
 def _compile_day_list() -> re.Pattern[str]:
+    """Compile the regex for a listed day that shares the next day's month, such as "4 and" in "4 and 11 june"."""
     joined = rf"(?:, ?(?:{date_word('and')} |{date_word('or')} )?| {date_word('and')} | {date_word('or')} | ?[/&+] ?)"
     month = rf" ?(?:{date_word('of')} )?{MONTH}\b|(?<=\.)\d\d?\."
     following = rf"(?(weekday)(?:{_WEEKDAY},? )?)(?P<next>{NUMBER})(?P<month>{month})"
@@ -112,22 +114,28 @@ def _repeat_month(text: str) -> str:
     """Rewrite "4 and 11 june" as "4 june, 11 june". Days must ascend, unlike in "room 12, 1 july"."""
     if re.search(rf"\b{date_word('between')}\b", text):
         return text
-    while match := next(
-        (x for x in _compile_day_list().finditer(text) if parse_ordinal(x["day"]) < parse_ordinal(x["next"])), None
-    ):
+    while match := _find_day_without_month(text):
         text = f"{text[: match.end('day')]}{match['month']}, {text[match.end() :]}"
     return text
 
 
+def _find_day_without_month(text: str) -> re.Match[str] | None:
+    """Find the first listed day that is followed by a later day with a month."""
+    for match in _compile_day_list().finditer(text):
+        if parse_ordinal(match["day"]) < parse_ordinal(match["next"]):
+            return match
+    return None
+
+
 def _build_length_pattern() -> str:
-    """Match a duration, but not a frequency or an offset: "twice a week", "3 days before"."""
-    nights, days, weeks = (
-        join_patterns(name for each in load_locales() for name in each.lengths.get(key, ()))
-        for key in ("nights", "days", "weeks")
-    )
+    """Build a regex for a duration, but not a frequency or an offset: "twice a week", "3 days before"."""
+    nights = join_locales(lambda locale: locale.lengths.get("nights", ()))
+    days = join_locales(lambda locale: locale.lengths.get("days", ()))
+    weeks = join_locales(lambda locale: locale.lengths.get("weeks", ()))
     count = rf"[1-9]\d?|{join_locales(lambda locale: locale.numbers)}"
     units = rf"(?P<nights>{nights})|{days}|(?P<weeks>{weeks})|(?P<fortnights>{date_word('fortnight')})"
-    apart = "".join(rf"(?<!\b{word} )" for each in load_locales() for word in each.around.get("apart", ()))
+
+    apart = "".join(rf"(?<!\b{word} )" for locale in load_locales() for word in locale.around.get("apart", ()))
     off = "|".join(map(date_word, ("per", "before", "after", "off")))
     return (
         rf"{apart}\b(?:{date_word('lasting')} )?(?:(?:(?P<count>{count})|{date_word('one')})[ -](?:{units})"
@@ -137,6 +145,7 @@ def _build_length_pattern() -> str:
 
 @cache
 def _compile_length_before() -> re.Pattern[str]:
+    """Compile the regex for a duration that precedes a date, such as "3 nights from"."""
     begins = rf"(?:{date_word('from')}|{date_word('starting')}|{date_word('on')})"
     return re.compile(
         rf"{_build_length_pattern()}(?P<what>(?: [^\W\d]+){{0,3}}?),?(?:(?: {begins}){{1,2}}|[,:]) {_OPTIONAL_WEEKDAY}$"
@@ -145,22 +154,30 @@ def _compile_length_before() -> re.Pattern[str]:
 
 @cache
 def _compile_length_after() -> re.Pattern[str]:
+    """Compile the regex for a duration that follows a date, such as "for 3 nights"."""
     return re.compile(rf",? \(?{_build_length_pattern()}\)?")
 
 
 def _apply_length(first: date, length: re.Match[str]) -> DateRange:
     """Return the range that starts on `first`. A stay includes the morning after its last night."""
-    days = (parse_count(length["count"] or "") or 1) * (14 if length["fortnights"] else 7 if length["weeks"] else 1)
+    days = parse_count(length["count"] or "") or 1
+    if length["fortnights"]:
+        days *= 14
+    elif length["weeks"]:
+        days *= 7
     return DateRange(first, first + timedelta(days=days if length["nights"] or length["overnight"] else days - 1))
 
 
 @cache
 def _compile_week_phrase() -> re.Pattern[str]:
+    """Compile the regex for a phrase such as "the week of" just before a date."""
     return re.compile(rf"\b{date_word('week_of')} {_OPTIONAL_WEEKDAY}$")
 
 
 def _expand_to_week(day: date, phrase: str) -> DateRange:
     """Return the day's week or weekend. A weekend includes Friday only if that is the given day."""
     monday = day - timedelta(days=day.weekday())
-    first = 0 if not re.match(unit_word("weekend"), phrase) else 4 if day.weekday() == 4 else 5
+    first = 0
+    if re.match(unit_word("weekend"), phrase):
+        first = 4 if day.weekday() == 4 else 5
     return DateRange(monday + timedelta(days=first), monday + timedelta(days=6))

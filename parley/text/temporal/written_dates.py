@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from datetime import date, datetime, time, tzinfo
 from zoneinfo import ZoneInfo
 
-from parley.text import locale
-from parley.text.locale import WEEKDAYS, join_locales, join_patterns
+from parley.text.locale import MONTH as MONTH_NAME
+from parley.text.locale import WEEKDAYS, join_locales, join_patterns, load_locales
 from parley.text.temporal.date_forms import (
     DateContext,
     DayOfMonth,
@@ -18,7 +18,7 @@ from parley.text.temporal.date_forms import (
 )
 from parley.text.temporal.weekdays import find_weekdays
 
-MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
+MONTH = rf"(?P<{{0}}>{MONTH_NAME})\.?"
 TIME = (
     r"(?:[T ,]+(?:at )?(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::\d{2}(?:\.\d+)?)?\s*(?P<zone>Z|[+-]\d{2}:?\d{2})?(?!\d))?"
 )
@@ -27,9 +27,9 @@ _DATE = re.compile(
     rf"|(?P<iso_month>\d{{4}}-(?:0[1-9]|1[0-2]))(?![-\d]))(?:(?=T\d)|(?!\w)){TIME}",
     re.IGNORECASE,
 )
-WEEKDAY = rf"(?:(?:{join_patterns(WEEKDAYS)}|{join_locales(lambda each: each.short_weekdays)}\b)\.?,? *)?"
-LABEL = rf"(?:{join_locales(lambda each: each.notes.label)}\b *:? *)?"
-REVISED = re.compile(rf"\b{join_locales(lambda each: each.notes.revised)}\b", re.IGNORECASE)
+WEEKDAY = rf"(?:(?:{join_patterns(WEEKDAYS)}|{join_locales(lambda locale: locale.short_weekdays)}\b)\.?,? *)?"
+LABEL = rf"(?:{join_locales(lambda locale: locale.notes.label)}\b *:? *)?"
+REVISED = re.compile(rf"\b{join_locales(lambda locale: locale.notes.revised)}\b", re.IGNORECASE)
 PREFIX = re.compile(rf"^[\s#>*_\-\[(|~=]*{LABEL}{WEEKDAY}(?:the )?", re.IGNORECASE)
 
 HALF_YEAR_DAYS = 183
@@ -58,13 +58,16 @@ def parse_leading_date(line: str, today: date) -> tuple[Moment, int] | None:
     """
     prefix = PREFIX.match(line)
     match = _DATE.match(line, prefix.end() if prefix else 0)
-    when = _parse_moment(match, today) if match and not _starts_range(line, match.end()) else None
-    return (when, match.end()) if match and when is not None else None
+    if match is None or _starts_range(line, match.end()):
+        return None
+
+    when = _parse_moment(match, today)
+    return None if when is None else (when, match.end())
 
 
-_ANNOTATION = re.compile(rf"\W*$|\s*[,;@|·/(–—-]|\s+{join_locales(lambda each: each.notes.place)}\b")
+_ANNOTATION = re.compile(rf"\W*$|\s*[,;@|·/(–—-]|\s+{join_locales(lambda locale: locale.notes.place)}\b")
 """The start of an annotation after an entry's date: "3 June 2026, Hanoi", "12. März (abends)"."""
-_PLACE_WORDS = frozenset(word for each in locale.load_locales() for word in (*each.notes.place, *each.notes.beside))
+_PLACE_WORDS = frozenset(word for locale in load_locales() for word in (*locale.notes.place, *locale.notes.beside))
 _MAX_HEADING_CHARS = 60
 
 
@@ -72,9 +75,12 @@ def parse_entry_heading(line: str, today: date) -> Moment | None:
     """Parse a line that is only a date with an optional place, weekday or time of day, else return None."""
     if len(line) > _MAX_HEADING_CHARS:
         return None
+
     if (leading := parse_leading_date(line, today)) is not None:
-        rest = line[leading[1] :]
-        return leading[0] if _is_weekday(rest) or (_ANNOTATION.match(rest) and _is_place_name(rest)) else None
+        when, end = leading
+        rest = line[end:]
+        return when if _is_weekday(rest) or (_ANNOTATION.match(rest) and _is_place_name(rest)) else None
+
     match = _DATE.search(line)
     if match is None or line[match.end() :].strip(" .:;|#*_-)]"):
         return None
@@ -85,6 +91,7 @@ def parse_entry_heading(line: str, today: date) -> Moment | None:
 
 
 def _is_weekday(text: str) -> bool:
+    """Return whether the text is only the name of a weekday, apart from punctuation."""
     bare = text.strip(" .,:;|#*_-()[]")
     return bool(bare) and re.fullmatch(WEEKDAY, bare, re.IGNORECASE) is not None
 
@@ -101,8 +108,8 @@ def _is_place_name(text: str) -> bool:
 
 
 UNTIL = re.compile(
-    rf"\s*(?:-|–|—|;+|{join_locales(lambda each: each.notes.until)})\s*"
-    rf"(?P<end>(?:{join_locales(lambda each: each.notes.ongoing)}|(?:19|20)\d\d)\b)?",
+    rf"\s*(?:-|–|—|;+|{join_locales(lambda locale: locale.notes.until)})\s*"
+    rf"(?P<end>(?:{join_locales(lambda locale: locale.notes.ongoing)}|(?:19|20)\d\d)\b)?",
     re.IGNORECASE,
 )
 
@@ -138,16 +145,17 @@ def _is_mere_mention(when: Moment, line: str, today: date) -> bool:
 
 def _may_be_upcoming(when: Moment, line: str, today: date) -> bool:
     """Return whether a long-past day may mean its next occurrence, because no weekday confirms it."""
-    return today.toordinal() - when.toordinal() > HALF_YEAR_DAYS and when.weekday() not in find_weekdays(
-        line[:20].lower()
-    )
+    is_long_past = today.toordinal() - when.toordinal() > HALF_YEAR_DAYS
+    return is_long_past and when.weekday() not in find_weekdays(line[:20].lower())
 
 
 def _find_title_date(lines: list[str], today: date) -> Moment | None:
+    """Return the date of writing from a title or an "updated" note in the first three lines, or None."""
     for number, line in enumerate(lines[:3]):
         is_prose = re.match(r"(?:I|Ich)\b|\w\S* .*[a-z][.!]\s*$", line)  # "I am away on 12 June." is not a title
         is_title = line.lstrip().startswith(("#", "=", "title", "Title", "**")) or (number == 0 and not is_prose)
         written = REVISED.search(line)
+
         if len(line) < 90 and (is_title or written):
             for start, end, when in find_dates(line, today):
                 ends = not (line[end:].strip(" \t#*_).]") or _RANGE_PREFIX.search(line[:start]))
@@ -160,7 +168,7 @@ def _find_title_date(lines: list[str], today: date) -> Moment | None:
 
 
 _RANGE_PREFIX = re.compile(
-    rf"\b(?:born|geboren|{join_locales(lambda each: each.notes.since)}|{join_locales(lambda each: each.notes.until)})\b\W*(?:\w+ )?$",
+    rf"\b(?:born|geboren|{join_locales(lambda locale: locale.notes.since)}|{join_locales(lambda locale: locale.notes.until)})\b\W*(?:\w+ )?$",
     re.IGNORECASE,
 )
 
@@ -184,29 +192,38 @@ def to_aware_datetime(when: Moment, zone: tzinfo | str) -> datetime:
 
 
 def _parse_moment(match: re.Match[str], today: date) -> Moment | None:
-    """Convert a match. A month without a day means its first day."""
+    """Convert a match of `_DATE` to a date or a time, or None if it is invalid. A bare month means its first day."""
     if match["whole"]:
         day = DayOfMonth(get_month_number(match["whole"]), 1, int(match["of"]))
+    elif match["iso_month"]:
+        day = parse_day({"iso": f"{match['iso_month']}-01"})
     else:
-        day = parse_day({"iso": f"{match['iso_month']}-01"} if match["iso_month"] else match.groupdict(""))
-    days = day and resolve_range(day, day, DateContext(today, "latest"))
-    return (
-        _add_time(match, days.first if day.year else _choose_year_by_weekday(match, days.first, today))
-        if day and days
-        else None
-    )
+        day = parse_day(match.groupdict(""))
+    if day is None:
+        return None
+
+    days = resolve_range(day, day, DateContext(today, "latest"))
+    if days is None:
+        return None
+    return _add_time(match, days.first if day.year else _choose_year_by_weekday(match, days.first, today))
 
 
 def _choose_year_by_weekday(match: re.Match[str], latest: date, today: date) -> date:
-    """Use the next year if the written weekday fits it and it is nearer. Other mismatches may be typos."""
-    named = find_weekdays(" ".join(match.string[max(0, match.start() - 12) : match.start()].lower().split()[-1:]))
+    """Return `latest`, or the same day a year later if the written weekday fits that and it is nearer to today.
+
+    Other mismatches may be typos.
+    """
+    preceding_words = match.string[max(0, match.start() - 12) : match.start()].lower().split()
+    named = find_weekdays(" ".join(preceding_words[-1:]))
     upcoming = DayOfMonth(latest.month, latest.day).to_date(latest.year + 1)
     return upcoming if upcoming and named == {upcoming.weekday()} and upcoming - today < today - latest else latest
 
 
 def _add_time(match: re.Match[str], day: date) -> Moment:
+    """Combine a day with the match's time and UTC offset, as far as it has valid ones."""
     if not match["hour"] or int(match["hour"]) > 23 or int(match["minute"]) > 59:
         return day
+
     moment = datetime.combine(day, time(int(match["hour"]), int(match["minute"])))
     zone = match["zone"]
     if zone is None or (zone.upper() != "Z" and int(zone[1:3]) > 14):  # the largest UTC offset

@@ -30,10 +30,11 @@ def find_zones(text: str) -> tuple[ZoneMention, ...]:
     Capital letters or "... time" after a time are returned even if they mean no known zone.
     """
     words = list(_NAME.finditer(text))
-    found = list[ZoneMention]()
+    found: list[ZoneMention] = []
     for index, first in enumerate(words):
         if found and first.start() < found[-1].chars[1]:
             continue
+
         follows_time = bool(_AFTER_TIME.search(text, max(0, first.start() - 30), first.start()))
         follows_time |= bool(_ENDS_HEADING.match(text, max(0, first.start() - 1)) and look_up_zone(first[0]))
         for last in reversed(words[index : index + _MAX_NAME_WORDS]):
@@ -48,19 +49,20 @@ def find_zones(text: str) -> tuple[ZoneMention, ...]:
 
 def remove_zones(text: str) -> str:
     """Remove the known zones from a text."""
-    for start, end in reversed([each.chars for each in find_zones(text) if each.zones]):
+    for start, end in reversed([mention.chars for mention in find_zones(text) if mention.zones]):
         text = text[:start].rstrip() + text[end:]
     return text
 
 
 def _read_name(name: str, following: str, *, follows_time: bool) -> tuple[str, ...] | None:
-    """Return None if the words name no zone, and nothing if they name an unknown one."""
+    """Return the IANA zones that some words may mean: None if they name no zone, and () for an unknown one."""
     key = name.lower()
     if re.fullmatch(rf"{OFFSET}|utc|gmt", key):
         return look_up_zone(name)
     if key.endswith(" time") or "/" in key:
         is_unknown = follows_time and re.fullmatch(r"(?!in |are )(?:[^\W\d][\w'\u2019]* ){1,2}time", key)
         return look_up_zone(name) or (() if is_unknown else None)
+
     if not follows_time or key in ("am", "pm", "at", "or", "to"):
         return None
     if re.fullmatch("[A-Z]{2,5}", name):
