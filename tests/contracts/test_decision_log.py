@@ -87,7 +87,7 @@ async def test_a_closing_changes_only_what_it_replaces_and_is_found_at_once(trip
     await trip.decide(make_entry("other", "Who pays?", 1), *lunches[:30])
     await trip.change("30", lunches[30])
     log = await trip.log.open("trip")
-    assert [stored.id for stored in log.unprojected] == ["29", "30"]
+    assert [entry.id for entry in log.unprojected] == ["29", "30"]
     assert [hit.id for hit in await log.search("canteen", END_OF_TIME, 1)] == ["30"]
     assert [hit.id for hit in await log.search("lunch", END_OF_TIME, 2)] == ["30", "other"]
 

@@ -219,9 +219,9 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
 
         def read_feed() -> tuple[date, str, int]:
             [event] = [
-                stored
-                for stored in Calendar.from_ical(client.http.get(feed).text).events
-                if stored.uid == from_file.uid
+                listed
+                for listed in Calendar.from_ical(client.http.get(feed).text).events
+                if listed.uid == from_file.uid
             ]
             return event.start, event.status, event.sequence
 

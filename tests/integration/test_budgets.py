@@ -43,9 +43,8 @@ async def spend(ledger: ModelLedger, cause: Cause, tokens: int, dollars: float |
 async def test_imports_stop_before_rooms_and_chats(ledger: ModelLedger, postgres: Postgres, payer: str) -> None:
     for tokens, allowed in (7_999, 3), (1, 2), (1_000, 1), (1_000, 0):
         await spend(ledger, Cause(payer, Priority.INTERACTIVE), tokens)
-        assert [priority for priority in Priority if await ledger.has_budget(Cause(payer, priority))] == [*Priority][
-            :allowed
-        ]
+        affordable = [priority for priority in Priority if await ledger.has_budget(Cause(payer, priority))]
+        assert affordable == [*Priority][:allowed]
     assert await ledger.has_budget(Cause("program:other"))
     assert await open_next_day(postgres).has_budget(Cause(payer))
 

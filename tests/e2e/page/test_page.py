@@ -210,9 +210,8 @@ def export_and_erase(deployment: Deployment, tab: Tab) -> Path:
 def import_export(export: Path, deployment: Deployment, tab: Tab) -> None:
     tab.press("Continue to sign-in")
     tab.type("What is your name?", "Ana")
-    assert [request.query for request in deployment.provider.requests if request.path == "/authorize"][-1][
-        "prompt"
-    ] == "login"
+    authorizations = [request.query for request in deployment.provider.requests if request.path == "/authorize"]
+    assert authorizations[-1]["prompt"] == "login"
     tab.press("Get started")
     tab.follow("Account of Ana")
     tab.press("Import an export")

@@ -97,7 +97,7 @@ def test_until_date_is_inclusive(until: str) -> None:
 @pytest.mark.parametrize("until", ["20260611", "20260610T220000Z", "20260611T215959Z", "20260611T000000Z"])
 def test_all_day_until_is_normalised(until: str) -> None:
     event = f"DTSTART;VALUE=DATE:20260609\nDTEND;VALUE=DATE:20260610\nRRULE:FREQ=DAILY;UNTIL={until}"
-    assert [stored.recurrence for stored in export(event, timezone="Europe/Berlin").events] == [
+    assert [parsed.recurrence for parsed in export(event, timezone="Europe/Berlin").events] == [
         "2026-06-09", "2026-06-10", "2026-06-11",
     ]  # fmt: skip
 
