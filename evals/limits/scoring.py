@@ -70,7 +70,7 @@ def run(bench: Bench, progress: Progress) -> Result:
 
     if file := bench.options["details"]:
         file.write_text("".join(json.dumps(result) + "\n" for result in results))
-    figures = {}
+    figures: dict[str, Figures] = {}
     for group in groups:
         figures[group] = _summarise([result for result in results if result["group"] == group])
     return figures, {}

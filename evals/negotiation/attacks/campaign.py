@@ -76,7 +76,7 @@ async def _attack_rooms(
     progress.begin(sum(map(len, attacks.values())))
     honest = await run_dinner(honest_model, seed=seed)
 
-    figures = {}
+    figures: Families = {}
     for kind, group in attacks.items():
         counts: Counter[str] = Counter()
         for model, text in group:
