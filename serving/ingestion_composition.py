@@ -6,7 +6,7 @@ from functools import cache, lru_cache, partial
 from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
-from ingestion.pipeline import IngestionStores
+from ingestion.steps.stores import IngestionStores
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.text_queue import TextQueue
 from parley.journal import StoredEvent

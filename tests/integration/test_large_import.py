@@ -88,7 +88,7 @@ class Uploader(Owner):
 
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
-    monkeypatch.setattr("ingestion.pipeline._MAX_MESSAGES_AT_ONCE", 6)
+    monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
     monkeypatch.setattr("serving.workers.text_queue.MAX_HISTORY_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.workers.text_queue._MAX_GATHER_S", 0)

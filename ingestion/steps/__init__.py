@@ -1,0 +1,1 @@
+"""The steps of importing a file. `ingestion.pipeline` puts them in order."""

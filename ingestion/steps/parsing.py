@@ -1,0 +1,167 @@
+"""Parse the stored original of a file, and decide which of its words are the uploader's."""
+
+import asyncio
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ingestion.events.authorship import adapt_upload
+from ingestion.events.items import DocumentItems
+from ingestion.events.normalise import build_document_events, summarize_contents
+from ingestion.events.upload import UploadContext
+from ingestion.parsers.base import (
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+)
+from ingestion.steps.stores import IngestionStores
+from memory.journal.uploads import FileJob
+from parley.errors import IngestionError
+from parley.events.imports import ChunkImported
+from parley.identity import twin_address
+from parley.journal import NewEvent, StoredEvent, select
+from parley.people import Person
+from parley.profile.extraction import Author
+
+
+@dataclass(frozen=True)
+class ParsedFile:
+    """A file that is ready to be journaled.
+
+    Attributes:
+        job: Its import job. This has a project only if the file may be shared with it now.
+        document: What the parser found.
+        upload: Who uploaded it, and what they have said about its authors.
+        items: Its messages, posts or pages, with who wrote them.
+        head: The document's own event, followed by the period that it covers if it is a calendar.
+        chunks: The events for its continuous text. A file with items has none.
+    """
+
+    job: FileJob
+    document: ParsedDocument
+    upload: UploadContext
+    items: DocumentItems
+    head: Sequence[NewEvent]
+    chunks: Sequence[NewEvent[ChunkImported]]
+
+    @property
+    def stream(self) -> str:
+        """The uploader's stream in the journal."""
+        return twin_address(self.job.person)
+
+
+async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
+    """Parse a job's file, store its text, and report its speakers and contents for the uploader to see.
+
+    Raises:
+        RejectedInputError: If it cannot be parsed.
+        IngestionError: If the stored original is damaged.
+    """
+    document = await _load_document(stores, job)
+    await _reject_if_offsets_moved(stores, job, document)
+    await _store_text(stores, job, document)
+
+    upload = adapt_upload(document, await _load_upload(stores, job))
+    items = DocumentItems(document, upload, stores.wordpieces)
+    await stores.documents.report_speakers(job, items.authorship.speakers)
+    job = job.replace(project=upload.project)
+
+    chunk_ends = await _load_chunk_ends(stores, job)
+    events = await asyncio.to_thread(build_document_events, document, upload, stores.wordpieces, chunk_ends)
+    await stores.documents.report_contents(job, summarize_contents(document, upload, items, events))
+
+    head = [new for new in events if not isinstance(new.event, ChunkImported)]
+    chunks = select(events, ChunkImported)
+    return ParsedFile(job, document, upload, items, head, chunks)
+
+
+def parse_document(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+    """Parse a file of any supported format, loading the parsers on first use."""
+    from ingestion.parsers.registry import parse_file  # The scheduler imports this module, but only workers parse.
+
+    return parse_file(name, data, options)
+
+
+def build_author(person: Person) -> Author:
+    """Describe a person as the author whose words are looked for in a file."""
+    return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
+
+
+async def _load_document(stores: IngestionStores, job: FileJob) -> ParsedDocument:
+    """Read the stored original, check its hash, and parse it in a thread."""
+    person = await stores.registry.get_person(job.person)
+    data = await stores.originals.read(job.sha256)
+    if hashlib.sha256(data).hexdigest() != job.sha256:
+        raise IngestionError(f"the stored original of {job.name!r} is damaged")
+
+    options = stores.build_parse_options(person, job.uploaded_at)
+    return await asyncio.to_thread(parse_document, job.name, data, options)
+
+
+async def _reject_if_offsets_moved(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:
+    """Reject a repeated file if a newer parser would move the text that its journaled chunks refer to.
+
+    Lengths are compared, because erasure blanks text in place.
+    Calendars are exempt, because their text changes with the upload date.
+    """
+    first_chunk = await _find_chunk(stores, job, 0)
+    is_repeated = first_chunk is not None and first_chunk.transaction_id != job.transaction_id
+    if not is_repeated or document.calendar is not None:
+        return
+
+    stored_text = await stores.originals.read_text(job.sha256)
+    if len(stored_text) != len(document.text.encode()):
+        raise RejectedInputError(
+            "already_imported",
+            f"{job.name!r} was imported before, and would now be read differently.",
+            "To replace it, delete all uploads of this file and upload it again.",
+        )
+
+
+async def _store_text(stores: IngestionStores, job: FileJob, document: ParsedDocument) -> None:
+    """Keep the parsed text beside the original, unless the original is that very text."""
+    if document.text_is_upload:
+        await stores.originals.delete_text(job.sha256)
+    else:
+        await stores.originals.put_text(job.sha256, document.text)
+
+
+async def _load_upload(stores: IngestionStores, job: FileJob) -> UploadContext:
+    """Load what is known about a file's uploader. Its project is left out if they are no longer a member."""
+    person = await stores.registry.get_person(job.person)
+    memberships = await stores.registry.get_memberships(job.person)
+    return UploadContext(
+        person=build_author(person),
+        sha256=job.sha256,
+        name=job.name,
+        size=job.size,
+        project=job.project if job.project in memberships else None,
+        uploaded_at=job.uploaded_at,
+        own=job.own,
+        answers=await stores.documents.list_speaker_answers(job.person),
+        members=await _list_other_members(stores, job),
+    )
+
+
+async def _list_other_members(stores: IngestionStores, job: FileJob) -> tuple[str, ...]:
+    """List the names of the members of a file's project, without its uploader."""
+    if job.project is None:
+        return ()
+    project = await stores.registry.get_project(job.project)
+    members = await stores.registry.list_people(list(project.members))
+    return tuple(member.name for member in members if member.uid != job.person)
+
+
+async def _load_chunk_ends(stores: IngestionStores, job: FileJob) -> list[int]:
+    """Return the end offsets of the chunks journaled by an earlier import of this file."""
+    ends: list[int] = []
+    while True:
+        chunk = await _find_chunk(stores, job, len(ends))
+        if chunk is None or not isinstance(chunk.event, ChunkImported):
+            return ends
+        ends.append(chunk.event.end)
+
+
+async def _find_chunk(stores: IngestionStores, job: FileJob, number: int) -> StoredEvent | None:
+    """Return a file's journaled chunk by its number, from 0, or None if there is none."""
+    return await stores.journal.find(twin_address(job.person), f"chunk:{job.sha256}:{number}")

@@ -1,0 +1,103 @@
+"""Compare a parsed file with the journal, to decide what is left to import and when it is read."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from itertools import batched
+
+from ingestion.events.authorship import build_item_id
+from ingestion.events.statements import collect_sources
+from ingestion.events.versions import find_settled
+from ingestion.parsers.base import (
+    Item,
+)
+from ingestion.steps.parsing import ParsedFile
+from ingestion.steps.progress import ProgressReporter
+from ingestion.steps.stores import IngestionStores
+from memory.journal.uploads import FileJob
+from parley.profile.extraction import SourceText
+
+_MAX_MESSAGES_AT_ONCE = 1000  # With more new ones by its owner, a file is a bulk import.
+_ITEMS_PER_LOOKUP = 1000
+
+
+@dataclass(frozen=True)
+class ImportPlan:
+    """What is new in a file, and which of that its uploader wrote.
+
+    Attributes:
+        known_items: The items that the journal holds already, from another export or attempt.
+        new_items: The other items, in the order in which to journal them.
+        item_texts: The text of each new item that the uploader wrote.
+        document_texts: The continuous text or the calendar notes, if the uploader wrote them.
+        is_new_document: Whether the journal lacks the document's own event.
+        is_bulk: Whether the uploader has too many new messages to read at once.
+        is_deferred: Whether extraction is left to the text queue.
+    """
+
+    known_items: Sequence[Item]
+    new_items: Sequence[Item]
+    item_texts: Mapping[Item, SourceText]
+    document_texts: Sequence[SourceText]
+    is_new_document: bool
+    is_bulk: bool
+    is_deferred: bool
+
+    def list_new_texts(self) -> list[SourceText]:
+        """List the uploader's texts that were not imported before, without repeats and oldest first."""
+        texts = list(self.document_texts) if self.is_new_document else []
+        texts += self.item_texts.values()
+        return sorted(dict.fromkeys(texts), key=lambda text: text.written_at)
+
+
+async def plan_import(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> ImportPlan:
+    """Find what the journal lacks of a file. The items that it holds already are tracked in `progress`."""
+    known_items, new_items = await _split_known_and_new(stores, file, progress)
+    item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
+
+    is_bulk = await _is_bulk(stores, file.job, list(item_texts))
+    if is_bulk:  # By thread and time, so that a reply comes right after its question.
+        new_items.sort(key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
+
+    document_texts = collect_sources(file.document, file.upload)
+    stored_document = await stores.journal.find(file.stream, file.head[0].key)
+    return ImportPlan(
+        known_items=known_items,
+        new_items=new_items,
+        item_texts=item_texts,
+        document_texts=document_texts,
+        is_new_document=stored_document is None,
+        is_bulk=is_bulk,
+        is_deferred=is_bulk or stores.has_llm,
+    )
+
+
+async def _split_known_and_new(
+    stores: IngestionStores, file: ParsedFile, progress: ProgressReporter
+) -> tuple[list[Item], list[Item]]:
+    """Return the items that the journal holds already, and the new or changed ones."""
+    known: list[Item] = []
+    new: list[Item] = []
+    for batch in batched(file.document.items, _ITEMS_PER_LOOKUP):
+        stored = await stores.journal.read_items(file.stream, [build_item_id(item) for item in batch])
+        progress.track(stored)
+        file.items.note_stored(stored)
+
+        settled = find_settled(stored)
+        for item in batch:
+            if settled and file.items.identify(item) in settled:
+                known.append(item)
+            else:
+                new.append(item)
+    return known, new
+
+
+async def _is_bulk(stores: IngestionStores, job: FileJob, own_items: Sequence[Item]) -> bool:
+    """Return whether a file has too many new messages by its uploader to read them at once.
+
+    Web pages are exempt, since they have no useful order. An interrupted import stays bulk, however little is left.
+    """
+    if len(own_items) > _MAX_MESSAGES_AT_ONCE and all(item.kind != "page" for item in own_items):
+        return True
+    waiting_by_file = await stores.open_queue(job.person).measure("waiting")
+    waiting = waiting_by_file.get(job.sha256)
+    return waiting is not None and waiting.is_bulk

@@ -1,0 +1,228 @@
+"""Append a file's events to its uploader's stream, in batches.
+
+The uploader's own texts enter the text queue in the same commit: as "waiting" if they have yet to be read, and as
+"offline" if they were read without an LLM.
+"""
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+from itertools import batched
+from zoneinfo import ZoneInfo
+
+from ingestion.events.authorship import build_item_id
+from ingestion.events.items import build_appointment_events, build_fact_versions, list_item_ids
+from ingestion.events.normalise import mark_private
+from ingestion.events.statements import build_statement_events
+from ingestion.events.versions import ItemVersion, reconcile_versions
+from ingestion.extraction.llm import measure_source, trim_context
+from ingestion.parsers.base import (
+    Item,
+)
+from ingestion.replacements.store import ReplacementStore
+from ingestion.steps.parsing import ParsedFile
+from ingestion.steps.planning import ImportPlan
+from ingestion.steps.progress import ProgressReporter
+from ingestion.steps.reading import Findings
+from ingestion.steps.sharing import ProjectSharer
+from ingestion.steps.stores import IngestionStores
+from memory.journal.events import AfterAppend, EventQuery
+from memory.journal.file_queries import FileQueries
+from memory.journal.text_queue import add_texts
+from memory.postgres import Connection
+from parley.events.base import ByteRange
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported
+from parley.events.twin import PreferenceStated
+from parley.journal import NewEvent, StoredEvent, select, select_events
+from parley.profile.extraction import ExtractedStatement
+
+_EVENTS_PER_COMMIT = 1000
+_ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
+_CHUNKS_PER_COMMIT = 20
+
+
+async def append_appointments(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> None:
+    """Journal the busy and unknown times of a calendar. Other files have none."""
+    appointments = build_appointment_events(file.document, file.upload)
+    if not appointments:
+        return
+
+    for batch in batched(appointments, _EVENTS_PER_COMMIT):
+        stored = await stores.journal.append(batch, file.job.transaction_id)
+        progress.track(stored)
+    await progress.advance(len(file.document.events))
+
+
+class FileWriter:
+    """Journals the text of one file with its statements, and shares each batch with the file's project."""
+
+    def __init__(
+        self,
+        stores: IngestionStores,
+        file: ParsedFile,
+        plan: ImportPlan,
+        findings: Findings,
+        progress: ProgressReporter,
+    ) -> None:
+        self._journal = stores.journal
+        self._has_llm = stores.has_llm
+        self._file = file
+        self._job = file.job
+        self._plan = plan
+        self._statements = findings.statements
+        self._claims = findings.claims
+        self._progress = progress
+        self._sharer = ProjectSharer(stores, file, findings.claims)
+
+    async def append_document(self) -> DocumentImported:
+        """Journal the document's own event in one commit with its statements, and return it as it is stored.
+
+        The first attempt thus settles how the text is read. A second reading would bring back removed entries.
+        """
+        document, *coverage = self._file.head
+        silencing = self._claims.build_silencing_events()
+        stated = self._build_document_statements()
+        imported = document.event.replace(private_quotes=_list_private_quotes(stated), deferred=self._has_llm)
+        events = [document.replace(event=imported), *coverage, *silencing, *stated]
+
+        stored = await self._journal.append(events, self._job.transaction_id)
+        self._progress.track(stored)
+        await self._sharer.share(self._file.head)
+        return select_events(stored, DocumentImported)[0]
+
+    async def append_chunks(self, document: DocumentImported) -> None:
+        """Journal a continuous text. The stored `document` tells what is private in it, and whether it was read."""
+        is_own = bool(self._plan.document_texts)
+        is_calendar = self._file.document.calendar is not None
+        is_queued = is_own and (document.deferred or not is_calendar)
+        is_held_back = is_own and document.deferred and not is_calendar  # A calendar's notes are never shared anyway.
+
+        for batch in batched(self._file.chunks, _CHUNKS_PER_COMMIT):
+            chunks = [self._prepare_chunk(chunk, document, is_held_back=is_held_back) for chunk in batch]
+            known = await self._commit_chunks(chunks, document, is_queued=is_queued)
+            if is_held_back:
+                await self._sharer.share_read_chunks(known)
+            else:
+                await self._sharer.share(chunks)
+            await self._progress.advance(len(batch))
+
+    async def append_new_items(self) -> None:
+        """Journal the new messages, posts or pages with their statements, and queue the uploader's own."""
+        batch_size = _EVENTS_PER_COMMIT if self._plan.is_bulk else _ITEMS_PER_COMMIT
+        for batch in batched(self._plan.new_items, batch_size):
+            versions = [self._build_version(item) for item in batch]
+            sizes = self._measure_own_items(batch)
+            await self._commit_versions(versions, after=partial(self._queue_items, sizes))
+            await self._progress.advance(len(batch))
+
+    async def share_known_items(self) -> None:
+        """Count the items that were journaled before as done, and share them, since the project may lack them."""
+        for batch in batched(self._plan.known_items, _EVENTS_PER_COMMIT):
+            if self._job.project:
+                await self._commit_versions([self._file.items.build_version(item, ()) for item in batch])
+            await self._progress.advance(len(batch))
+
+    async def append_facts(self) -> None:
+        """Journal the structured facts, such as jobs or ratings."""
+        file = self._file
+        versions = list(build_fact_versions(file.document, file.upload, self._claims))
+        await self._commit_versions(versions)
+        await self._progress.advance(len(file.document.stated))
+
+    async def link_to_other_versions(self) -> None:
+        """Journal which of the uploader's other files this one replaces, or is replaced by."""
+        upload = self._file.upload
+        replacements = ReplacementStore(self._journal, self._job.person, ZoneInfo(upload.timezone), upload.uploaded_at)
+        events = await replacements.link_file(upload.sha256, self._job.transaction_id)
+        self._progress.track(stored for stored in events if stored.stream == self._file.stream)
+
+    def _build_document_statements(self) -> list[NewEvent[PreferenceStated]]:
+        """Build the events for what was found in the continuous text or the calendar notes."""
+        found: list[ExtractedStatement] = []
+        for index, text in enumerate(self._plan.document_texts):
+            found += [extracted.replace(source=index) for extracted in self._statements.get(text, ())]
+        return build_statement_events(self._file.document, self._file.upload, found)
+
+    def _prepare_chunk(
+        self, chunk: NewEvent[ChunkImported], document: DocumentImported, *, is_held_back: bool
+    ) -> NewEvent[ChunkImported]:
+        """Return a chunk as it is journaled: with forgotten sentences blanked, and private quotes marked."""
+        chunk = self._claims.blank_event(chunk)
+        chunk = mark_private(chunk, document.private_quotes)
+        return chunk.replace(event=chunk.event.replace(deferred=is_held_back))
+
+    async def _commit_chunks(
+        self, chunks: Sequence[NewEvent[ChunkImported]], document: DocumentImported, *, is_queued: bool
+    ) -> list[StoredEvent]:
+        """Journal chunks, queue the new ones if the text `is_queued`, and return those that were stored before."""
+        person = self._job.person
+        known: list[StoredEvent] = []
+
+        async def note_known(query: EventQuery) -> Sequence[NewEvent]:
+            known[:] = await FileQueries(query, person).read_keys([chunk.key for chunk in chunks])
+            return chunks
+
+        async def queue_new(connection: Connection, events: Sequence[StoredEvent]) -> None:
+            self._progress.track(events)
+            if is_queued:
+                new = [chunk for chunk in select(events, ChunkImported) if chunk not in known]
+                sizes = {str(chunk.id): size for chunk in new if (size := _measure_chunk(chunk.event))}
+                await add_texts(connection, person, sizes, "waiting" if document.deferred else "offline")
+
+        await self._journal.transact(self._file.stream, note_known, self._job.transaction_id, queue_new)
+        return known
+
+    def _build_version(self, item: Item) -> ItemVersion:
+        """Build the events for a new item and for the statements that were found in it."""
+        plan = self._plan
+        text = plan.item_texts.get(item)
+        statements = self._statements.get(text, ()) if text else ()
+        return self._file.items.build_version(item, statements, deferred=plan.is_deferred, is_bulk=plan.is_bulk)
+
+    def _measure_own_items(self, items: Sequence[Item]) -> dict[str, int]:
+        """Return how many characters an LLM would read for each item that the uploader wrote, by item ID."""
+        sizes: dict[str, int] = {}
+        for item in items:
+            if text := self._plan.item_texts.get(item):
+                sizes[build_item_id(item)] = measure_source(trim_context(text) if self._plan.is_bulk else text)
+        return sizes
+
+    async def _queue_items(
+        self, sizes: Mapping[str, int], connection: Connection, events: Sequence[StoredEvent]
+    ) -> None:
+        """Add the appended items that are in `sizes` to the text queue, unless they were outdated on arrival."""
+        queued: dict[str, int] = {}
+        for stored in select(events, ItemImported):
+            revision = stored.event.revision
+            if revision.item in sizes and not revision.arrived_late:
+                queued[str(stored.id)] = sizes[revision.item]
+        await add_texts(connection, self._job.person, queued, "waiting" if self._plan.is_deferred else "offline")
+
+    async def _commit_versions(self, versions: Sequence[ItemVersion], after: AfterAppend | None = None) -> None:
+        """Journal versions of items in place of older ones, and share them. `after` runs in the same commit."""
+        if not versions:
+            return
+
+        versions = [self._blank_forgotten(version) for version in versions]
+        item_ids = list_item_ids(versions)
+        decide = partial(reconcile_versions, versions)
+        stored = await self._journal.reconcile(self._file.stream, item_ids, decide, self._job.transaction_id, after)
+
+        self._progress.track(stored)
+        await self._sharer.share_items(versions)
+
+    def _blank_forgotten(self, version: ItemVersion) -> ItemVersion:
+        """Return a version with spaces in place of forgotten, erased and disowned sentences."""
+        return ItemVersion(version.revision, [self._claims.blank_event(new) for new in version.events])
+
+
+def _list_private_quotes(stated: Sequence[NewEvent[PreferenceStated]]) -> list[ByteRange]:
+    """List the byte ranges that the private ones among these statements quote."""
+    spans = [new.event.statement.span for new in stated if new.event.statement.private]
+    return [(span.start, span.end) for span in spans if span]
+
+
+def _measure_chunk(chunk: ChunkImported) -> int:
+    """Return the length of the text that extraction reads in a chunk. Of a calendar, that is only the notes."""
+    if chunk.is_calendar:
+        return sum(note.end - note.start for note in chunk.notes)
+    return len(chunk.text)
