@@ -98,10 +98,15 @@ class GeminiExtractor:
 
 
 async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list[Mention]]:
-    """Make one request, or several if it is too large. A name that is not in its text has no mention."""
+    """Ask the model for the names in the texts, and return the mentions of each text.
+
+    A request that is too large is halved. A name that is not in its text has no mention.
+    """
     mentions: list[list[Mention]] = [[] for _ in texts]
-    if not (parts := list(split_texts(texts, MAX_PART_CHARS))):
+    parts = list(split_texts(texts, MAX_PART_CHARS))
+    if not parts:
         return mentions
+
     numbered = [{"number": number, "text": part.text} for number, part in enumerate(parts)]
     messages = compose_prompt(SYSTEM_PROMPT, numbered)
     try:
@@ -110,29 +115,35 @@ async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list
         if middle := len(texts) // 2:
             return await _request_mentions(model, texts[:middle]) + await _request_mentions(model, texts[middle:])
         raise
-    names = {each.number: each.names[:_MAX_NAMES_PER_PART] for each in response.texts}
+
+    names = {answer.number: answer.names[:_MAX_NAMES_PER_PART] for answer in response.texts}
     for number, part in enumerate(parts):
         mentions[part.text_index] += _locate_names(part.text, part.offset, names.get(number, ()))
     return mentions
 
 
 def _locate_names(text: str, offset: int, names: Sequence[_Name]) -> list[Mention]:
-    """Where names overlap, the longer one wins."""
-    taken = set[int]()
-    mentions = list[Mention]()
-    for entity in sorted(names, key=lambda each: -len(each.text)):
+    """Return every mention of the names in a text, in order, with positions shifted by `offset`.
+
+    Where names overlap, the longer one wins.
+    """
+    taken: set[int] = set()
+    mentions: list[Mention] = []
+    for entity in sorted(names, key=lambda entity: -len(entity.text)):
         name = entity.text.strip()
         for start in _find_whole_words(text, name):
             span = range(offset + start, offset + start + len(name))
             if taken.isdisjoint(span):
                 taken.update(span)
                 mentions.append(Mention(type=entity.type, text=name, start=span.start, end=span.stop))
+
     if dropped := sum(entity.text.strip() not in text for entity in names):
         log.info("Dropped names that are not in the text", extra={"dropped": dropped})
     return sorted(mentions, key=lambda mention: mention.start)
 
 
 def _find_whole_words(text: str, name: str) -> Iterator[int]:
+    """Yield each position at which a name stands in a text without being part of a longer word."""
     start = text.find(name) if name else -1
     while start >= 0:
         end = start + len(name)

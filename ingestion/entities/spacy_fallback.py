@@ -59,9 +59,11 @@ class SpacyExtractor:
         """Do nothing: the loaded model is shared by the process."""
 
     def _find(self, texts: Sequence[str]) -> list[list[Mention]]:
+        """Run spaCy on the texts, blocking, and return the mentions of each."""
         parts = list(split_texts(texts, _MAX_PART_CHARS))
         with _PIPELINE_LOCK, translate_errors(NerError, "spaCy failed", RuntimeError, ValueError, MemoryError):
             documents = list(load_pipeline().pipe(part.text for part in parts))
+
         mentions: list[list[Mention]] = [[] for _ in texts]
         for (index, offset, _), document in zip(parts, documents, strict=True):
             for entity in document.ents:
@@ -91,6 +93,7 @@ class EntityExtractor:
         for backend in self._backends:
             pending = [index for index in range(len(texts)) if index not in results]
             results |= await _run_backend(backend, texts, pending)
+
         failure = EntityExtraction(mentions=(), extractor="none", failed=True)
         return [results.get(index, failure) for index in range(len(texts))]
 
@@ -103,9 +106,9 @@ class EntityExtractor:
 async def _run_backend(
     backend: EntityBackend, texts: Sequence[str], pending: Sequence[int]
 ) -> dict[int, EntityExtraction]:
-    """Return the results by text index, omitting failed batches."""
+    """Run one backend on the texts at the `pending` indexes. Return the results by index, without failed batches."""
     slots = asyncio.Semaphore(backend.parallel)
-    results = dict[int, EntityExtraction]()
+    results: dict[int, EntityExtraction] = {}
 
     async def run_batch(batch: Sequence[int]) -> None:
         try:

@@ -45,6 +45,7 @@ def _match_full_name(authors: Set[str], person: Author) -> frozenset[str]:
     handles = {author: split_author(author)[1] for author in matches if split_author(author)[1:]}
     if len(set(handles.values())) > 1:
         return frozenset(author for author, handle in handles.items() if _match_authors([handle], names))
+
     with_pronouns = {author for author in authors if _PRONOUNS.search(author)}
     return matches | {author for author in with_pronouns if _match_authors([_PRONOUNS.sub("", author)], names)}
 
@@ -58,10 +59,12 @@ def _match_short_name(authors: Set[str], person: Author, others: Iterable[str]) 
         matches = frozenset(author for author in authors if forms.intersection(map(_simplify, split_author(author))))
         if not matches:
             continue
+
         taken: set[str] = set()
         for rival in map(_simplify, (*(authors - matches), *others)):
             given = rival.split()[:1]
             taken.update(given, _list_name_forms(rival, given))
+
         is_one_person = len({_exact_name_key(_PRONOUNS.sub("", author)) for author in matches}) == 1
         return matches if is_one_person and taken.isdisjoint(map(_simplify, matches)) else frozenset()
     return frozenset()
@@ -80,6 +83,7 @@ def is_label(author: str, person: Author) -> bool:
 
 
 def _shares_word(author: str, person: Author) -> bool:
+    """Return whether an author's name has a word in common with any of the person's names."""
     return not set(split_words(author)).isdisjoint(split_words(" ".join(person.names)))
 
 
@@ -102,10 +106,11 @@ def _simplify(name: str) -> str:
 def _match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[str]:
     """Match authors by name. If both "Ana" and "~Ana" match, keep only the exact spelling."""
     keys = {author: set(map(_exact_name_key, split_author(author))) for author in authors}
-    exact = set(map(_exact_name_key, names)) & {key for each in keys.values() for key in each}
+    exact = set(map(_exact_name_key, names)) & {key for author_keys in keys.values() for key in author_keys}
     wanted = set(map(normalize_name, names))
     taken = {name for _, name in exact}
-    matches = set[str]()
+
+    matches: set[str] = set()
     for author, own in keys.items():
         spellings = {name for _, name in own}
         if own & exact or (spellings & wanted and not spellings & taken):
@@ -140,7 +145,7 @@ class DocumentAuthorship:
         self._upload = upload
         found = self._find_speakers() if document.items else self._find_writer()
         if len(found.authors) == 1:
-            hashes = sorted(each[:4] for each in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
+            hashes = sorted(fingerprint[:4] for fingerprint in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
             found = found.replace(sketch=hashes[:_SKETCH_SIZE])
         self.speakers = apply_answers(found, upload.sha256, upload.answers)
         self._own = {author.name: author for author in self.speakers.authors if author.is_own}
@@ -160,6 +165,7 @@ class DocumentAuthorship:
         )
 
     def _get_speaker(self, item: Item) -> str:
+        """Return the name under which an item's author is listed: their own, `SELF`, `UNNAMED`, or "" for nobody."""
         if self._document.is_unlabelled_speech or self._document.has_unknown_layout:
             return UNNAMED
         return item.author or (SELF if self._find_mark(item) else "")
@@ -181,13 +187,15 @@ class DocumentAuthorship:
         return None
 
     def _find_speakers(self) -> FileAuthors:
+        """List the authors of the document's items, each with how well they match the uploader and a sample message."""
         document = self._document
         person = self._upload.person
-        by_speaker = defaultdict[str, list[Item]](list)
+        by_speaker: defaultdict[str, list[Item]] = defaultdict(list)
         for item in document.items:
             by_speaker[self._get_speaker(item)].append(item)
         unattributed = len(by_speaker.pop("", ()))
         matches = self._match_speakers(by_speaker)
+
         authors: list[FileAuthor] = []
         for name, items in by_speaker.items():
             sample = max(items, key=lambda item: min(len(item.text), _SAMPLE_CHARS))
@@ -200,17 +208,20 @@ class DocumentAuthorship:
                     sample=build_item_id(sample),
                 )
             )
+
         is_single = document.source == "mail" and len(document.items) == 1
         is_received = is_single or bool(_match_authors(document.addressed, (person.name, *person.aliases)))
         return FileAuthors(authors=tuple(authors), unattributed=unattributed, is_received=is_received)
 
     def _match_speakers(self, by_speaker: Mapping[str, Sequence[Item]]) -> dict[str, NameMatch]:
+        """Rate how surely each speaker is the uploader, going by the export's own marks and by their names."""
         marks = {name: set(map(self._find_mark, items)) for name, items in by_speaker.items()}
         owners = {name for name in marks if True in marks[name]}
         unmarked = {name for name in marks if None in marks[name]}
         matches: dict[str, NameMatch] = {name: "excluded" if marks[name] == {False} else "unknown" for name in marks}
         if self._is_foreign_export(owners, marks.keys() - owners):
             return matches
+
         certain, likely = self._match_names(unmarked)
         for name in unmarked if self._is_dictation() else likely:
             matches[name] = "likely"
@@ -227,7 +238,10 @@ class DocumentAuthorship:
         return not others and NUMBERED_SPEAKER.fullmatch(first) is not None
 
     def _is_foreign_export(self, owners: Set[str], others: Set[str]) -> bool:
-        """An export's "Me" is whoever made it. That was somebody else if it says so, or they talk to the uploader."""
+        """Return whether somebody other than the uploader made this export, so that its "Me" is not the uploader.
+
+        That is so if it names another owner, or if the uploader is among the `others` whom its owner talks to.
+        """
         person = self._upload.person
         if self._upload.own or not owners or _match_full_name(owners, person):
             return False
@@ -248,8 +262,9 @@ class DocumentAuthorship:
             return _match_full_name(authors, person), _match_short_name(authors, person, self._upload.members)
         if addresses := [alias for alias in person.aliases if "@" in normalize_name(alias)]:
             return _match_authors(authors, addresses), set()
+
         senders = _match_authors(authors, (person.name, *person.aliases))
-        receiving = _match_authors(senders, [split_author(each)[-1] for each in self._document.addressed])
+        receiving = _match_authors(senders, [split_author(recipient)[-1] for recipient in self._document.addressed])
         return receiving or senders, _match_short_name(authors, person, self._upload.members)
 
     def _find_writer(self) -> FileAuthors:
@@ -258,6 +273,7 @@ class DocumentAuthorship:
         person = self._upload.person
         if document.is_records or document.calendar or document.stated:
             return FileAuthors()
+
         name, is_declared = find_byline(document.text, person)
         if name and not (self._upload.own or may_be_person(name, person)):
             # Whoever says that they wrote a note headed "Ben Hall", or filled in his template, is not thereby Ben.
@@ -269,7 +285,10 @@ class DocumentAuthorship:
         return FileAuthors(authors=(author,))
 
     def _is_saved_by_somebody_else(self) -> bool:
-        """Metadata counts only for a full name, unlike "Microsoft Office User" or "admin"."""
+        """Return whether the file's metadata names another person, while its text does not name the uploader.
+
+        Metadata counts only for a full name, unlike "Microsoft Office User" or "admin".
+        """
         name = self._document.saved_by
         person = self._upload.person
         is_full_name = " " in name and any(map(is_person_name, name.split(",")))
@@ -279,9 +298,10 @@ class DocumentAuthorship:
 
 def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     """Return whether a continuous text is the uploader's, apart from what it quotes."""
-    return not document.is_records and all(
-        each.is_own for each in DocumentAuthorship(document, upload).speakers.authors
-    )
+    if document.is_records:
+        return False
+    authors = DocumentAuthorship(document, upload).speakers.authors
+    return all(author.is_own for author in authors)
 
 
 def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadContext:
@@ -292,12 +312,13 @@ def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadConte
     speakers = DocumentAuthorship(document, upload).speakers
     if document.items and speakers.needs_answer:
         return upload.replace(project=None)
+
     names = [author.name for author in speakers.authors if author.is_own and author.match != "certain"]
     return upload.replace(claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
 
 
 def find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
-    """Attribute a continuous text. The authorship of a table is unknown."""
+    """Find other people's words and the dated sections in a continuous text. A table's authorship is unknown."""
     if document.is_records:
         return Provenance(None)
     if not is_own_text(document, upload):
@@ -320,36 +341,46 @@ def apply_answers(speakers: FileAuthors, sha256: str, answers: Sequence[Answered
         answers: All of the uploader's answers, oldest first. One about this very file is final.
     """
     direct = [answer for answer in answers if answer.sha256 == sha256]
-    own, needs_answer = (set(direct[-1].names), False) if direct else _infer(speakers, answers)
+    if direct:
+        own = set(direct[-1].names)
+        needs_answer = False
+    else:
+        own, needs_answer = _infer_own_names(speakers, answers)
+
     return speakers.replace(
         authors=[author.replace(is_own=author.name in own) for author in speakers.authors],
         needs_answer=needs_answer,
-        is_answered=(own, needs_answer) != _infer(speakers, ()),
+        is_answered=(own, needs_answer) != _infer_own_names(speakers, ()),
     )
 
 
-def _infer(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[str], bool]:
+def _infer_own_names(speakers: FileAuthors, answers: Sequence[AnsweredFile]) -> tuple[set[str], bool]:
     """Return the uploader's names, and whether to ask because of a name that they have not been asked about."""
     certain = {author.name for author in speakers.authors if author.match == "certain"}
     likely = {author.name for author in speakers.authors if author.match == "likely"}
     unasked = {author.name for author in speakers.authors if author.match != "excluded"}
     lasting = speakers.lasting_names
-    remembered = set[str]()
+
+    remembered: set[str] = set()
     for answer in answers:
-        if not answer.names and 2 * len({*answer.speakers.sketch} & {*speakers.sketch}) > len(answer.speakers.sketch):
+        overlap = set(answer.speakers.sketch) & set(speakers.sketch)
+        if not answer.names and 2 * len(overlap) > len(answer.speakers.sketch):
             return set(), bool(certain or likely)  # It repeats most of a document that they have disowned.
         is_sole_writer = len(answer.names) > 1 and answer.names == answer.speakers.names
         if is_sole_writer and not speakers.names <= answer.names:  # "Rose" and "Thorn" were the prompts of a journal.
             continue
+
         common = lasting & {author.name for author in answer.speakers.authors if not author.is_label}
         chosen = common & answer.names
         declined = common - answer.names
         remembered |= chosen
         unasked -= declined
+
         is_same_group = len(common) > 1 and 2 * len(common) >= len(lasting)
         if is_same_group:  # A namesake in one group says nothing about that name elsewhere.
             certain = (certain | chosen) - declined
             remembered -= declined
             likely -= declined
+
     own = certain or remembered or likely
     return own, bool(unasked) and not own and not speakers.is_received

@@ -97,6 +97,7 @@ def find_page(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
 
 
 def _group_units(text: str, offsets: ByteOffsets, previous_ends: Sequence[int]) -> Iterator[tuple[int, list[Unit]]]:
+    """Yield each chunk's number and its units, keeping the borders of an earlier import as far as they go."""
     for number, units in groupby(_iter_units(text), key=lambda unit: bisect_left(previous_ends, offsets[unit[1]])):
         if number < len(previous_ends) or offsets[len(text)] <= CHUNK_TOKENS:  # a short text needs no tokenizer
             yield number, list(units)
@@ -107,18 +108,29 @@ def _group_units(text: str, offsets: ByteOffsets, previous_ends: Sequence[int]) 
 def _iter_units(text: str) -> Iterator[Unit]:
     """Yield sentences with their boundary strengths. Only whitespace and markers lie between them."""
     for block in split_blocks(text):
-        border = 3 if block.kind is BlockKind.HEADING else 2
-        spans = (
-            [(block.start, block.end)]
-            if block.kind is BlockKind.CODE
-            else split_sentences(text, block.start, block.end)
-        )
+        if block.kind is BlockKind.CODE:
+            spans = [(block.start, block.end)]
+        else:
+            spans = split_sentences(text, block.start, block.end)
+
         for number, (start, end) in enumerate(spans):
-            begin = min(block.line + _measure_indent(text, block.line), start) if number == 0 else start
-            is_dense = not text[begin:end].isascii() and len(text[begin:end].encode(errors="replace")) >= CHUNK_TOKENS
-            cuts = [begin, *range(begin, end, _MAX_DENSE_UNIT_LENGTH if is_dense else _MAX_UNIT_LENGTH)[1:], end]
-            for piece, (left, right) in enumerate(pairwise(_snap_to_spaces(text, cuts))):
-                yield left, right, 0 if piece else (1 if number else border)
+            if number == 0:
+                begin = min(block.line + _measure_indent(text, block.line), start)
+                strength = 3 if block.kind is BlockKind.HEADING else 2
+            else:
+                begin = start
+                strength = 1
+
+            for piece, (left, right) in enumerate(pairwise(_cut_sentence(text, begin, end))):
+                yield left, right, 0 if piece else strength
+
+
+def _cut_sentence(text: str, start: int, end: int) -> list[int]:
+    """Return the positions that divide a sentence into units of limited length, including its start and end."""
+    sentence = text[start:end]
+    is_dense = not sentence.isascii() and len(sentence.encode(errors="replace")) >= CHUNK_TOKENS
+    step = _MAX_DENSE_UNIT_LENGTH if is_dense else _MAX_UNIT_LENGTH
+    return _snap_to_spaces(text, [start, *range(start + step, end, step), end])
 
 
 def _measure_indent(text: str, line: int) -> int:
@@ -145,8 +157,9 @@ def _pack_units(text: str, units: list[Unit]) -> Iterator[list[Unit]]:
     """
     group: list[Unit] = []
     sizes: list[int] = []
-    for after, unit in zip([units[0][0], *(end for _, end, _ in units)], units, strict=False):
-        tokens = count_tokens(text[after : unit[1]]) + 1
+    previous_ends = [units[0][0], *(end for _, end, _ in units)]
+    for previous_end, unit in zip(previous_ends, units, strict=False):
+        tokens = count_tokens(text[previous_end : unit[1]]) + 1
         while group and sum(sizes) + tokens > CHUNK_TOKENS:
             cut = _choose_cut(group, unit)
             yield group[:cut]
@@ -154,6 +167,7 @@ def _pack_units(text: str, units: list[Unit]) -> Iterator[list[Unit]]:
             sizes = sizes[cut:]
         group.append(unit)
         sizes.append(tokens)
+
     if group:
         yield group
 
@@ -169,7 +183,8 @@ def _pack_passages(
     text: str, units: list[Unit], wordpieces: Wordpieces, offsets: ByteOffsets
 ) -> Iterator[EmbeddedPassage]:
     """Pack whole sentences into passages, splitting an oversized one between words."""
-    start = end = -1
+    start = -1
+    end = -1
     used = 0
     for left, right, count in _split_long_units(text, units, wordpieces):
         if used and (used + count > PASSAGE_WORDPIECES or text[end:left].strip()):
@@ -179,6 +194,7 @@ def _pack_passages(
             start = left
         end = right
         used += count
+
     if used:
         yield EmbeddedPassage(text=text[start:end], start=offsets[start], end=offsets[end])
 
@@ -206,6 +222,7 @@ def _find_word_boundary(text: str, left: int, pieces: list[tuple[int, int]]) -> 
 
 
 def _trim_end(text: str, start: int, end: int) -> int:
+    """Return `end` moved back over trailing whitespace, leaving at least one character."""
     while end > start + 1 and text[end - 1].isspace():
         end -= 1
     return end
@@ -254,9 +271,12 @@ def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) 
 def _split_by_entry(
     passage: EmbeddedPassage, entries: Sequence[tuple[int, datetime]]
 ) -> Iterator[tuple[str, int, datetime | None]]:
+    """Cut a passage where dated sections begin, and yield each piece's text, start byte and date, if it has one."""
     first = bisect_right(entries, passage.start, key=lambda entry: entry[0])
     last = bisect_left(entries, passage.end, key=lambda entry: entry[0])
-    boundaries = [(passage.start, entries[first - 1][1] if first else None), *entries[first:last], (passage.end, None)]
+    opening_date = entries[first - 1][1] if first else None
+    boundaries = [(passage.start, opening_date), *entries[first:last], (passage.end, None)]
+
     data = passage.text.encode()
     for (start, when), (end, _) in pairwise(boundaries):
         yield data[start - passage.start : end - passage.start].decode(), start, when

@@ -29,24 +29,29 @@ class ClaimHistory:
     def __init__(self, author: Author, events: Sequence[StoredEvent], now: datetime) -> None:
         self._author = author
         self._now = now
-        self._stated, self._corrected = dict[str, Statement](), dict[str, Statement]()  # by journal ID
-        self._requests = dict[str, StoredEvent[Forgotten]]()
-        self._discarded = set[str]()
+
+        self._stated: dict[str, Statement] = {}  # by journal ID
+        self._corrected: dict[str, Statement] = {}  # by journal ID
+        self._requests: dict[str, StoredEvent[Forgotten]] = {}
+        self._discarded: set[str] = set()
         for stored in events:
             self._apply(stored)
-        self._silenced = dict[str, datetime]()
-        self._newly_silenced = dict[str, datetime]()
+
+        self._silenced: dict[str, datetime] = {}
+        self._newly_silenced: dict[str, datetime] = {}
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
-        self._unshared = dict[str, datetime]()  # like `_silenced`, for what was ended or made private
-        self._by_claim = defaultdict[object, list[Statement]](list)
-        self._by_sentence = defaultdict[str, dict[str, list[Statement]]](dict)  # and then by file
-        self._messages = defaultdict[str, list[Statement]](list)  # by each key that they state or end
+
+        self._unshared: dict[str, datetime] = {}  # like `_silenced`, for what was ended or made private
+        self._by_claim: defaultdict[object, list[Statement]] = defaultdict(list)
+        self._by_sentence: defaultdict[str, dict[str, list[Statement]]] = defaultdict(dict)  # and then by file
+        self._messages: defaultdict[str, list[Statement]] = defaultdict(list)  # by each key that they state or end
         for id, stated in self._stated.items():
             if id not in self._discarded:
                 self._index(stated, self._corrected.get(id, stated))
 
     def _apply(self, stored: StoredEvent) -> None:
+        """Fold one event into the statements, their corrections and the standing requests to forget."""
         match event := stored.event:
             case PreferenceStated(statement=statement) if not statement.is_unread:
                 self._stated[str(stored.id)] = statement
@@ -66,6 +71,7 @@ class ClaimHistory:
                 self._discarded.update(event.ids)
 
     def _apply_request(self, request: Forgotten, at: datetime) -> None:
+        """Silence the sentences that a request to forget names, and disown or discard its statements."""
         self._silenced |= dict.fromkeys(request.silenced, at)
         for id in self._stated.keys() & request.ids:
             if self._stated[id].span:
@@ -74,12 +80,14 @@ class ClaimHistory:
                 self._discarded.add(id)
 
     def _index(self, stated: Statement, current: Statement) -> None:
+        """Index the `current` form of a statement by the claim, sentences and keys with which it was first `stated`."""
         self._by_claim[identify_claim(stated)].append(current)
         if stated.span:
             for sentence in stated.sentences or fingerprint_statements([stated]):
                 self._by_sentence[sentence].setdefault(stated.span.document, []).append(current)
                 if current.correction and (current.private or _is_taken_back(current)):
                     self._unshared[sentence] = current.correction.at
+
         if stated.dated_by == "message" and not _is_removed(current):
             for key in {stated.key, *stated.supersedes}:
                 self._messages[key].append(current)
@@ -88,26 +96,43 @@ class ClaimHistory:
         """Return what a file's text states: what its corrected sentences gave before, and the rest of `found`."""
         if not (found or self._by_sentence):
             return []
+
         sentences = locate_sentences(source.own_text, source.own_bytes[0])
         since = _get_known_time(source.written_at, source.dated_by)
-        settled = [each for each in sentences if self._is_settled(each, since)]
+        settled = [sentence for sentence in sentences if self._is_settled(sentence, since)]
+
         result = list(self._repeat_entries(settled, source)) if settled else []
-        for each in found:
-            quoted = [x for x in sentences if x.start < each.end and each.start < x.end]
-            statement = each.statement.replace(sentences=[x.fingerprint for x in quoted])
-            earlier = [entry for x in quoted if x in settled for entry in self._list_entries(x.fingerprint)]
-            if has_new_words := any(x not in settled for x in quoted):
-                earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
-            if statement.is_unread:
-                kept = each.statement if has_new_words else None
-            else:
-                kept = self._add_missed_limit(statement, earlier) if earlier else self.apply_corrections(statement)
-            if kept:
-                result.append(each.replace(statement=kept))
-        for index, each in enumerate(result):
-            if any(x in self._newly_silenced for x in each.statement.sentences) and not each.statement.is_unread:
-                result[index] = each.replace(statement=each.statement.hide_words(self._author.timezone))
-        return result
+        for extracted in found:
+            quoted = [place for place in sentences if place.start < extracted.end and extracted.start < place.end]
+            if kept := self._settle_statement(extracted.statement, quoted, settled):
+                result.append(extracted.replace(statement=kept))
+        return [self._hide_if_silenced(extracted) for extracted in result]
+
+    def _settle_statement(
+        self, statement: Statement, quoted: Sequence[LocatedSentence], settled: Sequence[LocatedSentence]
+    ) -> Statement | None:
+        """Return what is kept of a statement that was newly found in the `quoted` sentences, or None to drop it."""
+        has_new_words = any(sentence not in settled for sentence in quoted)
+        if statement.is_unread:
+            return statement if has_new_words else None
+
+        earlier: list[Statement] = []
+        for sentence in quoted:
+            if sentence in settled:
+                earlier += self._list_entries(sentence.fingerprint)
+        if has_new_words:
+            earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
+
+        statement = statement.replace(sentences=[sentence.fingerprint for sentence in quoted])
+        return self._keep_missed_limit(statement, earlier) if earlier else self.apply_corrections(statement)
+
+    def _hide_if_silenced(self, extracted: ExtractedStatement) -> ExtractedStatement:
+        """Hide a statement's words if this reading has found a removed claim in one of its sentences."""
+        statement = extracted.statement
+        is_silenced = any(sentence in self._newly_silenced for sentence in statement.sentences)
+        if is_silenced and not statement.is_unread:
+            return extracted.replace(statement=statement.hide_words(self._author.timezone))
+        return extracted
 
     def _list_entries(self, sentence: str) -> list[Statement]:
         """List what the sentence with this fingerprint gave in the last file that had it."""
@@ -116,54 +141,78 @@ class ClaimHistory:
     def _find_correction_time(self, entry: Statement) -> datetime:
         """Return when it was last corrected, or contradicted in a message or a form. Otherwise `NEVER`."""
         messages = self._messages.get(entry.key, ()) if entry.dated_by != "message" else ()
-        later = (each for each in messages if each.stated_at >= entry.stated_at)
-        times = [each.stated_at for each in later if identify_claim(each) != identify_claim(entry)]
+        later = (message for message in messages if message.stated_at >= entry.stated_at)
+        times = [message.stated_at for message in later if identify_claim(message) != identify_claim(entry)]
         return max([*times, entry.correction.at if entry.correction else NEVER])
 
     def _is_lifted(self, entry: Statement) -> bool:
+        """Return whether an entry no longer applies: it was taken back, set to unused, or contradicted in a message."""
         is_contradicted = self._find_correction_time(entry.replace(correction=None)) > NEVER
         return _is_taken_back(entry) or entry.unused or is_contradicted
 
     def _needs_question(self, entry: Statement, day: datetime) -> bool:
-        """Whether a lifted limit stands under a new date, on or after the day on which it was lifted."""
+        """Return whether a lifted limit stands under a new date, on or after the day on which it was lifted."""
         is_limit = entry.is_vital if _is_removed(entry) else entry.value.is_hard and self._is_lifted(entry)
         return is_limit and day > max(entry.stated_at, self._find_correction_time(entry) - timedelta(days=1))
 
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
+        """Return whether a sentence was silenced, or its entries corrected, after `since`, so it is not read again."""
         if sentence.words > 1 and self._silenced.get(sentence.fingerprint, NEVER) > since:
             return True
         times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
     def _repeat_entries(self, settled: Sequence[LocatedSentence], source: SourceText) -> Iterator[ExtractedStatement]:
-        """A date may have moved. So a sentence is new only if it also stands under a date before its correction."""
+        """Yield copies of the entries that the settled sentences gave before, placed in this text."""
         dates = [(0, NEVER if source.dated_by == "upload" else source.written_at)]
         dates += find_provenance(source, self._author, self._now.date()).entries
-        places = {each.fingerprint: each for each in settled}
-        days = defaultdict[str, list[datetime]](list)
-        for each in settled:
-            days[each.fingerprint].append(next(day for start, day in reversed(dates) if start <= each.start))
-        entries = {(identify_claim(x), x.wording): (x, places[key]) for key in places for x in self._list_entries(key)}
-        for entry, place in entries.values():
-            copy = entry.hide_words(self._author.timezone) if place.fingerprint in self._silenced else entry
-            first = min(days[place.fingerprint])
-            last = max(days[place.fingerprint])
-            copies = [] if _is_removed(entry) else [_date_like(copy, entry, max(source.written_at, last))]
-            is_lasting = entry.was_ended or not entry.valid_until
-            if is_lasting and self._is_lifted(entry) and first < self._find_correction_time(entry) < last:
-                copy = copy.replace(stated_at=last, dated_by="header", valid_from=last, valid_until=None)
-                copies = [copy.replace(was_ended=False, unused=False, correction=Correction(change="use", at=last))]
-            elif self._needs_question(entry, last):
-                copies.append(_ask_about(copy))
-            start = min([place.start, *(places[each].start for each in entry.sentences[:-1] if each in places)])
-            yield from (ExtractedStatement(statement=each, source=0, start=start, end=place.end) for each in copies)
+        days: defaultdict[str, list[datetime]] = defaultdict(list)
+        for sentence in settled:
+            days[sentence.fingerprint].append(next(day for start, day in reversed(dates) if start <= sentence.start))
 
-    def _add_missed_limit(self, statement: Statement, earlier: Sequence[Statement]) -> Statement | None:
-        """A new reading of a corrected sentence counts only if it finds another hard limit there."""
-        if not statement.value.is_hard or any(each.key == statement.key for each in earlier):
+        places = {sentence.fingerprint: sentence for sentence in settled}
+        distinct: dict[object, tuple[Statement, LocatedSentence]] = {}
+        for fingerprint, place in places.items():
+            for entry in self._list_entries(fingerprint):
+                distinct[identify_claim(entry), entry.wording] = (entry, place)
+
+        for entry, place in distinct.values():
+            earlier_starts = [places[sentence].start for sentence in entry.sentences[:-1] if sentence in places]
+            start = min([place.start, *earlier_starts])
+            for copy in self._copy_entry(entry, place.fingerprint, days[place.fingerprint], source.written_at):
+                yield ExtractedStatement(statement=copy, source=0, start=start, end=place.end)
+
+    def _copy_entry(
+        self, entry: Statement, sentence: str, days: Sequence[datetime], written_at: datetime
+    ) -> list[Statement]:
+        """Return what an entry becomes in a text that repeats its sentence under the dates `days`.
+
+        A date may merely have moved. So a lifted entry holds again only if its sentence stands under dates both before
+        and after its correction. Otherwise it stays as corrected, and the person may be asked about it.
+        """
+        copy = entry.hide_words(self._author.timezone) if sentence in self._silenced else entry
+        first = min(days)
+        last = max(days)
+
+        is_lasting = entry.was_ended or not entry.valid_until
+        if is_lasting and self._is_lifted(entry) and first < self._find_correction_time(entry) < last:
+            copy = copy.replace(stated_at=last, dated_by="header", valid_from=last, valid_until=None)
+            return [copy.replace(was_ended=False, unused=False, correction=Correction(change="use", at=last))]
+
+        copies = [] if _is_removed(entry) else [_date_like(copy, entry, max(written_at, last))]
+        if self._needs_question(entry, last):
+            copies.append(_ask_about(copy))
+        return copies
+
+    def _keep_missed_limit(self, statement: Statement, earlier: Sequence[Statement]) -> Statement | None:
+        """Keep a new reading of a corrected sentence only if it is a hard limit that the `earlier` ones missed.
+
+        If it may be a limit that the person has lifted, a vital one becomes a question. None means that it is dropped.
+        """
+        if not statement.value.is_hard or any(entry.key == statement.key for entry in earlier):
             return None
         statement = statement.inherit_privacy(earlier)
-        if any(each.value.is_hard and self._is_lifted(each) for each in earlier):  # It may be that one.
+        if any(entry.value.is_hard and self._is_lifted(entry) for entry in earlier):  # It may be that one.
             return _ask_about(statement) if statement.is_vital else None
         return self.apply_corrections(statement)
 
@@ -171,34 +220,42 @@ class ClaimHistory:
         """Return a file's statement as its claim stands. None if that was taken back, and this does not say it anew."""
         known = self._by_claim.get(identify_claim(statement), [])
         sentences = fingerprint_statements([statement])
-        unchanged = [each for each in known if each.span and sentences & fingerprint_statements([each])]
+        unchanged = [entry for entry in known if entry.span and sentences & fingerprint_statements([entry])]
         since = _get_known_time(statement.stated_at, statement.dated_by)
         if statement.is_dated and not unchanged:
             since = statement.stated_at
-        statement = statement.inherit_privacy(each for each in known if each.correction and each.confidential)
+        statement = statement.inherit_privacy(entry for entry in known if entry.correction and entry.confidential)
+
         last = max(reversed(known), key=self._find_correction_time, default=None)
         if last and self._find_correction_time(last) > since:
             is_reworded = statement.is_vital and not unchanged and self._is_lifted(last)
             is_redated = statement.is_dated and self._needs_question(last, statement.stated_at)
             may_be_new = statement.dated_by != "message" and (is_reworded or is_redated)
             return _ask_about(statement) if may_be_new else self._follow(statement, last)
+
         line = max(statement.sentences[-1:] or sentences, default="")
         claim = fingerprint_claim(statement)
-        silenced = [self._silenced.get(each, NEVER) for each in (line, claim)]
+        silenced = [self._silenced.get(fingerprint, NEVER) for fingerprint in (line, claim)]
         if not known and max(silenced) > since:
             is_doubtful = statement.is_vital and min(silenced) <= since  # Either the words or the claim are new.
             return _ask_about(statement) if is_doubtful else self._silence(statement, max(silenced))
+
         if unchanged and since == NEVER and not (statement.is_vital and statement.is_dated):
-            return _date_like(statement, max(unchanged, key=lambda each: each.stated_at), statement.stated_at)
+            return _date_like(statement, max(unchanged, key=lambda entry: entry.stated_at), statement.stated_at)
         return statement
 
     def _silence(self, statement: Statement, at: datetime) -> None:
+        """Note that a statement's sentences are to be withheld, because their claim was removed `at` that time."""
         self._newly_silenced |= dict.fromkeys(fingerprint_statements([statement]) - self._silenced.keys(), at)
 
     def _follow(self, statement: Statement, corrected: Statement) -> Statement | None:
-        """Give a statement the corrections of its claim. Only words that the person saw get a wider audience."""
+        """Give a statement the corrections of its claim. If that was removed, silence it and return None.
+
+        Only words that the person saw get a wider audience.
+        """
         if _is_removed(corrected):
             return self._silence(statement, self._find_correction_time(corrected))
+
         copy = statement.replace(unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
         if _is_taken_back(corrected):
             copy = copy.revise(copy.replace(valid_until=corrected.valid_until))
@@ -222,39 +279,46 @@ class ClaimHistory:
         return _blank(text, self._silenced, _get_known_time(written_at, dated_by))
 
     def blank_event[D: NewEvent](self, new: D, *, is_shared: bool = False) -> D:
-        """Blank those sentences in a chunk's or a message's event and, if it `is_shared`, ended and private ones."""
+        """Blank forgotten sentences in a chunk or an item and, if it `is_shared`, also ended and private ones."""
         event = new.event
         hidden = ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
         if not (hidden and isinstance(event, TextImported)):
             return new
+
         since = _get_known_time(new.occurred_at, event.dated_by)
-        passages = [each.replace(text=_blank(each.text, hidden, since)) for each in event.passages]
+        passages = [passage.replace(text=_blank(passage.text, hidden, since)) for passage in event.passages]
         return new.replace(event=event.replace(text=_blank(event.text, hidden, since), passages=passages))
 
 
 def _blank(text: str, hidden_at: Mapping[str, datetime], since: datetime) -> str:
+    """Overwrite with spaces the sentences that were hidden after `since`, going by their fingerprints."""
     data = bytearray(text.encode())
-    for each in locate_sentences(text) if hidden_at else ():
-        if each.words > 1 and hidden_at.get(each.fingerprint, NEVER) > since:
-            data[each.start : each.end] = b" " * (each.end - each.start)
+    for sentence in locate_sentences(text) if hidden_at else ():
+        if sentence.words > 1 and hidden_at.get(sentence.fingerprint, NEVER) > since:
+            data[sentence.start : sentence.end] = b" " * (sentence.end - sentence.start)
     return data.decode()
 
 
 def _get_known_time(written_at: datetime, dated_by: DatedBy) -> datetime:
-    """Only a message shows when its sentences were written. A document's date moves with every change."""
+    """Return when a text's sentences are known to have been written, or `NEVER` if that is unknown.
+
+    Only a message shows when its sentences were written. A document's date moves with every change.
+    """
     return written_at if dated_by == "message" else NEVER
 
 
 def _is_removed(entry: Statement) -> bool:
+    """Return whether the person has disowned an entry."""
     return entry.correction is not None and entry.correction.change == "not_me"
 
 
 def _is_taken_back(entry: Statement) -> bool:
+    """Return whether an entry was ended or disowned."""
     return entry.was_ended or (entry.correction is not None and entry.correction.change in ("not_me", "not_any_more"))
 
 
 def _ask_about(statement: Statement) -> Statement:
-    """Put its sentence on the list of those that the person is asked to enter or dismiss."""
+    """Turn a statement into an unread sentence, which the person is asked to enter or dismiss."""
     return statement.replace(value=Unread(fingerprint=fingerprint_sentence(statement.quote)), supersedes=())
 
 

@@ -38,8 +38,8 @@ class DocumentItems:
         self._wordpieces = wordpieces
         self._written_at = build_document_source(document, upload).written_at
         self.authorship = DocumentAuthorship(document, upload)
-        self._stored_as_own = set[str]()
-        self._stored_as_context = set[str]()
+        self._stored_as_own: set[str] = set()
+        self._stored_as_context: set[str] = set()
         self._requests_secrecy = cache(opens_with_secrecy_request)
         self._neighbours = self._index_neighbours()
         self._links = link_replies(document.items, build_item_id)
@@ -65,7 +65,10 @@ class DocumentItems:
     def note_stored(self, stored: Sequence[StoredEvent]) -> None:
         """Note whose words the journal has held these items to be, which an answer or a new alias may have changed."""
         for item in select_events(stored, ItemImported):
-            (self._stored_as_own if item.own else self._stored_as_context).add(item.revision.item)
+            if item.own:
+                self._stored_as_own.add(item.revision.item)
+            else:
+                self._stored_as_context.add(item.revision.item)
 
     def identify(self, item: Item) -> tuple[str, str]:
         """Return the item's ID and content hash."""
@@ -87,12 +90,8 @@ class DocumentItems:
         confidential = self._is_confidential(item)
         if item.is_direct:
             upload = upload.replace(project=None)
-        name, digest = self.identify(item)
-        stated_at = item.revised_at or self._get_time(item)
-        stated_at += timedelta(microseconds=len(self._list_amendments(item, name)))  # It wins in any import order.
-        if name in self._stored_as_own and not self.is_own(item):  # Ben's profile summary does not replace Ana's.
-            stated_at = NEVER
-        revision = Revision(item=name, digest=digest, stated_at=stated_at, read_at=upload.uploaded_at)
+
+        revision = self._build_revision(item)
         has_private_statement = any(extracted.statement.private for extracted in statements)
         passages = split_passages(item.text, self._wordpieces, item.start)
         event = ItemImported(
@@ -118,17 +117,27 @@ class DocumentItems:
             is_claimed=bool(upload.claimed),
             is_bulk=is_bulk,
         )
-        events: list[NewEvent] = [
-            build_event(upload.person, f"item:{shorten_key(name)}:{digest}", self._get_time(item), event)
-        ]
+        key = f"item:{shorten_key(revision.item)}:{revision.digest}"
+        events: list[NewEvent] = [build_event(upload.person, key, self._get_time(item), event)]
+
         for extracted in statements:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
             statement = extracted.statement.make_private(confidential=True) if confidential else extracted.statement
-            place = f"{shorten_key(name, 120)}@{digest}:{extracted.start}"
+            place = f"{shorten_key(revision.item, 120)}@{revision.digest}:{extracted.start}"
             events.append(build_preference_event(upload, statement, span, place, revision))
         return ItemVersion(revision, events)
 
+    def _build_revision(self, item: Item) -> Revision:
+        """Identify this version of an item, with the times that rank it among other versions."""
+        name, digest = self.identify(item)
+        stated_at = item.revised_at or self._get_time(item)
+        stated_at += timedelta(microseconds=len(self._list_amendments(item, name)))  # It wins in any import order.
+        if name in self._stored_as_own and not self.is_own(item):  # Ben's profile summary does not replace Ana's.
+            stated_at = NEVER
+        return Revision(item=name, digest=digest, stated_at=stated_at, read_at=self._upload.uploaded_at)
+
     def _find_provenance(self, item: Item) -> Provenance:
+        """Find other people's words and dated sections in an item. Somebody else's item is foreign throughout."""
         source = self.build_source(item)
         if source is None:
             return Provenance([(item.start, item.end)])
@@ -136,6 +145,7 @@ class DocumentItems:
 
     @cached_property
     def _listeners(self) -> Counter[str]:
+        """The number of authors in each thread, apart from the uploader."""
         others = {(item.thread, item.author) for item in self._document.items if not self.is_own(item)}
         return Counter(thread for thread, author in others if author)
 
@@ -144,7 +154,9 @@ class DocumentItems:
         messages: dict[tuple[str, bool, str], list[Item]] = {}
         for item in self._document.items:
             own = self.is_own(item)
-            messages.setdefault((item.thread, own, "" if own else normalize_name(item.author)), []).append(item)
+            author = "" if own else normalize_name(item.author)
+            messages.setdefault((item.thread, own, author), []).append(item)
+
         ordered = (order_oldest_first(items) for items in messages.values())
         return {item.start: (items, index) for items in ordered for index, item in enumerate(items)}
 
@@ -155,15 +167,18 @@ class DocumentItems:
             return False
         if index + 1 < len(messages) and self._requests_secrecy(messages[index + 1].text):
             return True
+
         first = index
         while first and self._requests_secrecy(messages[first - 1].text):
             first -= 1
-        return first == 0 < index
+        return first == 0 and index > 0
 
     def _get_time(self, item: Item) -> datetime:
+        """Return when an item was written, or else the date of its document."""
         return item.at or self._written_at
 
     def _get_dated_by(self, item: Item) -> DatedBy:
+        """Return where an item's date comes from."""
         if not (item.at or self._document.dated):
             return "upload"
         return "header" if item.kind == "page" else "message"
@@ -184,14 +199,17 @@ def build_fact_versions(
     """Yield a version for each structured fact, as corrected in `claims`. A later import of its field replaces it."""
     if not (document.stated and DocumentAuthorship(document, upload).owns_fields):
         return
+
     data = document.text.encode()
     whole = build_document_source(document, upload)
     for fact in document.stated:
         quote = data[fact.start : fact.end].decode()
         name = f"stated:{document.source}:{fact.slot}"
-        since, until = (to_aware_datetime(day, upload.timezone) if day else None for day in (fact.since, fact.until))
+        since = to_aware_datetime(fact.since, upload.timezone) if fact.since else None
+        until = to_aware_datetime(fact.until, upload.timezone) if fact.until else None
         stated_at = until or NEVER  # An export in which a job has ended is the later one.
         revision = Revision(item=name, digest=_hash_fact(fact), stated_at=stated_at, read_at=upload.uploaded_at)
+
         start = since or whole.written_at
         statement = Statement(
             value=fact.value,
@@ -202,14 +220,16 @@ def build_fact_versions(
             valid_until=until,
             dated_by="header" if since else whole.dated_by,
         )
+
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)
         place = f"{shorten_key(name, 200)}:{revision.digest}"
-        if corrected := (claims.apply_corrections(statement) if claims else statement):
+        corrected = claims.apply_corrections(statement) if claims else statement
+        if corrected:
             yield ItemVersion(revision, [build_preference_event(upload, corrected, span, place, revision)])
 
 
 def _hash_fact(fact: StructuredFact) -> str:
-    """A rating is the same on whichever day it was given."""
+    """Hash a fact's value and period. A rating is hashed without dates, since it is the same on any day."""
     if isinstance(fact.value, Preference):
         return hash_parts(fact.value.subject, fact.value.score)
     return hash_parts(fact.value.model_dump_json(), fact.since, fact.until)
@@ -227,13 +247,15 @@ def build_appointment_events(document: ParsedDocument, upload: UploadContext) ->
 
 
 def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContext) -> NewEvent[AppointmentImported]:
+    """Build the journal event for one occurrence of a calendar event, keyed by its ID and content."""
     name = f"event:{event.uid}:{event.recurrence}"
     moments = (event.start.astimezone(UTC), event.end.astimezone(UTC))
     days = (event.start.date(), event.end.date())
     # Hash in UTC, so that a file and the API give the same revision.
-    bounds = [each.isoformat() for each in (days if event.all_day else moments)]
+    bounds = [bound.isoformat() for bound in (days if event.all_day else moments)]
     digest = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
     revision = Revision(item=name, digest=digest, stated_at=event.revised_at or NEVER, read_at=upload.uploaded_at)
+
     busy = Busy(
         start=event.start,
         end=event.end,

@@ -60,13 +60,17 @@ class MentionTagger:
         events = await self._journal.read_texts(stream, after=position, limit=_TEXTS_PER_READ)
         if not events:
             return False
+
         texts, last = _take_batch(events)
         for is_bulk, batch in groupby(texts, _is_of_bulk_import):
             await self._tag(person, list(batch), self._extract_bulk if is_bulk else self._extract)
         return await self._names.advance(person, position, last)
 
     async def _tag(self, person: str, texts: Sequence[StoredEvent[TextImported]], extract: ExtractEntities) -> None:
-        """Several uploads share a request. Each result is journaled as part of its own upload."""
+        """Find the named entities of the texts, and journal them.
+
+        Several uploads share a request. Each result is journaled as part of its own upload.
+        """
         with bind_scope(twin=person, transaction=texts[0].transaction_id):
             events = await build_mention_events(texts, extract)
         transactions = {_make_key(text): text.transaction_id for text in texts}
@@ -79,17 +83,18 @@ def _is_of_bulk_import(text: StoredEvent[TextImported]) -> bool:
 
 
 def _make_key(source: NewEvent[TextImported]) -> str:
+    """Return the journal key for the named entities of a text."""
     return f"mentions:{shorten_key(source.key, 400)}"
 
 
 def _take_batch(events: Sequence[StoredEvent]) -> tuple[list[StoredEvent[TextImported]], int]:
     """Return the first events to tag and the last stream version that they cover."""
-    taggable = [each for each in select(events, ChunkImported, ItemImported) if _is_taggable(each.event)]
+    taggable = [text for text in select(events, ChunkImported, ItemImported) if _is_taggable(text.event)]
     texts = select_texts(taggable)
     is_bulk = _is_bulk(taggable)
-    counted = [each for each in texts if not (is_bulk and _is_message(each))]
+    counted = [text for text in texts if not (is_bulk and _is_message(text))]
     last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else events[-1]).version
-    return [each for each in texts if each.version <= last], last
+    return [text for text in texts if text.version <= last], last
 
 
 def select_texts[T: NewEvent[TextImported]](sources: Sequence[T]) -> list[T]:
@@ -100,17 +105,21 @@ def select_texts[T: NewEvent[TextImported]](sources: Sequence[T]) -> list[T]:
     """
     if not _is_bulk(sources):
         return list(sources)
-    words = [set(_WORD.findall(each.event.text)) if _is_message(each) else set[str]() for each in sources]
-    seen = {word for each in words for word in each if word.islower()}
-    selected = list[T]()
+
+    words = [set(_WORD.findall(source.event.text)) if _is_message(source) else set[str]() for source in sources]
+    seen = {word for of_source in words for word in of_source if word.islower()}
+
+    selected: list[T] = []
     for source, own in zip(sources, words, strict=True):
-        if (new := {word.lower() for word in own} - seen) or not _is_message(source):
+        new = {word.lower() for word in own} - seen
+        if new or not _is_message(source):
             selected.append(source)
             seen |= new
     return selected
 
 
 def _is_bulk(sources: Sequence[NewEvent]) -> bool:
+    """Return whether there are so many messages that only some of them are tagged."""
     return sum(map(_is_message, sources)) >= MIN_BULK_MESSAGES
 
 
@@ -119,7 +128,10 @@ def _is_message(source: NewEvent) -> bool:
 
 
 def _is_taggable(text: TextImported) -> bool:
-    """Skip generated calendar text. Superseded items count, since their document still has them."""
+    """Return whether to look for names in a text, which is true of all but a calendar's generated text.
+
+    Superseded items count, since their document still has them.
+    """
     return not (isinstance(text, ChunkImported) and text.is_calendar)
 
 
@@ -138,7 +150,7 @@ async def build_mention_events(
 
 
 def _build_mention_event(source: NewEvent[TextImported], extraction: EntityExtraction) -> NewEvent[EntitiesFound]:
-    """Build the event, converting character offsets to document bytes."""
+    """Build the event for a text's named entities, converting character offsets to bytes of the document."""
     text = source.event
     offsets = ByteOffsets(text.text)
     mentions: list[LocatedEntity] = []
@@ -146,6 +158,7 @@ def _build_mention_event(source: NewEvent[TextImported], extraction: EntityExtra
         start = text.start + offsets[mention.start]
         end = text.start + offsets[mention.end]
         mentions.append(LocatedEntity(type=mention.type, text=mention.text, start=start, end=end))
+
     event = EntitiesFound(
         sha256=text.sha256,
         name=text.name,

@@ -88,6 +88,7 @@ def build_document_events(
     events: list[NewEvent] = [build_event(upload.person, f"document:{upload.sha256}", source.written_at, imported)]
     if document.items:
         return events
+
     private = _PrivateSpans(document)
     origin = find_document_provenance(document, upload, source)
     calendar = document.calendar
@@ -111,8 +112,10 @@ def build_document_events(
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )
         events.append(build_event(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event))
+
     if calendar is not None:
-        stamps = {str(each.id): each.event.revision.stated_at for each in build_appointment_events(document, upload)}
+        appointments = build_appointment_events(document, upload)
+        stamps = {str(new.id): new.event.revision.stated_at for new in appointments}
         covered = CalendarCovered(
             project=upload.project,
             sha256=upload.sha256,
@@ -149,6 +152,7 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
     if is_owner:
         source = SourceText(text=turn.content, written_at=turn.said_at)
         pasted = find_provenance(source, turn.person, turn.said_at.date()).others
+
     event = MessageSent(
         project=turn.project,
         session_id=turn.session_id,
@@ -208,27 +212,29 @@ def summarize_contents(
     if not found and document.calendar is None:
         chunks = select_events(events, ChunkImported)
         found = len(chunks)
-        owned = sum(map(_has_own, chunks))
+        owned = sum(map(_has_own_passage, chunks))
+
     left_out = document.left_out
     if document.source == "table" and not (owned or document.items):
         left_out += (_UNATTRIBUTED_TABLE,)
+
     times = list(_iter_times(document, upload))
-    since, until = (min(times), max(times)) if times else (None, None)
     return FileContents(
         found=found,
         owned=owned,
-        since=since,
-        until=until,
+        since=min(times, default=None),
+        until=max(times, default=None),
         left_out=left_out,
         needs_answer=items.authorship.speakers.needs_answer,
     )
 
 
-def _has_own(chunk: ChunkImported) -> bool:
+def _has_own_passage(chunk: ChunkImported) -> bool:
     return any(passage.own for passage in chunk.passages)
 
 
 def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[datetime]:
+    """Yield the times of a document's items and calendar events, and its own date."""
     yield from (item.at for item in document.items if item.at is not None)
     for event in document.events:
         yield from (event.start, event.end)
@@ -239,7 +245,7 @@ def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[dat
 def build_shared_events(project: str, person: str, events: Sequence[NewEvent]) -> list[NewEvent]:
     """Build a project's events from a person's, leaving out private items and sentences."""
     stream = project_address(project)
-    shared = list[NewEvent]()
+    shared: list[NewEvent] = []
     for new in events:
         match new.event:
             case DocumentImported(sha256=sha256, name=name, is_dated=is_dated):
@@ -259,12 +265,14 @@ def build_passage_key(person: str, source: TextImported) -> str:
 
 
 def _share_text(stream: str, person: str, new: NewEvent, source: TextImported) -> Iterator[NewEvent]:
+    """Yield a project's events for the public passages of one chunk or item, each with its speaker and date."""
     if isinstance(source, ChunkImported):
         page = source.page
         author = None
     else:
         page = None
         author = source.other_author
+
     dates = _find_date_changes(source)
     for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
         at = next((at for begin, at in reversed(dates.items()) if begin <= start), new.occurred_at)
@@ -297,6 +305,7 @@ def _split_public_text(source: TextImported, date_changes: Iterable[int]) -> Ite
     gaps = [(offset, offset) for offset in (*date_changes, source.end)]
     if isinstance(source, ChunkImported):
         gaps += source.private_ranges
+
     position = begin
     for start, end in sorted(gaps):
         yield from split_by_author(data[position - begin : start - begin].decode(), position, others)

@@ -39,18 +39,20 @@ def link_replies(items: Sequence[Item], identify: Callable[[Item], str]) -> dict
     """
     labelled = {item.label or item.key: item for item in items if item.label or item.key}
     ids = {item.start: identify(item) for item in items}
+
     links: dict[int, ReplyLinks] = {}
     for _, conversation in groupby(items, key=lambda item: item.thread):
-        threads = defaultdict[str, list[Item]](list)  # by root, which is "" for the conversation itself
+        threads: defaultdict[str, list[Item]] = defaultdict(list)  # by root, which is "" for the conversation itself
         for item in order_oldest_first(list(conversation)):
             reply = item.reply_to or ReplyTo()
             thread = threads[reply.root]
             if not thread and reply.root in labelled:
                 thread.append(labelled[reply.root])
+
             if item.reply_to or item.kind == "message":
                 earlier, answered = _find_context(item, thread, labelled)
                 links[item.start] = ReplyLinks(
-                    earlier=tuple(ids[each.start] for each in earlier),
+                    earlier=tuple(ids[message.start] for message in earlier),
                     answers=ids[answered.start] if answered else "",
                     quote="" if answered else _shorten(reply.quote),
                     is_recorded=item.reply_to is not None,
@@ -72,6 +74,7 @@ def add_context(source: SourceText, links: ReplyLinks, messages: Mapping[str, Ea
         question = _shorten(answered.text) if links.is_recorded else answered.text[-_CONTEXT_CHARS:]
         if earlier[-1] is answered:
             earlier.pop()
+
     lines: list[str] = []
     for message in earlier:
         if message.own and not links.is_recorded:
@@ -95,12 +98,14 @@ def _find_context(item: Item, thread: list[Item], labelled: Mapping[str, Item]) 
     recent = thread[-CONTEXT_MESSAGES:]
     if reply is None:
         return recent, recent[-1] if recent else None
+
     if reply.root and thread:
         question = _find_open_question(item, thread)
-        distant = [each for each in dict.fromkeys([thread[0], question]) if each not in recent]
+        distant = [message for message in dict.fromkeys([thread[0], question]) if message not in recent]
         return distant + recent, question
+
     parent = labelled.get(reply.parent) or _find_quoted(reply.quote, thread)
-    ancestors = list[Item]()
+    ancestors: list[Item] = []
     ancestor = parent
     while ancestor and len(ancestors) < CONTEXT_MESSAGES:
         ancestors.insert(0, ancestor)
@@ -109,7 +114,11 @@ def _find_context(item: Item, thread: list[Item], labelled: Mapping[str, Item]) 
 
 
 def _find_open_question(item: Item, thread: Sequence[Item]) -> Item:
-    """Look past other people's answers to the latest question, or the latest word of whoever began the thread."""
+    """Return the message that a reply in a thread most likely answers.
+
+    Look past other people's answers to the latest question, or the latest word of whoever began the thread. Failing
+    that, it is the last message.
+    """
     for earlier in reversed(thread[-_MAX_LOOKBACK:]):
         if earlier.author == item.author:
             break
@@ -123,9 +132,10 @@ def _find_quoted(quote: str, thread: Sequence[Item]) -> Item | None:
     words = quote.removesuffix("...").removesuffix("…").split()
     if not words:
         return None
-    candidates = [each for each in thread[-_MAX_LOOKBACK:] if each.text.startswith(words[0])]
-    matches = [each for each in candidates if " ".join(each.text.split()).startswith(" ".join(words))]
-    return matches[-1] if len({each.text for each in matches}) == 1 else None
+
+    candidates = [message for message in thread[-_MAX_LOOKBACK:] if message.text.startswith(words[0])]
+    matches = [message for message in candidates if " ".join(message.text.split()).startswith(" ".join(words))]
+    return matches[-1] if len({message.text for message in matches}) == 1 else None
 
 
 def _shorten(text: str, limit: int = _ANSWERED_CHARS) -> str:

@@ -69,27 +69,33 @@ def build_statement_events(
     """Build the events for the statements that were extracted from `collect_sources`."""
     if document.calendar is not None:
         notes = _list_distinct_notes(document)
-        extracted = [
-            _place_in_calendar(each, notes[each.source]) for each in extracted if outlasts_event(each.statement)
-        ]
+        lasting = [found for found in extracted if outlasts_event(found.statement)]
+        extracted = [_place_in_calendar(found, notes[found.source]) for found in lasting]
         upload = upload.replace(project=None)
+
     events: list[NewEvent[PreferenceStated]] = []
-    for each in extracted:
-        span = Span(document=upload.sha256, start=each.start, end=each.end, page=find_page(each.start, document.pages))
-        events.append(build_preference_event(upload, each.statement, span, f"{upload.sha256}:{each.start}"))
+    for found in extracted:
+        page = find_page(found.start, document.pages)
+        span = Span(document=upload.sha256, start=found.start, end=found.end, page=page)
+        events.append(build_preference_event(upload, found.statement, span, f"{upload.sha256}:{found.start}"))
     return events
 
 
 def _date_note(note: CalendarNote, upload: UploadContext) -> datetime:
+    """Return when a note counts as written: on the day of its event, but no later than the upload."""
     return min(to_aware_datetime(note.day, upload.timezone), upload.uploaded_at)
 
 
 def _list_distinct_notes(document: ParsedDocument) -> list[CalendarNote]:
+    """List a calendar's notes, keeping only the latest of those with the same text."""
     return list({note.text: note for note in sorted(document.notes, key=lambda note: note.day)}.values())
 
 
 def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> ExtractedStatement:
-    """Notes are shared with nobody, so neither is what they state."""
+    """Shift a statement's offsets from its note to the calendar's text, and make it private.
+
+    Notes are shared with nobody, so neither is what they state.
+    """
     start = note.start + extracted.start
     end = note.start + extracted.end
     return ExtractedStatement(statement=extracted.statement.make_private(), source=0, start=start, end=end)
@@ -105,7 +111,7 @@ async def read_offline(
     texts: Sequence[SourceText], author: Author, journal: FileQueries, fold: FoldEntries
 ) -> Extraction:
     """Return what the texts state, as if the extractor had been given the author's whole profile."""
-    found = await build_extractor(None).extract([each.replace(ahead_of_history=True) for each in texts], author)
-    endings = [each.statement for each in found.statements if each.statement.is_ending]
+    found = await build_extractor(None).extract([text.replace(ahead_of_history=True) for text in texts], author)
+    endings = [extracted.statement for extracted in found.statements if extracted.statement.is_ending]
     known = fold(author, await journal.read_claims(endings)) if endings else ()
     return found.replace(statements=link_endings(found.statements, texts, known))

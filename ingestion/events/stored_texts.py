@@ -56,8 +56,9 @@ class StoredText:
 
     def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
         """Return what this text adds to the profile, given what was `found` in it."""
-        lasting = [each for each in found if not self.is_calendar_note or outlasts_event(each.statement)]
-        return [self._locate(each) for each in claims.settle(self.source, lasting)]
+        if self.is_calendar_note:
+            found = [extracted for extracted in found if outlasts_event(extracted.statement)]
+        return [self._locate(extracted) for extracted in claims.settle(self.source, found)]
 
     def build_event(self, statement: Statement, upload: UploadContext) -> NewEvent[PreferenceStated]:
         """Build the event for one of `list_statements`."""
@@ -71,17 +72,21 @@ class StoredText:
         data = self.source.own_text.encode()
         start = self.start + self.source.own_bytes[0]
         quotes = index.list_between(self.sha256, start, start + len(data))
-        return {id: each for span, id, each in quotes if data[span.start - start : span.end - start].strip()}
+        return {id: statement for span, id, statement in quotes if data[span.start - start : span.end - start].strip()}
 
     def build_project_copies(
         self, upload: UploadContext, withheld: Sequence[Statement], claims: ClaimHistory
     ) -> list[NewEvent]:
-        """Share what was held back until it was read. A message with anything `withheld` is not shared."""
+        """Build the project's events for a text that was held back until it was read.
+
+        A chunk loses the quotes of the `withheld` statements. A message with any of them is not shared at all.
+        """
         if not (upload.project and self.stored.event.deferred):
             return []
+
         text = claims.blank_event(self.stored, is_shared=True)
         if isinstance(text.event, ChunkImported):
-            quotes = [(each.span.start, each.span.end) for each in withheld if each.span]
+            quotes = [(statement.span.start, statement.span.end) for statement in withheld if statement.span]
             text = mark_private(text.narrow(ChunkImported), quotes)
         elif withheld:
             return []
@@ -93,6 +98,7 @@ class StoredText:
         end = self.start + extracted.end
         stored = self.stored.event
         statement = extracted.statement.make_private() if self.is_calendar_note else extracted.statement
+
         if isinstance(stored, ChunkImported):
             page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
             return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=page))
@@ -105,8 +111,8 @@ class StatementIndex:
     """Finds statements by the place of their quote. A batch may have thousands of texts."""
 
     def __init__(self, statements: Mapping[str, Statement]) -> None:
-        located = [(each.span, id, each) for id, each in statements.items() if each.span]
-        self._located = sorted(located, key=lambda each: (each[0].document, each[0].start))
+        located = [(statement.span, id, statement) for id, statement in statements.items() if statement.span]
+        self._located = sorted(located, key=lambda quote: (quote[0].document, quote[0].start))
         self._places = [(span.document, span.start) for span, _, _ in self._located]
 
     def list_between(self, sha256: str, start: int, end: int) -> list[tuple[Span, str, Statement]]:
@@ -117,15 +123,17 @@ class StatementIndex:
 def rebuild_texts(events: Sequence[StoredEvent], ids: Set[str], claims: ClaimHistory) -> list[StoredText]:
     """Rebuild the texts with these IDs that are not retracted, file by file and oldest first."""
     retracted = collect_retracted_ids(events)
-    active = [claims.blank_event(each) for each in events if not (retracted and str(each.id) in retracted)]
-    items = [each for each in select(active, ItemImported) if not each.event.revision.arrived_late]
+    active = [claims.blank_event(stored) for stored in events if not (retracted and str(stored.id) in retracted)]
+    items = [item for item in select(active, ItemImported) if not item.event.revision.arrived_late]
     texts = list(_rebuild_items(items, ids, claims))
-    documents = defaultdict[str, list[StoredEvent[ChunkImported]]](list)
+
+    documents: defaultdict[str, list[StoredEvent[ChunkImported]]] = defaultdict(list)
     for chunk in select(active, ChunkImported):
         documents[chunk.event.sha256].append(chunk)
     for chunks in documents.values():
         texts += _rebuild_document(chunks, ids, claims)
-    files = defaultdict[str, list[StoredText]](list)
+
+    files: defaultdict[str, list[StoredText]] = defaultdict(list)
     for text in sorted(texts, key=lambda text: (text.source.written_at, text.stored.event.name)):
         files[text.sha256].append(text)
     return [text for file in files.values() for text in file]
@@ -134,14 +142,19 @@ def rebuild_texts(events: Sequence[StoredEvent], ids: Set[str], claims: ClaimHis
 def _rebuild_document(
     chunks: Sequence[StoredEvent[ChunkImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
-    """Each chunk is read as a part of the whole, which tells whose words it holds."""
+    """Yield the texts of one document's chunks that are among `ids`, or their notes if it is a calendar.
+
+    Each chunk is read as a part of the whole, which tells whose words it holds.
+    """
     data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
     for chunk in chunks:
         data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
+
     wanted = [chunk for chunk in chunks if str(chunk.id) in ids]
     if chunks[0].event.is_calendar:
         yield from _rebuild_notes(bytes(data), wanted, claims)
         return
+
     text = data.decode()
     for chunk in wanted:
         part = len(data[: chunk.event.start].decode()), len(data[: chunk.event.end].decode())
@@ -155,6 +168,7 @@ def _rebuild_document(
 def _rebuild_notes(
     data: bytes, chunks: Sequence[StoredEvent[ChunkImported]], claims: ClaimHistory
 ) -> Iterator[StoredText]:
+    """Yield the notes in a calendar's chunks, oldest first. `data` is the whole text of the calendar."""
     notes = {note: chunk for chunk in chunks for note in chunk.event.notes}
     for note in sorted(notes, key=lambda note: note.written_at):
         text = claims.blank_text(data[note.start : note.end].decode(errors="ignore"), note.written_at, "header")
@@ -164,10 +178,12 @@ def _rebuild_notes(
 def _rebuild_items(
     events: Sequence[StoredEvent[ItemImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
+    """Yield the texts of the items that are among `ids`, each with the messages that it answers as context."""
     messages: dict[str, EarlierMessage] = {}
     for stored in events:
         item = stored.event
         messages[item.revision.item] = EarlierMessage(item.author, item.text, item.own)
+
     for stored in events:
         item = stored.event
         if str(stored.id) in ids:
@@ -182,6 +198,7 @@ def _rebuild_items(
 
 
 def _describe_kind(item: ItemImported) -> str:
+    """Tell the extractor what kind of text an item is and who could read it, such as "a one-to-one chat"."""
     if item.source == "mail":
         return "an e-mail"
     if item.source == "assistant":

@@ -73,6 +73,7 @@ def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[StoredE
     known: dict[str | None, list[StoredEvent]] = {}
     for stored_event in stored:
         known.setdefault(get_item_id(stored_event.event), []).append(stored_event)
+
     events: list[NewEvent] = []
     for version in _select_latest(versions):
         events += _reconcile_item(version, known.get(version.revision.item, []))
@@ -90,11 +91,16 @@ def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
 
 
 def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list[NewEvent]:
+    """Return the events that add a version of one item, and that retract the stored one if it is outranked.
+
+    The current version adds nothing, and an older one is only recorded as having arrived late.
+    """
     revision, events = version
     active = _find_active(stored)
-    current = max(active.values(), key=lambda each: each.rank, default=None)
+    current = max(active.values(), key=lambda other: other.rank, default=None)
     if current and current.digest == revision.digest:
         return []
+
     first = events[0]
     if current and current.rank > revision.rank:  # It is kept, but without its derived events.
         late = first.event.replace(revision=revision.replace(arrived_late=True))
@@ -102,13 +108,14 @@ def _reconcile_item(version: ItemVersion, stored: Sequence[StoredEvent]) -> list
 
     times = [at.astimezone(UTC).isoformat() for at in revision.rank]
     earlier = [get_revision(stored_event.event) for stored_event in stored]
-    if any(each and each.digest == revision.digest for each in earlier):  # A revert: its old keys were retracted.
+    if any(old and old.digest == revision.digest for old in earlier):  # A revert: its old keys were retracted.
         events = [new.replace(key=f"{new.key}:{hash_parts(*times)[:8]}") for new in events]
     if not active:
         return list(events)
+
     cause = hash_parts(revision.digest, *times)
     file = get_file_hash(first.event)
-    replaces_other_file = any(get_file_hash(each.event) != file for each in stored if str(each.id) in active)
+    replaces_other_file = any(get_file_hash(old.event) != file for old in stored if str(old.id) in active)
     event = Retracted(item=revision.item, ids=tuple(active), sha256=file if replaces_other_file else None)
     key = f"retracted:{hash_parts(revision.item)}:{cause}"
     return [NewEvent(stream=first.stream, key=key, occurred_at=max(revision.rank), event=event), *events]
@@ -129,8 +136,9 @@ def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozens
         is_private = event.private if isinstance(event, ItemImported) else event.statement.private
         if is_private and event.revision:
             marked.add((event.revision.item, event.revision.digest))
+
     active = _find_active(stored)
-    private = set[tuple[str, str]]()
+    private: set[tuple[str, str]] = set()
     for stored_event in select(stored, ItemImported):
         item = stored_event.event
         revision = stored_event.event.revision
@@ -143,7 +151,7 @@ def find_private_items(stored: Sequence[StoredEvent], unread: Set[str] = frozens
 def _find_active(stored: Sequence[StoredEvent]) -> dict[str, Revision]:
     """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival."""
     retracted_ids = collect_retracted_ids(stored)
-    active = dict[str, Revision]()
+    active: dict[str, Revision] = {}
     for stored_event in stored:
         event_id = str(stored_event.id)
         revision = get_revision(stored_event.event)
