@@ -113,6 +113,7 @@ def find_posts(text: str, is_author: Callable[[str], bool], is_name: Callable[[s
         layouts = Counter(header.layout for header in headers if is_author(header.name))
         layouts = layouts or _count_forum_layouts(text, headers)
         headers = [header for header in headers if header.layout in layouts]
+
         names = Counter(header.name for header in headers)
         is_reply = len(headers) > 2 and not is_author(headers[0].name)
         # Below "Ana Sousa, 3 May" at the top of a diary, "Lisbon, 4 May" is not a poster.
@@ -137,12 +138,14 @@ def is_thread(text: str) -> bool:
 
 
 def _count_forum_layouts(text: str, headers: list[PostHeader]) -> Counter[tuple[str, str]]:
+    """Count the posters for each header layout that forum software writes, keeping layouts with several."""
     posters = {(header.layout, header.name) for header in headers if _FORUM.search(text[header.start : header.end])}
     counts = Counter(layout for layout, _ in posters)
     return Counter({layout: count for layout, count in counts.items() if count > 1})
 
 
 def _find_headers(text: str, lines: re.Pattern[str]) -> Iterator[PostHeader]:
+    """Yield the matches of `lines` that look like a post's header: a name beside a date, a time or a forum's mark."""
     for line in lines.finditer(text):
         undated, dates = _DATE.subn("0", line[0].strip().replace("\n", " | "))
         if (dates or _GENERATED.search(undated)) and (header := _HEADER.match(undated)):
@@ -185,12 +188,14 @@ def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
     flat = flatten(text)
     spans = [match.span() for match in _QUOTED.finditer(flat)]
     spans += [(block.line, block.end) for block in split_blocks(text) if block.kind is BlockKind.QUOTE]
+
     for quote in _QUOTATION.finditer(flat):
         before = _SENTENCE_BORDER.split(flat[max(0, quote.start() - _HEAD_CHARS) : quote.start()])[-1]
         after = _SENTENCE_BORDER.split(flat[quote.end() : quote.end() + _HEAD_CHARS])[0]
         is_speech = FIRST_PERSON.search(quote[0]) or "@" in after
         if is_speech and _is_other_speaker(f"{before} {after}", author):
             spans.append(quote.span())
+
     for report in _REPORT.finditer(flat):
         is_named = report["name"].startswith("@") or report["name"].lower().partition(" ")[0] in load_given_names()
         if is_named and _is_other_speaker(report["name"], author) and FIRST_PERSON.search(report["words"]):
@@ -211,11 +216,13 @@ def _is_other_speaker(words: str, author: Author) -> bool:
 def refers_to_author(label: str, author: Author) -> bool:
     """Check whether a label, such as a speaker's name or a mail's sender, refers to the author."""
     parts = split_words(author.name)
-    short = {"me", "i", *parts[-1:], "".join(part[0] for part in parts) if len(parts) > 1 else ""}
-    found = " ".join(split_words(label))
-    return bool(found) and (
-        found in short or any(f" {' '.join(split_words(name))} " in f" {found} " for name in author.names)
-    )
+    initials = "".join(part[0] for part in parts) if len(parts) > 1 else ""
+    short_forms = {"me", "i", *parts[-1:], initials}
+
+    words = _join_words(label)
+    if not words:
+        return False
+    return words in short_forms or any(f" {_join_words(name)} " in f" {words} " for name in author.names)
 
 
 def is_home_page(title: str, text: str, author: Author) -> bool:
@@ -224,22 +231,30 @@ def is_home_page(title: str, text: str, author: Author) -> bool:
     A given name in the title needs the family name somewhere: "Ana's Bakery" may be any Ana's.
     """
     given, *family = split_words(author.name) or [""]
-    heading = f" {' '.join(split_words(title))} "
-    page = f" {' '.join(split_words(f'{title} {text}'))} "
-    names = {" ".join(split_words(name)) for name in author.names}
+    heading = f" {_join_words(title)} "
+    page = f" {_join_words(title + ' ' + text)} "
+    names = {_join_words(name) for name in author.names}
     in_title = {name for name in names if f" {name} " in heading or f" {name}s " in heading}
-    return bool(
-        in_title - {given}
-        or (family and ((in_title and f" {family[-1]} " in page) or author.name in text[:100]))
-        or any(f" {lead} {name} " in page for name in names for lead in ("i'm", "i am", "name is", "ich bin"))
-        or any(" ".join(split_words(line)) in names for line in (title, *text.splitlines()))
-    )
+
+    if in_title - {given}:
+        return True
+    if family and ((in_title and f" {family[-1]} " in page) or author.name in text[:100]):
+        return True
+    if any(f" {lead} {name} " in page for name in names for lead in ("i'm", "i am", "name is", "ich bin")):
+        return True
+    return any(_join_words(line) in names for line in (title, *text.splitlines()))
+
+
+def _join_words(text: str) -> str:
+    """Reduce a text to its words in lower case, joined by single spaces."""
+    return " ".join(split_words(text))
 
 
 def _find_foreign_messages(text: str, flat: str, parts: Sequence[Block], author: Author) -> Iterator[CharSpan]:
     """Split the text wherever a header names a writer, and yield the parts by other writers."""
     is_author = partial(refers_to_author, author=author)
     writers = [(post.start, post.name) for post in find_posts(text, is_author, is_person_name)]
+
     for header in MAIL_HEADER.finditer(text):
         around = text[max(0, header.start() - _HEAD_CHARS) : header.end() + _HEAD_CHARS]
         keys = {match[0].partition(":")[0].strip(" *").lower() for match in MAIL_HEADER.finditer(around)}
@@ -247,6 +262,7 @@ def _find_foreign_messages(text: str, flat: str, parts: Sequence[Block], author:
         is_mail = "@" in header["value"] or (len(keys) > 1 and is_sender)  # "From: Lisbon" is a field
         if header["sender"] and is_mail and not header[0].lstrip().startswith(">"):
             writers.append((header.start(), header["value"]))
+
     for block in parts:
         line = flat[block.start : block.end].partition("\n")[0]
         label, _, receivers = line.partition(":")
@@ -257,12 +273,14 @@ def _find_foreign_messages(text: str, flat: str, parts: Sequence[Block], author:
                 yield block.line, block.end
             else:
                 writers.append((block.line, match["byline"] or match["replied"] or ""))
+
     for (start, name), (end, _) in pairwise([*sorted(writers), (len(text), "")]):
         if not is_author(name):
             yield start, end
 
 
 def _precedes_quote(text: str, block: Block) -> bool:
+    """Return whether a block quote begins right after a block."""
     return text[block.end : block.end + _HEAD_CHARS].lstrip().startswith((">", "[quote"))
 
 
@@ -273,6 +291,7 @@ def _find_pasted_text(flat: str, parts: Sequence[Block], author: Author) -> Iter
         line = flat[block.start : block.end]
         if block.kind is BlockKind.QUOTE or _precedes_quote(flat, block):
             continue
+
         greeting = GREETING.match(line)
         if greeting and (refers_to_author(greeting["name"], author) or greeting["name"].lower() == "customer"):
             end = next((match.end() for match in signatures if match.start() > block.start), None)
@@ -308,6 +327,7 @@ def _find_quoted_lines(flat: str, parts: Sequence[Block], author: Author) -> Ite
     others = {name for name in names - own if not is_field_name(name)}
     people = set(filter(is_person_name, others))
     speakers = others if own or len(people) > 1 else people
+
     for block, label in labelled:
         if label.stamp and flat[block.start] == "[" and label.name in others:  # A copied message, with all its lines.
             gap = _MESSAGE_END.search(flat, block.end)

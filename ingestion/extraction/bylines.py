@@ -6,7 +6,7 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import GREETING, MAIL_HEADER, find_foreign_spans
-from ingestion.extraction.offline.segments import is_field
+from ingestion.extraction.fields import is_field
 from ingestion.extraction.spans import blank_spans
 from ingestion.speakers.labels import is_about_others, is_field_name, is_person_name
 from memory.encoders.tokenizer import count_tokens
@@ -59,11 +59,13 @@ def find_byline(text: str, person: Author) -> Byline:
     lines = lines[start : start + _HEAD_LINES]
     if declared := _METADATA.search("\n".join(front + lines[:_BYLINE_LINES])):
         return Byline(declared[1].strip(" '"), is_declared=True)
+
     head = list(takewhile(_is_apart, lines))
     is_english = detect_language(split_words(text[:_EDGE_CHARS])) == "en"
     signed = _read_signature(text, person, is_english=is_english)
     last_lines = lines[max(0, len(head) - 1) : len(head) + 1]
     greeted = split_words(" ".join(line.partition(",")[0] for line in last_lines if _is_salutation(line)))
+
     if any(line.startswith("A:") for line in lines):  # In an interview with somebody, it is they who say "I".
         head = [line.rpartition(" with ")[2] for line in head]
     shown = [name for line in front if ":" in line for name in _read_names(line, person)]
@@ -71,11 +73,14 @@ def find_byline(text: str, person: Author) -> Byline:
     if not shown:  # A title may read like a sentence.
         below = [line for line in lines[1:3] if not _BODY.match(line)]
         shown = [name for line in below for name in _read_names(line, person) if name.is_declared]
-    if (greeted and signed.name) or any(word in greeted for each in shown for word in split_words(each.name)):
+
+    is_addressee_shown = any(word in greeted for byline in shown for word in split_words(byline.name))
+    if (greeted and signed.name) or is_addressee_shown:
         return signed
+
     edges = "\n".join(lines[:3] + _split_lines(text[-_EDGE_CHARS:])[-2:])
     shown += map(Byline, _INTRODUCTION.findall(edges))
-    return max(shown, key=lambda each: each.is_declared, default=signed)
+    return max(shown, key=lambda byline: byline.is_declared, default=signed)
 
 
 def may_be_person(name: str, person: Author) -> bool:
@@ -83,7 +88,10 @@ def may_be_person(name: str, person: Author) -> bool:
     words = LETTERS.findall(fold_text(name.partition("@")[0]).removeprefix("by "))
     if name.lower() in (*person.names, "me", "ich"):
         return True
-    for own in (LETTERS.findall(fold_text(each)) for each in (person.name, *person.aliases) if "@" not in each):
+
+    own_names = [own_name for own_name in (person.name, *person.aliases) if "@" not in own_name]
+    for own_name in own_names:
+        own = LETTERS.findall(fold_text(own_name))
         is_longer = set(own) <= set(words) and (len(own) > 1 or " " not in person.name)
         is_shorter = set(words) & set(own) and all(any(part.startswith(word) for part in own) for word in words)
         if own and (is_longer or is_shorter or ("@" in name and own[-1] in "".join(words))):
@@ -92,15 +100,20 @@ def may_be_person(name: str, person: Author) -> bool:
 
 
 def _is_salutation(line: str) -> bool:
+    """Return whether a line opens a letter: a greeting, or a few words that end in a comma."""
     return bool(GREETING.match(line)) or (line.endswith(",") and len(line.split()) <= _MAX_LEAD_WORDS)
 
 
 def _split_lines(text: str) -> list[str]:
+    """Split a text into its non-blank lines, without markup."""
     return [line.strip() for line in _MARKUP.sub("", text).splitlines() if line.strip()]
 
 
 def _is_apart(line: str) -> bool:
-    """Return False for the body of a text, which may begin with a mail's sender or an answer such as "Diet: vegan"."""
+    """Return whether a line stands apart from the body of a text, as a title, an address or a signature does.
+
+    The body may begin with a mail's sender, or with an answer such as "Diet: vegan".
+    """
     if sum(word.islower() for word in line.split()) >= _PROSE_WORDS and not line.startswith("#"):
         return False
     header = MAIL_HEADER.match(line)
@@ -108,7 +121,10 @@ def _is_apart(line: str) -> bool:
 
 
 def _read_head(head: Sequence[str], person: Author, *, is_english: bool) -> Iterator[Byline]:
-    """Yield who is shown, the strongest evidence first. In English, two rare words with capitals are a name."""
+    """Yield the possible writers that the lines above a text's body show, the strongest evidence first.
+
+    In English, two rare words with capitals are a name.
+    """
     whole = "\n".join(line for line in head if not MAIL_HEADER.match(line))
     mail = _MAIL.search(whole)
     phone = _PHONE.search(whole)
@@ -116,13 +132,15 @@ def _read_head(head: Sequence[str], person: Author, *, is_english: bool) -> Iter
         before = _SEPARATOR.split(line)[0].partition(":")[0]
         if "@" not in before and STOP_WORDS.isdisjoint(before.lower().split()) and may_be_person(before, person):
             yield Byline(person.name)
+
     names: list[Byline] = []
     for number, line in enumerate(head[:_BYLINE_LINES]):
         if number and ":" in head[number - 1] and is_field_name(head[number - 1].partition(":")[0]) and line.isalpha():
             break  # The next section of a form may be about anybody.
         is_title = number == 0 or line.startswith("#")
         names += _read_names(line, person, may_be_rare=bool(mail or phone) or (is_english and not is_title))
-    yield from sorted(names, key=lambda each: not (is_person_name(each.name) or may_be_person(each.name, person)))
+    yield from sorted(names, key=lambda shown: not (is_person_name(shown.name) or may_be_person(shown.name, person)))
+
     words = split_words(_MAIL.sub("", whole))
     if mail and not set(words).issuperset(split_words(person.name)):
         is_named = any(len(word) > 3 and word in mail[0].lower().partition("@")[0] for word in words)
@@ -138,6 +156,7 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
     names: list[Byline] = []
     line = re.sub(r"^[# ]*([A-Z]{3,}), (\w+)$", r"\2 \1", line)  # "HALL, Ben"
     line = re.sub(r"['\u2019]s (?=[A-Z])", ", ", line)  # "Ben Hall's CV"
+
     for part in _SEPARATOR.split(line):
         words = part.strip("#-=~. ").replace(":", ": ").split()
         shape = "".join(map(_classify_word, words))
@@ -148,6 +167,7 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
             name = " ".join(words[start:])
             if _is_mention(lead):
                 return names
+
             is_rare = all(count_tokens(f" {word.lower()}") > 1 for word in words[start:])
             is_labelled = bool(lead) and not (line.startswith("#") and shape[start - 1] == "C")
             if (
@@ -158,7 +178,7 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
             ):
                 names.append(Byline(name, is_declared=lead == "by"))
                 break
-    return sorted(names, key=lambda each: not may_be_person(each.name, person))
+    return sorted(names, key=lambda byline: not may_be_person(byline.name, person))
 
 
 def _is_mention(lead: str) -> bool:
@@ -183,12 +203,14 @@ def _read_signature(text: str, person: Author, *, is_english: bool) -> Byline:
     below = list(takewhile(_is_apart, reversed(lines)))[::-1]
     if len(below) == len(lines) or lines[-len(below) - 1].startswith((">", '"', "“")):
         return Byline()
+
     for above, line in pairwise(["", *below[:_SIGNATURE_LINES]]):
         parts = [part.strip("-~. ") for part in _SEPARATOR.split(line)]
         if line.startswith("#") or line.endswith(":") or _PHONE.search(line):
             break
         if any(may_be_person(part, person) for part in parts):
             return Byline(person.name)
+
         is_signed = above.endswith(",") or line.startswith(("-", "\u2013", "\u2014"))
         if is_signed and parts[-1].istitle() and is_person_name(parts[-1]):
             is_nickname = " " not in parts[-1] and parts[-1][:4] == person.name[:4]  # "Bernie" for Bernadette

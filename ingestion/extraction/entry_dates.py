@@ -34,6 +34,7 @@ def find_entry_dates(
     today = today or written_at.date()
     latest = written_at.date() + min(max(today - written_at.date(), timedelta()), _HALF_YEAR)
     flat = flatten(text)
+
     found: dict[int, date] = {}
     is_list = False
     for block in split_blocks(text):
@@ -45,18 +46,22 @@ def find_entry_dates(
             if block.kind is BlockKind.HEADING or not is_upcoming:
                 found[block.line] = day
         is_list = line.endswith(":") or (is_list and not text.startswith("\n\n", block.end))
+
     for post in find_posts(text, is_author=bool, is_name=bool):
         if days := [day for _, _, day in find_dates(text[post.start : post.end], today)]:
             found[post.start] = max(days, key=date.toordinal)  # a header may also say when the poster joined
+
     past = [(start, day) for start, day in sorted(found.items()) if day.toordinal() <= today.toordinal()]
     return [(start, to_aware_datetime(day, timezone)) for start, day in past]
 
 
 def _read_date(block: Block, line: str, latest: date, today: date) -> date | None:
+    """Return the date with which a block heads an entry, if any. One without a year is no later than `latest`."""
     if block.kind in (BlockKind.QUOTE, BlockKind.CODE) or not any(map(str.isdigit, line[:90])):
         return None
     if block.kind is not BlockKind.ITEM and (day := parse_entry_heading(line, latest)):
         return day
+
     if leading := parse_leading_date(line, latest):
         day, end = leading
         is_set_apart = line[end - 1] == "." or line.startswith((":", ".", "]", ")", " -", " |", "  ", "\t"), end)

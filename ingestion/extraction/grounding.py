@@ -78,11 +78,13 @@ class IndexedText:
 
     @cached_property
     def _sentences(self) -> list[tuple[int, int]]:
+        """The ranges of the text's sentences, without what is quoted from others."""
         own = blank_spans(self.text, self._foreign)
         return [span for block in split_blocks(self.text) for span in split_sentences(own, block.start, block.end)]
 
     @cached_property
     def _foreign(self) -> list[tuple[int, int]]:
+        """The ranges that are plainly quoted from somebody else."""
         return find_quoted_spans(self.text, self._author)
 
     def is_foreign(self, position: int) -> bool:
@@ -93,7 +95,11 @@ class IndexedText:
         """Widen a range to the sentences that it touches, unless they are very long."""
         first = bisect_right(self._sentences, start, key=lambda span: span[1])
         touched = self._sentences[first : bisect_left(self._sentences, end, key=lambda span: span[0])]
-        left, right = (touched[0][0], touched[-1][1]) if touched else (start, end)
+        if not touched:
+            return start, end
+
+        left = touched[0][0]
+        right = touched[-1][1]
         return (
             left if start - left <= _MAX_EXPANSION_CHARS else start,
             right if right - end <= _MAX_EXPANSION_CHARS else end,
@@ -160,22 +166,29 @@ class GroundedBatch:
         if isinstance(claim, Dismissal):
             self.dismissed.append(evidence.byte_range)
             return
+
         value = self._build_value(claim)
         reason = None
         if claim.more.because and isinstance(value, Leaning):
             reason, evidence = self._locate_reason(claim.more.because, evidence)
         statement = self._build_statement(claim, value, evidence).replace(reason=reason)
         statement = evidence.parent.privacy.apply(statement, evidence.start, evidence.end)
+
         source, start, end = evidence.byte_range
         extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
         if extracted not in self.statements:
             self.statements.append(extracted)
 
     def _locate_quote(self, claim: ExtractedClaim) -> Segment | None:
+        """Return the sentences around a claim's quote, or None if they are somebody else's words.
+
+        The text that the claim names is searched first. Raises ValueError if no text has the quote.
+        """
         numbered = [segment for number, segment in enumerate(self.segments, 1) if number == claim.more.n]
         matches = _find_segments(claim.quote, numbered) or _find_segments(claim.quote, self.segments)
         if not matches:
             raise ValueError("no <text> has these words; copy them exactly, or leave it out if no <text> states it")
+
         self.mixes_files |= len({match.parent.source.file for match in matches}) > 1
         for parent, start, end in matches:
             if not parent.is_foreign(end - 1):
@@ -191,7 +204,8 @@ class GroundedBatch:
         matches = _find_segments(words, self.segments)
         if not matches:
             raise ValueError("no <text> has the words of `because`; copy them exactly, or leave `because` out")
-        for reason in (each for each in matches if each.parent is parent):
+
+        for reason in (match for match in matches if match.parent is parent):
             start, end = parent.expand_to_sentences(reason.start, reason.end)
             between = parent.text[min(end, evidence.end) : max(start, evidence.start)]
             if not (between.strip() or parent.is_foreign(reason.start) or parent.is_foreign(reason.end - 1)):
@@ -199,13 +213,15 @@ class GroundedBatch:
         return None, evidence
 
     def _build_value(self, claim: ValueClaim) -> ProfileValue:
+        """Build a claim's profile value. A soft allergy is made hard, unless the profile has it as soft already."""
         value = claim.build_value(self.zone)
-        if isinstance(value, Allergy) and value.soft and not any(each.value == value for each in self.known):
+        if isinstance(value, Allergy) and value.soft and not any(entry.value == value for entry in self.known):
             self.cautions.add("kept_strict")  # Only the person's own edit makes an allergy soft.
             return value.replace(soft=False)
         return value
 
     def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
+        """Build a claim's statement with its dates, scope and audience, and with what it replaces or is ended by."""
         source = evidence.parent.source
         more = claim.more
         written = self._find_entry_date(more, source)
@@ -214,6 +230,7 @@ class GroundedBatch:
         until = self._parse_moment(more.until, "24:00")
         if since and until and until <= since:
             raise ValueError("`until` is before `since`")
+
         statement = Statement(
             value=value,
             quote=evidence.text,
@@ -223,31 +240,41 @@ class GroundedBatch:
             valid_from=since or min(stated_at, self._parse_moment(more.until) or stated_at),
             valid_until=until,
         )
+
         project = get_numbered(self.projects, more.project, "project") if more.project else None
         scope = Scope(project=project, occasion=(more.occasion or "").removeprefix("for ") or None)
         statement = _assign_audience(source.assign_scope(statement, scope, everywhere=more.everywhere), claim)
         if has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}\n{statement.wording}"):
             statement = statement.make_private(confidential=True)
         statement = _keep_secret(statement, self.known)
+
         for successor in self._look_up([more.replaced_by] if more.replaced_by else []):
             if _may_end(successor, statement):
                 statement = _end_before(statement, successor)
         return _supersede(statement, self._look_up(more.replaces))
 
     def _find_entry_date(self, more: More, source: SourceText) -> datetime | None:
-        """A message keeps its timestamp, and no part of a file was written after its upload."""
+        """Return the date of writing that the LLM read in the text, or None to keep the source's own.
+
+        A message keeps its timestamp, and no part of a file was written after its upload.
+        """
         written = None if source.dated_by == "message" else self._parse_moment(more.written)
         return None if written and source.dated_by == "upload" and written > source.written_at else written
 
     def _parse_moment(self, text: str | None, default_time: str = "00:00") -> datetime | None:
+        """Parse a date or time from the LLM in the author's time zone. None if it gave none."""
         return parse_moment(text, self.zone, default_time) if text else None
 
     def _look_up(self, numbers: Sequence[int]) -> list[Statement]:
+        """Return the known entries with these numbers, from 1. Raises ValueError for an unknown number."""
         return [get_numbered(self.known, number, "known entry") for number in numbers]
 
 
 def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
-    """Take the LLM's audience only with a wording for it. Only its person can give a hard limit to the group."""
+    """Give a statement the privacy, audience and wording that the LLM chose.
+
+    An audience counts only with a wording for it. Only its person can give a hard limit to the group.
+    """
     is_limit = statement.value.is_hard or statement.value.is_soft_limit
     if claim.private or claim.audience == "self" or (claim.audience == "mediator" and not is_limit):
         statement = statement.make_private()
@@ -259,12 +286,17 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
     """Store the repetition of a known secret as a secret, so that it is not shared with its file."""
-    secrets = (each.replace(scope=statement.scope) for each in known if each.confidential)
-    return statement.inherit_privacy(each for each in secrets if identify_claim(each) == identify_claim(statement))
+    secrets = (entry.replace(scope=statement.scope) for entry in known if entry.confidential)
+    return statement.inherit_privacy(
+        secret for secret in secrets if identify_claim(secret) == identify_claim(statement)
+    )
 
 
 def _may_end(successor: Statement, statement: Statement) -> bool:
-    """An undated hard limit ends only by what was provably written after it. A stand-in ends nothing."""
+    """Return whether a known entry, the `successor`, may end a newly read statement.
+
+    An undated hard limit ends only by what was provably written after it. A stand-in ends nothing.
+    """
     if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
         return False
     if statement.value.is_hard and not statement.is_dated:
@@ -273,7 +305,10 @@ def _may_end(successor: Statement, statement: Statement) -> bool:
 
 
 def _end_before(statement: Statement, successor: Statement) -> Statement:
-    """Make a statement history. It is dated before its successor, which it would otherwise replace in turn."""
+    """End a statement where its successor begins.
+
+    It is also dated before that successor, which it would otherwise replace in turn.
+    """
     stated_at = min(statement.stated_at, successor.stated_at - _INSTANT)
     ended = max(successor.stated_at, successor.valid_from)
     return statement.replace(
@@ -286,16 +321,17 @@ def _end_before(statement: Statement, successor: Statement) -> Statement:
 def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement:
     """Record what a statement replaces. Equal dates or two uploads prove no order, so there the LLM's holds."""
     unordered = [
-        each for each in replaced if each.stated_at == statement.stated_at or not (each.is_dated or statement.is_dated)
+        old for old in replaced if old.stated_at == statement.stated_at or not (old.is_dated or statement.is_dated)
     ]
-    stated_at = max([statement.stated_at, *(each.stated_at + _INSTANT for each in unordered)])
-    keys = tuple(sorted({each.key for each in replaced}))
+    stated_at = max([statement.stated_at, *(old.stated_at + _INSTANT for old in unordered)])
+    keys = tuple(sorted({old.key for old in replaced}))
     return statement.replace(supersedes=keys, stated_at=stated_at)
 
 
 def _find_segments(quote: str, segments: Sequence[Segment]) -> list[Segment]:
+    """Return the places at which a quote occurs in the segments."""
     found = []
-    for index, start, end in find_quote(quote, [each.text for each in segments]):
+    for index, start, end in find_quote(quote, [segment.text for segment in segments]):
         parent, offset, _ = segments[index]
         found.append(Segment(parent, offset + start, offset + end))
     return found

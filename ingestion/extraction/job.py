@@ -35,11 +35,14 @@ def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
 
 @dataclass(frozen=True)
 class _Extractor:
+    """A `PreferenceExtractor` that uses the `model`, or the offline rules if that is None."""
+
     model: ChatModel | None
 
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
+        """Find what the author states in the texts. Mere small talk is not read."""
         is_small_talk = all(text.states_nothing and not mentions_allergy(text.text) for text in texts)
         if is_small_talk and not await _find_allergies(texts, author):
             return Extraction()
@@ -49,38 +52,45 @@ class _Extractor:
         return await EXTRACT.run(self.model, texts, author, known)
 
     async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
-        """Everything is private, because no LLM has judged that."""
+        """Return an `Unread` statement for each text that the LLM failed to read, and the plain allergies in them.
+
+        Everything is private, because no LLM has judged who may hear it.
+        """
         found = await _find_allergies(texts, author)
         for number, text in enumerate(texts):
             if len(texts) > MAX_LISTED_FAILURES:
                 value = Unread(fingerprint=fingerprint_sentence(texts[0].own_text), failed="many")
             else:
                 value = Unread(fingerprint=fingerprint_sentence(text.own_text), failed="one")
-            (start, end) = text.own_bytes
+            start, end = text.own_bytes
             at = text.written_at
             statement = Statement(value=value, quote=text.own_text, origin="llm", stated_at=at, valid_from=at)
             if statement.quote.strip():
                 found.append(ExtractedStatement(statement=statement, source=number, start=start, end=end))
-        return Extraction(statements=[each.replace(statement=each.statement.make_private()) for each in found])
+
+        private = [extracted.replace(statement=extracted.statement.make_private()) for extracted in found]
+        return Extraction(statements=private)
 
 
 async def _extract_with_llm(
     model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]
 ) -> Extraction:
-    """Add the plainly stated allergies that the LLM has missed."""
+    """Extract statements with the LLM, and add the plainly stated allergies that it has missed."""
     batches = await extract_batches(model, texts, author, known)
-    statements = [each for batch in batches for each in batch.statements]
-    cautions = frozenset(each for batch in batches for each in batch.cautions)
+    statements = [found for batch in batches for found in batch.statements]
+    cautions = frozenset(caution for batch in batches for caution in batch.cautions)
+
     allergies = await _find_allergies(texts, author)
     dismissed = [span for batch in batches for span in batch.dismissed]
     for file in {text.file for text in texts}:
-        stated = [each for each in allergies if texts[each.source].file == file]
-        extracted = [each for each in statements if texts[each.source].file == file]
+        stated = [allergy for allergy in allergies if texts[allergy.source].file == file]
+        extracted = [found for found in statements if texts[found.source].file == file]
         statements += _select_missed_allergies(stated, extracted, dismissed)
-    return Extraction(statements=sorted(statements, key=lambda each: (each.source, each.start)), cautions=cautions)
+    return Extraction(statements=sorted(statements, key=lambda found: (found.source, found.start)), cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
+    """Find the plainly stated allergies with the offline rules. If those have a bug, none are returned."""
     with _isolate_bugs():
         found = await asyncio.to_thread(find_plain_allergies, _blank_repeated_documents(texts), author)
         return _assign_to_parts(found, texts)
@@ -88,7 +98,10 @@ async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[E
 
 
 def _blank_repeated_documents(texts: Sequence[SourceText]) -> list[SourceText]:
-    """Offline rules read a document whole, so once is enough for all of its parts."""
+    """Return the texts with every part of a document emptied, except for its first.
+
+    Offline rules read a document whole, so once is enough for all of its parts.
+    """
     first_parts = {text.file: text for text in reversed(texts) if text.part}
     return [text.replace(text="") if text.part and text is not first_parts[text.file] else text for text in texts]
 
@@ -97,12 +110,12 @@ def _assign_to_parts(found: Iterable[ExtractedStatement], texts: Sequence[Source
     """Give each statement of a document to the part in which it begins, and drop it if there is none."""
     parts = [(number, text.file, range(*text.own_bytes)) for number, text in enumerate(texts) if text.part]
     assigned = []
-    for each in found:
-        if texts[each.source].part is None:
-            assigned.append(each)
+    for extracted in found:
+        if texts[extracted.source].part is None:
+            assigned.append(extracted)
         for number, file, offsets in parts:
-            if file == texts[each.source].file and each.start in offsets:
-                assigned.append(each.replace(source=number))
+            if file == texts[extracted.source].file and extracted.start in offsets:
+                assigned.append(extracted.replace(source=number))
     return assigned
 
 
@@ -122,7 +135,10 @@ _KARTING = ProfileEntry(
 
 @dataclass(frozen=True)
 class _Case:
-    """`matches` must hold for some statement from the text or, if `forbidden`, for none."""
+    """A test text, and the `failure` to report if the model misreads it.
+
+    `matches` must hold for some statement from the text or, if `forbidden`, for none.
+    """
 
     failure: str
     text: str
@@ -132,6 +148,7 @@ class _Case:
 
 
 def _blocks_jury_duty(statement: Statement) -> bool:
+    """Return whether a statement makes its author unavailable on the test's day of jury duty."""
     value = statement.value
     if not isinstance(value, Availability) or value.state != "unavailable":
         return False
@@ -184,8 +201,8 @@ async def check_ability(model: ChatModel) -> list[str]:
     """
     texts = [SourceText(text=case.text, question=case.question, written_at=_NOW) for case in _CASES]
     batches = await extract_batches(model, texts, Author(uid="ana", name="Ana"), [_KARTING])
-    found = [each for batch in batches for each in batch.statements]
-    matched = {each.source for each in found if _CASES[each.source].matches(each.statement)}
+    found = [extracted for batch in batches for extracted in batch.statements]
+    matched = {extracted.source for extracted in found if _CASES[extracted.source].matches(extracted.statement)}
     return [case.failure for index, case in enumerate(_CASES) if (index in matched) == case.forbidden]
 
 
@@ -203,11 +220,12 @@ async def extract_in_isolation(
         return await extractor.extract(texts, author, known)
     if len(texts) <= 1:
         return Extraction(cautions=frozenset({"extractor_error"}))
-    statements = list[ExtractedStatement]()
-    cautions = frozenset[Caution]()
+
+    statements: list[ExtractedStatement] = []
+    cautions: frozenset[Caution] = frozenset()
     for index, text in enumerate(texts):
         result = await extract_in_isolation(extractor, [text], author, known)
-        statements += [each.replace(source=index) for each in result.statements]
+        statements += [extracted.replace(source=index) for extracted in result.statements]
         cautions |= result.cautions
     return Extraction(statements=statements, cautions=cautions)
 
@@ -219,33 +237,37 @@ def _select_missed_allergies(
 
     Where the LLM found an allergy in the same sentence, only another allergen of the tables counts as missed.
     """
-    extracted = {_identify_allergen(each) for each in found}
-    read = [each for each in found if isinstance(each.statement.value, Allergy)]
-    return [
-        _inherit_privacy(each, found)
-        for each in allergies
-        if _identify_allergen(each) not in extracted
-        and not any(_overlap(each, span) for span in dismissed)
-        and (_is_listed(each) or not any(_overlap(each, other) for other in read))
-    ]
+    found_allergens = {_identify_allergen(extracted) for extracted in found}
+    found_allergies = [extracted for extracted in found if isinstance(extracted.statement.value, Allergy)]
+
+    missed: list[ExtractedStatement] = []
+    for allergy in allergies:
+        if _identify_allergen(allergy) in found_allergens or any(_overlap(allergy, span) for span in dismissed):
+            continue
+        if _is_listed(allergy) or not any(_overlap(allergy, other) for other in found_allergies):
+            missed.append(_inherit_privacy(allergy, found))
+    return missed
 
 
 def _is_listed(allergy: ExtractedStatement) -> bool:
+    """Return whether a statement is an allergy to something that the tables know."""
     value = allergy.statement.value
     return isinstance(value, Allergy) and find_section(translate_food(value.allergen)) is not None
 
 
 def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedStatement]) -> ExtractedStatement:
-    """An added allergy must not reveal a sentence that the LLM found private."""
-    overlapping = (each.statement for each in found if _overlap(allergy, each))
+    """Make an added allergy as private as what the LLM `found` in the same words, so that it reveals nothing."""
+    overlapping = (extracted.statement for extracted in found if _overlap(allergy, extracted))
     return allergy.replace(statement=allergy.statement.inherit_privacy(overlapping))
 
 
-def _overlap(one: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
-    return one.source == other.source and one.start < other.end and other.start < one.end
+def _overlap(first: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
+    """Return whether two quotes share any bytes of the same text."""
+    return first.source == other.source and first.start < other.end and other.start < first.end
 
 
 def _identify_allergen(extracted: ExtractedStatement) -> str:
+    """Return an allergy's allergen in a form for comparison, or the key of any other statement."""
     value = extracted.statement.value
     return translate_food(value.allergen).casefold().removesuffix("s") if isinstance(value, Allergy) else value.key
 

@@ -143,7 +143,7 @@ async def extract_batches(
         LlmError: If a request fails or its response is invalid.
     """
     pending = deque(_build_batches(texts, author))
-    batches = list[GroundedBatch]()
+    batches: list[GroundedBatch] = []
     while pending:
         segments = pending.popleft()
         try:
@@ -153,6 +153,7 @@ async def extract_batches(
                 raise
             pending.extendleft(reversed(_halve_batch(segments)))
             continue
+
         if batch.mixes_files and len(files := _split_by_file(segments)) > 1:
             pending.extendleft(reversed(files))
             continue
@@ -165,6 +166,7 @@ async def extract_batches(
 async def _request(
     model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
 ) -> GroundedBatch:
+    """Ask the LLM about one batch of segments, and check its claims against their text."""
     request = "\n".join(_render_request(segments, author, known))
     messages = compose_prompt(_build_instructions(segments, request), request)
 
@@ -179,7 +181,10 @@ async def _request(
 
 
 def trim_context(message: SourceText) -> SourceText:
-    """Drop the messages before one of a large import, unless they ask something or it cannot stand alone ("me too")."""
+    """Drop the context of a message in a bulk import, to save tokens.
+
+    Earlier messages stay if they ask something, or if this one is a reply or cannot stand alone ("me too").
+    """
     if message.is_reply or not message.question or has_question_mark(message.context):
         return message
     is_reply = has_question_mark(message.question) or len(message.text) <= _MAX_FRAGMENT_CHARS
@@ -197,14 +202,17 @@ def _measure_segment(segment: Segment) -> int:
 
 
 def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list[Segment]]:
-    batch = list[Segment]()
+    """Cut the texts into segments, and pack those in order into batches that each fit one request."""
+    batch: list[Segment] = []
     total = 0
     for index, source in enumerate(texts):
-        whole = Segment(IndexedText(index, source, author), *(source.part or (0, len(source.text))))
+        start, end = source.part or (0, len(source.text))
+        whole = Segment(IndexedText(index, source, author), start, end)
         limit = MAX_HISTORY_BATCH_CHARS if source.ahead_of_history or source.part else MAX_BATCH_CHARS
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
+
             size = _measure_segment(segment)
             if batch and total + size > limit:
                 yield batch
@@ -212,6 +220,7 @@ def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list
                 total = 0
             batch.append(segment)
             total += size
+
     if batch:
         yield batch
 
@@ -228,7 +237,10 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
 
 
 def _split_by_file(segments: Sequence[Segment]) -> list[list[Segment]]:
-    """Halve many files, so that one conflict does not cost a request for each. A few are cheaper one by one."""
+    """Split a batch between its files: one by one if they are few, and otherwise into two halves.
+
+    Halving keeps one conflict from costing a request for each of many files.
+    """
     files = [list(group) for _, group in groupby(segments, lambda segment: segment.parent.source.file)]
     if len(files) <= _FEW_FILES:
         return files
@@ -237,6 +249,7 @@ def _split_by_file(segments: Sequence[Segment]) -> list[list[Segment]]:
 
 
 def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:
+    """Split a batch that is too large into two halves, or its only segment into shorter ones."""
     if middle := len(segments) // 2:
         return [segments[:middle], segments[middle:]]
     return [[part] for part in _split_segment(segments[0], len(segments[0].text) * 2 // 3)]
@@ -255,7 +268,8 @@ def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> li
         return entry.value.is_hard and not is_dated, len(shared), entry.stated_at.timestamp()
 
     selected = known if len(known) <= MAX_KNOWN_ENTRIES else heapq.nlargest(MAX_KNOWN_ENTRIES, known, key=rank)
-    return sorted((each for each in selected if not has_credentials(each.quote)), key=lambda each: each.stated_at)
+    safe = [entry for entry in selected if not has_credentials(entry.quote)]
+    return sorted(safe, key=lambda entry: entry.stated_at)
 
 
 def _update_known(known: Sequence[Statement], new: Statement) -> list[Statement]:
@@ -267,12 +281,15 @@ def _update_known(known: Sequence[Statement], new: Statement) -> list[Statement]
             return False
         return old.stated_at <= new.stated_at and new.scope.covers(old.scope) and takes_over
 
-    kept = [each for each in known if not is_ended(each)]
+    kept = [entry for entry in known if not is_ended(entry)]
     return kept if new.is_ending else [*kept, new]
 
 
 def _build_instructions(segments: Sequence[Segment], request: str) -> str:
-    """Start with what every request needs, which providers can cache, and add what this one's data calls for."""
+    """Build the system prompt for a request.
+
+    Start with what every request needs, which providers can cache, and add what this one's data calls for.
+    """
     sources = [segment.parent.source for segment in segments]
     notes = {
         _KNOWN: "<known>" in request,
@@ -285,6 +302,7 @@ def _build_instructions(segments: Sequence[Segment], request: str) -> str:
 
 
 def _render_request(segments: Sequence[Segment], author: Author, known: Sequence[Statement]) -> Iterator[str]:
+    """Yield the tagged lines of a request: the author, their projects and known entries, and the numbered texts."""
     zone = ZoneInfo(author.timezone)
     titles = dict(author.projects)
     yield _wrap("author", " / ".join((author.name, *author.aliases)), f' zone="{zone.key}"')
@@ -292,35 +310,45 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
         yield _render_list("projects", titles.values())
     if known:
         yield _render_list("known", (_render_entry(entry, zone, titles) for entry in known))
-    previous = ""
+
+    previous_day = ""
     file = segments[0].parent.source.file
     kind = ""
     for number, segment in enumerate(segments, 1):
         source = segment.parent.source
         if source.file != file:
-            previous = ""
+            previous_day = ""
             file = source.file
             yield "<file/>"
+
         origin = f"{source.kind}; project: {titles[source.project]}" if source.project in titles else source.kind
         if origin != kind:
             kind = origin
             yield _wrap("source", kind)
-        at = source.written_at.astimezone(zone)
-        day = f' written="{at:%a %Y-%m-%d}"'
-        if source.dated_by == "upload":
-            day = f' written="unknown" uploaded="{at:%Y-%m}"'
-        elif source.dated_by == "message" and (source.to_twin or not source.ahead_of_history):
-            day = f' written="{at:%a %Y-%m-%d %H:%M}"'
-        is_repeated = source.ahead_of_history and day == previous
-        previous = day
+
+        day = _render_date(source, zone)
+        is_repeated = source.ahead_of_history and day == previous_day
+        previous_day = day
         yield from _render_segment(segment, f' n="{number}"' + ("" if is_repeated else day))
 
 
+def _render_date(source: SourceText, zone: ZoneInfo) -> str:
+    """Return the attributes that tell when a text was written, as precisely as that is known and useful."""
+    at = source.written_at.astimezone(zone)
+    if source.dated_by == "upload":
+        return f' written="unknown" uploaded="{at:%Y-%m}"'
+    if source.dated_by == "message" and (source.to_twin or not source.ahead_of_history):
+        return f' written="{at:%a %Y-%m-%d %H:%M}"'
+    return f' written="{at:%a %Y-%m-%d}"'
+
+
 def _render_list(tag: str, lines: Iterable[str]) -> str:
+    """Enclose lines in a tag, numbered from 1."""
     return _wrap(tag, "".join(f"\n{number}. {' '.join(line.split())}" for number, line in enumerate(lines, 1)))
 
 
 def _render_entry(entry: Statement, zone: ZoneInfo, titles: Mapping[str, str]) -> str:
+    """Describe a known entry in one line, after its dates and whether it is secret."""
     day = "undated" if entry.dated_by == "upload" else f"{entry.stated_at.astimezone(zone):%Y-%m-%d}"
     begins = f", begins {entry.valid_from.astimezone(zone):%Y-%m-%d %H:%M}" if entry.begins_later else ""
     ends = f", ends {entry.valid_until.astimezone(zone):%Y-%m-%d %H:%M}" if entry.valid_until else ""
@@ -329,7 +357,10 @@ def _render_entry(entry: Statement, zone: ZoneInfo, titles: Mapping[str, str]) -
 
 
 def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
-    """Show a part of a long text with the text's beginning and its neighbours: they tell whose words it holds."""
+    """Yield a segment's tagged text, with its context and the question that it answers.
+
+    A part of a long text comes with the text's beginning and its neighbours, which tell whose words it holds.
+    """
     source = segment.parent.source
     text = segment.parent.text
     preceding = max(0, segment.start - _CONTEXT_CHARS)
@@ -340,6 +371,7 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
         text[: min(preceding, _CONTEXT_CHARS)],
         text[preceding : segment.start],
     )
+
     yield from (_wrap("context", part) for part in context if part)
     if source.question:
         yield _wrap("question", source.question)

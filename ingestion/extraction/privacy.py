@@ -20,7 +20,7 @@ _MAX_REQUEST_WORDS = 9
 
 
 class PrivacyFilter:
-    """Marks the statements that were extracted from one text."""
+    """Marks the statements that were extracted from the private parts of one text."""
 
     def __init__(self, text: str) -> None:
         self._text = text
@@ -46,7 +46,7 @@ def is_private(text: str) -> bool:
 
 
 def is_private_entry(description: str) -> bool:
-    """Check a form's entry, which is about its author although it has no subject."""
+    """Check whether an entry from a form is private. It is about its author although it has no subject."""
     return patterns.HEALTH.search(_normalize(description)) is not None or is_private(description)
 
 
@@ -88,29 +88,36 @@ def is_amendment(message: str) -> bool:
 
 
 def _normalize(sentence: str) -> str:
+    """Prepare a sentence for the patterns: in lower case, without markup, and with semicolons for dashes."""
     words = flatten(sentence[:_MAX_SENTENCE_CHARS]).lower().replace("\u2014", " - ").split()
     return " ".join(";" if not word.strip("-") else word for word in words)
 
 
 @lru_cache(maxsize=4096)
 def _requests_secrecy(sentence: str) -> bool:
+    """Check whether a normalised sentence asks to keep something private."""
     return patterns.SECRECY_REQUEST.search(sentence) is not None
 
 
 def _is_bare_request(sentence: str) -> bool:
+    """Check whether a normalised sentence is a short request for secrecy, such as "don't tell anyone"."""
     is_short = len(sentence) < _MAX_REQUEST_CHARS and len(sentence.split()) <= _MAX_REQUEST_WORDS
     return is_short and patterns.REQUEST_OPENING.match(sentence) is not None and _requests_secrecy(sentence)
 
 
 def _has_own_subject(request: str) -> bool:
+    """Check whether a request for secrecy also tells the secret, as in "don't tell anyone, but I hate karaoke"."""
     subject = patterns.OWN_SUBJECT.search(request)
     return subject is not None and not _requests_secrecy(subject[0])
 
 
 @lru_cache(maxsize=4096)
 def _is_sensitive(sentence: str) -> bool:
+    """Check whether a normalised sentence is about somebody's health, money, beliefs or legal trouble."""
     always = (patterns.SENSITIVE_FIELD, patterns.MONEY, patterns.BELIEFS, patterns.LEGAL)
-    return any(pattern.search(sentence) for pattern in always) or bool(
+    if any(pattern.search(sentence) for pattern in always):
+        return True
+    return bool(
         patterns.HEALTH.search(sentence)
         and patterns.PERSON.search(sentence)
         and not patterns.NOT_HEALTH.search(sentence)
@@ -118,9 +125,11 @@ def _is_sensitive(sentence: str) -> bool:
 
 
 def _find_spans(text: str, matches: Callable[[str], bool]) -> list[CharSpan]:
+    """Find credentials, private sections, sentences that `matches` accepts, and what requests for secrecy cover."""
     flat = flatten(text)
     secrets = merge_spans(span for version in {text, flat} for span in find_credentials(version))
     found = [*secrets]
+
     private_level: int | None = None
     previous: Block | None = None
     covers_next = False
@@ -132,10 +141,12 @@ def _find_spans(text: str, matches: Callable[[str], bool]) -> list[CharSpan]:
         if private_level is not None:
             found.append((block.start, block.end))
             continue
+
         spans = _find_in_block(flat, block, secrets, matches)
         if any(_covers_whole_text(_normalize(flat[start:end])) for start, end in spans):
             return [(0, len(text))]
         found += spans
+
         is_request = opens_with_secrecy_request(line)
         if covers_next and not is_request:
             found.append((block.start, block.end))
@@ -144,19 +155,26 @@ def _find_spans(text: str, matches: Callable[[str], bool]) -> list[CharSpan]:
         leads = is_request and (previous is None or is_heading) and _is_bare_request(_normalize(line))
         covers_next = leads or (covers_next and is_heading)
         previous = None if is_heading else block
+
     return _extend_to_quotations(flat, merge_spans(found))
 
 
 def _covers_whole_text(sentence: str) -> bool:
+    """Check whether a normalised sentence asks to keep the entire text secret."""
     return patterns.WHOLE_TEXT.search(sentence) is not None and _requests_secrecy(sentence)
 
 
 def _find_in_block(
     flat: str, block: Block, secrets: Sequence[CharSpan], matches: Callable[[str], bool]
 ) -> list[CharSpan]:
+    """Find a block's sentences that match or hold a credential, and those that a bare request refers to.
+
+    A label such as "Private:" covers the whole block.
+    """
     label, colon, _ = flat[block.start : block.end].partition(":")
     if colon and patterns.PRIVATE_HEADING.fullmatch(label.strip()):
         return [(block.start, block.end)]
+
     spans = split_sentences(flat, block.start, block.end)
     found: list[CharSpan] = []
     for index, (start, end) in enumerate(spans):
@@ -169,6 +187,6 @@ def _find_in_block(
 
 
 def _extend_to_quotations(flat: str, spans: Sequence[CharSpan]) -> list[CharSpan]:
-    """Never cut a quotation: what is left of it would read as the author's own words."""
+    """Widen the spans to the quotations that they touch. The rest of one would read as the author's own words."""
     quotations = (match.span() for match in QUOTATION.finditer(flat))
     return merge_spans([*spans, *(span for span in quotations if overlaps(spans, *span))]) if spans else []

@@ -37,7 +37,7 @@ def overlaps(spans: Sequence[CharSpan], start: int, end: int) -> bool:
 
 def blank_spans(text: str, spans: Iterable[CharSpan]) -> str:
     """Replace the spans with spaces."""
-    pieces = list[str]()
+    pieces: list[str] = []
     position = 0
     for start, end in merge_spans(spans):
         pieces += [text[position:start], " " * (end - start)]

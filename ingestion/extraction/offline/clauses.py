@@ -69,7 +69,8 @@ _PHRASES = {
 }  # fmt: skip
 _PHRASE_OPENINGS = {tuple(phrase.split()[:2]) for phrase in _PHRASES}
 _NOT_IN_NAMES = AUXILIARIES | PRONOUNS | _SUBORDINATORS | _CONJUNCTIONS | _VAGUE | {"no", "never", "until"}
-_MAX_ITEM_WORDS = _MAX_PHRASE_WORDS = 5
+_MAX_ITEM_WORDS = 5
+_MAX_PHRASE_WORDS = 5
 
 
 class ClauseToken(NamedTuple):
@@ -132,11 +133,12 @@ class Clause:
 @lru_cache(maxsize=64)  # Several readers try each sentence.
 def tokenize(sentence: str) -> tuple[ClauseToken, ...]:
     """Split a sentence into words and punctuation, with contractions and fixed phrases normalised."""
-    tokens = [
-        ClauseToken(word, *match.span()) for match in TOKEN.finditer(sentence) for word in _expand(match[0].lower())
-    ]
+    tokens: list[ClauseToken] = []
+    for match in TOKEN.finditer(sentence):
+        tokens += [ClauseToken(word, *match.span()) for word in _expand_contraction(match[0].lower())]
+
     words = tuple(token.word for token in tokens)
-    result = list[ClauseToken]()
+    result: list[ClauseToken] = []
     position = 0
     while position < len(tokens):
         if phrase := _match_phrase(words[position : position + _MAX_PHRASE_WORDS]):
@@ -154,7 +156,7 @@ def _match_phrase(words: tuple[str, ...]) -> str | None:
     if words[:2] not in _PHRASE_OPENINGS:
         return None
     openings = (" ".join(words[:size]) for size in range(len(words), 1, -1))
-    return next((each for each in openings if each in _PHRASES), None)
+    return next((opening for opening in openings if opening in _PHRASES), None)
 
 
 def split_clauses(sentence: str) -> list[Clause]:
@@ -185,8 +187,12 @@ def split_items(text: str) -> list[str]:
     items = [_read_name(text, run) for run in runs]
     if not all(items):
         return []
-    if len(items) > 1 and find_section(whole := _read_name(text, tokenize(text))):  # "fish and chips"
-        return [whole]
+
+    if len(items) > 1:
+        whole = _read_name(text, tokenize(text))
+        if find_section(whole):  # "fish and chips"
+            return [whole]
+
     doubtful = [item for item in items[:-1] if has_preposition(item)]
     if separators[-1:] == [","]:
         doubtful += items
@@ -207,7 +213,8 @@ def is_fragment(text: str) -> bool:
 
 
 @lru_cache(maxsize=20_000)
-def _expand(word: str) -> Sequence[str]:
+def _expand_contraction(word: str) -> Sequence[str]:
+    """Return the words that a contraction such as "can't" stands for, or else the word itself."""
     for suffix, full in _SUFFIXES.items():
         if word.endswith(suffix) and word != suffix and word not in _CONTRACTIONS:
             return word.removesuffix(suffix), full
@@ -215,26 +222,32 @@ def _expand(word: str) -> Sequence[str]:
 
 
 def _starts_clause(before: Sequence[ClauseToken], word: str, after: Sequence[ClauseToken]) -> bool:
+    """Return whether a `word`, such as a comma or "and", separates the tokens around it into two clauses."""
     if word not in (",", "and", "-", "as", "since", "("):
         return False
-    following = [each.word for each in after if each.word not in _ADVERBS and each.word != "and"]
+
+    following = [token.word for token in after if token.word not in _ADVERBS and token.word != "and"]
     if not following or (before[-1].word in _SPEECH and all(token.word != "i" for token in before)):
         return False
     if word == "," and before[0].word in ("for", "on", "in") and all(token.word != "i" for token in before):
         return False
     if word == "and" and any(token.word in _SPEECH for token in before):
         return False
+
     if word in ("as", "since", "("):
         return following[0] == "i"
     if word == "," and following[0] in ("maybe", "perhaps"):  # the doubt concerns only what follows
         return len(split_words(" ".join(following))) > 1
     if word in (",", "and") and parse_bare_price(" ".join(following[:2])):  # "€15 on lunch and €60 on dinner"
         return any(token.word in ("on", "for") for token in before)
+
     openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "keep"}
     return following[0] in openers | _LEADING_VERBS
 
 
 def _trim(run: Sequence[ClauseToken]) -> tuple[ClauseToken, ...]:
+    """Strip punctuation from both ends of a clause, and openers and adverbs such as "well" from its start."""
+
     def is_mark(token: ClauseToken) -> bool:
         return len(token.word) == 1 and not token.word.isalnum() and token.word not in "?)€£$"
 
@@ -265,6 +278,7 @@ def _read_name(text: str, run: Sequence[ClauseToken]) -> str:
     tokens = list(dropwhile(lambda token: token.word in _DETERMINERS | _ADVERBS | {"to"}, run))
     while tokens and tokens[-1].word in _ADVERBS:
         tokens.pop()
+
     words = [token.word for token in tokens]
     if not 0 < len(words) <= _MAX_ITEM_WORDS or not all(word[0].isalnum() for word in words):
         return ""

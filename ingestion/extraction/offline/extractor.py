@@ -18,6 +18,7 @@ from pydantic import ValidationError
 
 from ingestion.extraction.attribution import refers_to_author
 from ingestion.extraction.entry_dates import find_entry_dates
+from ingestion.extraction.fields import is_field
 from ingestion.extraction.offline.clauses import (
     AUXILIARIES,
     is_fragment,
@@ -27,7 +28,7 @@ from ingestion.extraction.offline.clauses import (
     tokenize,
 )
 from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies, split_reason
-from ingestion.extraction.offline.segments import LayoutSegment, is_field, read_field, split_segments
+from ingestion.extraction.offline.segments import LayoutSegment, read_field, split_segments
 from ingestion.extraction.offline.values import (
     CONDITION_NAME,
     ExtractionContext,
@@ -102,16 +103,17 @@ def _read_other_languages(sentence: str, context: ExtractionContext, *, whole: b
     plain = fold_text(sentence)
     if any(token.word in _ENGLISH_WORDS for token in tokenize(plain)):
         return []
+
     # Close relatives such as Spanish and Portuguese can know equally many of the words.
-    candidates = [
-        (load_lexicons()[code], load_lexicons()[code].tokenise(plain))
-        for code in takewhile(ENGLISH.__ne__, detect_restriction_languages(plain))
-    ]
+    codes = takewhile(lambda code: code != ENGLISH, detect_restriction_languages(plain))
+    lexicons = [load_lexicons()[code] for code in codes]
+    candidates = [(lexicon, lexicon.tokenise(plain)) for lexicon in lexicons]
     unknown = [sum(token.role == UNKNOWN for token in tokens) for _, tokens in candidates]
+
     for (lexicon, tokens), count in zip(candidates, unknown, strict=True):
         if count == (0 if whole else min(unknown)):
             clauses = _read_clauses(lexicon, tokens, sentence, context)
-            findings = join_readings(clauses) if whole else [each for clause in clauses for each in clause]
+            findings = join_readings(clauses) if whole else [finding for clause in clauses for finding in clause]
             if findings:
                 return findings
     return []
@@ -124,6 +126,7 @@ def _read_clauses(
     plain = fold_text(sentence)
     if any(phrase in plain for phrase in lexicon.once) and not any(phrase in plain for phrase in lexicon.still):
         return []
+
     roles = "".join(token.role for token in tokens)
     has_exception = not lexicon.instead.isdisjoint(plain.split())
     return [
@@ -135,10 +138,12 @@ def _read_clauses(
 def _read_clause(
     tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext, *, has_exception: bool
 ) -> Iterator[Finding]:
+    """Yield the allergies and diets that a non-English clause states or denies about its author."""
     roles = "".join(token.role for token in tokens)
     is_own = ME in roles or any(token.own for token in tokens)
     if OTHERS in roles.partition(ME)[0] or (MY + UNKNOWN in roles and not is_own):
         return
+
     foods = [token.names[0] for token in tokens if token.role == FOOD]
     is_denied = NOT in roles
     if ALLERGIC in roles and foods:
@@ -149,16 +154,19 @@ def _read_clause(
             yield from (Finding(Allergy(allergen=food), is_denied) for food in foods)
     elif REFUSE in roles and is_own:
         yield from (Finding(Diet(excludes=(food,))) for food in foods)
+
     for token in tokens:
         if token.role == DIET and (token.own or _OWN_DIET.search(roles)):
-            yield from (
-                Finding(found.value, NOT in roles.partition(DIET)[0])
-                for found in read_conditions(token.names[0], context)
-            )
+            is_diet_denied = NOT in roles.partition(DIET)[0]
+            for found in read_conditions(token.names[0], context):
+                yield Finding(found.value, is_diet_denied)
 
 
 class UnreadFinder:
-    """Follows the segments of one text in order. A sentence is quoted with those that lead up to it."""
+    """Finds the sentences of one text that may state a limit, but were not understood.
+
+    It takes the segments in order, because a sentence is quoted with those that lead up to it.
+    """
 
     def __init__(self, source: SourceText) -> None:
         self._text = source.text
@@ -166,14 +174,15 @@ class UnreadFinder:
         self._before: list[LayoutSegment] = []
 
     def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
-        """Take the next segment with what was read in it. If it is to be listed, also return where its quote starts."""
+        """Take the next segment with its findings. If it is unread, return its quote's start and its value."""
         before = self._before if self._continues(segment) else []
         self._before = []
         if findings:  # Only its reason may be left.
-            has_limit = any(each.value.is_hard for each in findings)
+            has_limit = any(finding.value.is_hard for finding in findings)
             is_listed = not has_limit and _mentions_limit(split_reason(segment.text)[1])
         else:
             is_listed = _may_state_limit(segment, before[-1].text if before else "")
+
         if is_listed and (not self._is_tweet or (mentions_allergy(segment.text) and FIRST_PERSON.search(segment.text))):
             fingerprint = fingerprint_sentence(f"{segment.label} {segment.text}")
             return [*before, segment][0].start, Unread(fingerprint=fingerprint)
@@ -191,20 +200,26 @@ class UnreadFinder:
 
 
 def _may_state_limit(segment: LayoutSegment, previous: str) -> bool:
-    """A mere question states nothing, and neither does "none". A short answer counts with what it answers."""
+    """Return whether a segment that was not understood may state an allergy, a diet or an access need.
+
+    A mere question states nothing, and neither does "none". A short answer counts with what it answers.
+    """
     text = segment.text
     if not (words := split_words(text)):
         return False
+
     clauses = split_clauses(text)
     if text.endswith("?") and clauses:
         last = clauses.pop()
         if _STATED_IN_QUESTION.search(" ".join(token.word for token in last.tokens)):
             clauses.append(last)
         return any(_mentions_limit(clause.text) for clause in clauses)
+
     if len(clauses) == 1 and _NO_LIMIT.fullmatch(clauses[0].normalized.removeprefix("no ")):
         return False
     if _mentions_limit(text):
         return True
+
     if words[0] in _NO and not find_foods(text):
         return False
     prompts = [segment.heading, previous if previous.endswith("?") else ""]
@@ -246,7 +261,9 @@ class OfflineExtractor:
 def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
     """Find the plainly stated allergies, as a check on an LLM. To be safe, a part of a sentence is enough."""
     extracted = _extract(texts, author, (), _read_allergies).statements
-    return [each for each in extracted if isinstance(each.statement.value, Allergy) and not each.statement.is_ending]
+    return [
+        found for found in extracted if isinstance(found.statement.value, Allergy) and not found.statement.is_ending
+    ]
 
 
 def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
@@ -259,6 +276,7 @@ def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Find
 
 
 def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
+    """Read a segment whole or, failing that, take the allergies that any part of it states."""
     sentence = f"{segment.label}; {segment.text}" if segment.label else segment.text
     return (
         _read_whole(segment, context)
@@ -270,8 +288,9 @@ def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[
 def _extract(
     texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry], read: _SegmentReader
 ) -> Extraction:
+    """Apply `read` to every segment of the texts, and return the statements with their privacy and byte offsets."""
     extracted: list[ExtractedStatement] = []
-    cautions = set[Caution]()
+    cautions: set[Caution] = set()
     for index, source in enumerate(texts):
         unclear_start = _find_unclear_start(source, author)
         privacy = PrivacyFilter(source.text)
@@ -297,11 +316,13 @@ def _read_text(
         stated_at = dates[position - 1][1] if position else source.written_at
         dated_by = "header" if position else source.dated_by
         context = ExtractionContext(stated_at, ZoneInfo(author.timezone), source.project, dict(author.projects))
+
         read_segment = partial(read, segment._replace(text=restated or segment.text))
         try:
             findings = _read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
         except ValidationError:  # an endless name or number fits no profile value
             findings = []
+
         state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)
         for finding in dict.fromkeys(findings):
             statement = state(
@@ -312,6 +333,7 @@ def _read_text(
             )
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, statement
+
         if passage := unread.check(segment, findings):
             start, value = passage
             yield start, segment.end, state(value=value, quote=source.text[start : segment.end])
@@ -327,7 +349,10 @@ def _restate_third_person(sentence: str, author: Author) -> str | None:
 
 
 def _list_replaced(finding: Finding) -> tuple[str, ...]:
-    """Giving up a food for good ends an earlier taste for it."""
+    """Return the keys of the entries that a finding replaces.
+
+    Giving up a food for good ends an earlier taste for it.
+    """
     if not isinstance(finding.value, Diet) or finding.until or finding.denied:
         return ()
     return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)
@@ -342,17 +367,17 @@ def link_endings(
     older texts are still to be read.
     """
     earlier = list(known)
-    linked = list[ExtractedStatement]()
-    for each in found:
-        statement = each.statement
+    linked: list[ExtractedStatement] = []
+    for extracted in found:
+        statement = extracted.statement
         ended = [other for other in earlier if other.value == statement.value] if statement.is_ending else []
         if statement.valid_until == statement.stated_at:
             announces_change = not _CHANGE_WORDS.isdisjoint(split_words(statement.quote))
-            if not (ended or announces_change or texts[each.source].ahead_of_history):
+            if not (ended or announces_change or texts[extracted.source].ahead_of_history):
                 continue
             statement = statement.replace(supersedes=[other.key for other in ended if other.scope.conditions])
         earlier.append(statement.inherit_privacy(ended))
-        linked.append(each.replace(statement=earlier[-1]))
+        linked.append(extracted.replace(statement=earlier[-1]))
     return linked
 
 
@@ -371,6 +396,7 @@ def _read_undated(
     findings = read(context)
     if not (dates := _collect_dates(findings)):
         return findings
+
     for shift in _OTHER_DAYS:
         dates -= _collect_dates(read(replace(context, written_at=context.written_at + shift)))
     if dates:
@@ -380,13 +406,16 @@ def _read_undated(
 
 
 def _collect_dates(findings: list[Finding]) -> set[date]:
-    """Only ends count, because "until 3 March" starts on the day of writing."""
+    """Collect the dates on which the findings, or the periods in them, end.
+
+    Only ends count, because "until 3 March" starts on the day of writing.
+    """
     ends: list[date | None] = []
     for finding in findings:
         ends.append(finding.until)
         if isinstance(finding.value, Availability):
-            ends += [each.end for each in finding.value.intervals]
-            ends += [each.last_day for each in finding.value.recurrences]
+            ends += [interval.end for interval in finding.value.intervals]
+            ends += [recurrence.last_day for recurrence in finding.value.recurrences]
     return set(filter(None, ends))
 
 
@@ -417,5 +446,6 @@ def _is_own_heading(lead: str) -> bool:
 
 
 def _names_another(text: str, author: Author) -> bool:
+    """Return whether a text has the name of a person other than the author."""
     names = (word for word in text.split() if word[0].isupper() and is_person_name(word))
     return any(not refers_to_author(name, author) for name in names)

@@ -60,7 +60,10 @@ from parley.text.numerals import digitise_numbers
 from parley.text.tables import find_section
 from parley.text.words import collect_name_stems, split_words
 
-LOVE, LIKE, DISLIKE, HATE = (partial(read_preferences, score) for score in (1.0, 0.6, -0.6, -1.0))
+LOVE = partial(read_preferences, 1.0)
+LIKE = partial(read_preferences, 0.6)
+DISLIKE = partial(read_preferences, -0.6)
+HATE = partial(read_preferences, -1.0)
 FREE = partial(read_times, "available")
 BUSY = partial(read_times, "unavailable")
 SKILLED = partial(read_skills, "competent")
@@ -73,12 +76,14 @@ _MAX_CLAUSE_TOKENS = 25
 
 
 def _state(value: ProfileValue) -> Reader:
+    """Return a reader that always finds this value."""
     return lambda _text, _context: [Finding(value)]
 
 
 def _read_access(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read access needs such as "a wheelchair". The result is empty if the text names anything else."""
     findings = read_conditions(text, context)
-    return findings if all(isinstance(each.value, AccessNeed) for each in findings) else []
+    return findings if all(isinstance(finding.value, AccessNeed) for finding in findings) else []
 
 
 def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Finding]:
@@ -90,6 +95,7 @@ def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Find
 
 
 def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
+    """Read a claim as an opinion, if it has a subject of its own and does not ask for secrecy."""
     parts = [word.partition("'")[0] for word in split_words(text)]
     non_subjects = (PRONOUNS | AUXILIARIES | PREPOSITIONS | {"my", "your", "maybe", "if"}) - {"we", "there"}
     is_claim = len(parts) >= 3 and parts[0] not in non_subjects and len(text) <= MAX_PHRASE_CHARS
@@ -97,6 +103,7 @@ def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Fin
 
 
 def _read_conditional(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read what is possible only on a condition: "(I can only join) dinners if there is childcare"."""
     subject, _, condition = text.replace(" unless ", " if ").partition(" if ")
     if not (condition and {"only", "unless"} & {*split_words(context.clause)}):
         return []
@@ -197,22 +204,29 @@ def read_sentence(sentence: str, context: ExtractionContext) -> list[Finding]:
     Only a request for secrecy, a reason and an opening "forget it" need not be understood. None changes what is stated.
     """
     statement, reason = split_reason(sentence)
-    findings: list[Finding] = []
     clauses = split_clauses(statement)
     if clauses and (command := parse_command(clauses[0].text)) and command.is_bare_forget:
         clauses = clauses[1:]
+
+    findings: list[Finding] = []
     for clause in clauses:
         found = _read_next_clause(clause, findings, context)
         if not (found or requests_secrecy(clause.text)):
             return []
         findings += found
-    if len({each.scope == Scope() for each in findings if each.value.disclosure in ("time", "money", "work")}) > 1:
+
+    limits = [finding for finding in findings if finding.value.disclosure in ("time", "money", "work")]
+    if len({limit.scope == Scope() for limit in limits}) > 1:
         return []  # The scope of one limit may be meant for the other too.
-    if findings and len(reasons := split_clauses(reason)) == 1:  # "I can't eat nuts because I'm allergic."
-        findings += [each for each in _read_next_clause(reasons[0], findings, context) if each.value.is_hard]
-    allergens = [each.value.allergen for each in findings if isinstance(each.value, Allergy) and not each.denied]
+
+    reasons = split_clauses(reason) if findings else []
+    if len(reasons) == 1:  # "I can't eat nuts because I'm allergic."
+        findings += [finding for finding in _read_next_clause(reasons[0], findings, context) if finding.value.is_hard]
+
+    affirmed = [finding.value for finding in findings if not finding.denied]
+    allergens = [value.allergen for value in affirmed if isinstance(value, Allergy)]
     implied = [Diet(excludes=(allergen,)) for allergen in allergens]
-    return [each for each in findings if each.value not in implied]
+    return [finding for finding in findings if finding.value not in implied]
 
 
 def split_reason(sentence: str) -> tuple[str, str]:
@@ -230,26 +244,27 @@ def read_stated_allergies(sentence: str, context: ExtractionContext) -> list[Fin
             for end in range(len(clause.tokens) - 1, 2, -1):
                 found = found or _read_next_clause(Clause(clause.sentence, clause.tokens[:end]), findings, context)
         findings += found
-    return [each for each in findings if isinstance(each.value, Allergy) and not each.denied]
+    return [finding for finding in findings if isinstance(finding.value, Allergy) and not finding.denied]
 
 
 def is_lead_in(text: str) -> bool:
     """Check whether words before a statement leave it as it is: "Please note", "Between us"."""
     clauses = split_clauses(text)
-    return all(_ASSERTING_PREFIX.fullmatch(each.normalized) for each in clauses) or requests_secrecy(text)
+    return all(_ASSERTING_PREFIX.fullmatch(clause.normalized) for clause in clauses) or requests_secrecy(text)
 
 
 def _read_next_clause(clause: Clause, earlier: Sequence[Finding], context: ExtractionContext) -> list[Finding]:
     """Read a clause, which may leave out what the clauses with the `earlier` findings have said."""
     if earlier:
-        clause = _complete_ellipsis(clause, [each.value for each in earlier])
+        clause = _complete_ellipsis(clause, [finding.value for finding in earlier])
     findings = _read_variants(clause, context)
-    if all(isinstance(each.value, Availability) for each in findings):  # "For lunch" can be read as a time too.
+    if all(isinstance(found.value, Availability) for found in findings):  # "For lunch" can be read as a time too.
         return _read_scoped_limits(clause, context, partial(_read_variants, context=context)) or findings
     return findings
 
 
 def _read_variants(clause: Clause, context: ExtractionContext) -> list[Finding]:
+    """Read a clause as it stands or, failing that, rearranged to start with "I"."""
     for variant in _list_variants(clause, context):
         if findings := _read_clause(variant, context):
             return findings
@@ -257,8 +272,10 @@ def _read_variants(clause: Clause, context: ExtractionContext) -> list[Finding]:
 
 
 def _read_clause(clause: Clause, context: ExtractionContext) -> list[Finding]:
+    """Look a clause up in the table, and return what the first row that understands it finds."""
     if clause.has("?", "maybe", "perhaps", "probably"):
         return []
+
     context = replace(context, clause=clause.text[:MAX_PHRASE_CHARS])
     for pattern, if_affirmed, if_negated in _PREDICATES:
         if match := pattern.fullmatch(clause.normalized):
@@ -273,16 +290,17 @@ def _take_object(clause: Clause, match: re.Match[str]) -> tuple[str, bool]:
     """Return the object as it was written, and whether the predicate around it is negated."""
     if match.lastgroup is None:
         return "", any(token.negated for token in clause.core[:4])
+
     first, last = (match.string.count(" ", 0, position) for position in match.span("object"))
     predicate = clause.core[: first + 1] if first else clause.core[last + 1 : last + 3]
-    return clause.quote(clause.core[first : last + 1]).removesuffix("-intolerant"), any(
-        token.negated for token in predicate
-    )
+    text = clause.quote(clause.core[first : last + 1]).removesuffix("-intolerant")
+    return text, any(token.negated for token in predicate)
 
 
 def _list_variants(clause: Clause, context: ExtractionContext) -> Iterator[Clause]:
     """Yield the clause, and then a rearrangement of it that starts with "I"."""
     yield clause
+
     words = [token.word for token in clause.tokens]
     if "i" in words[1:]:
         subject = words.index("i", 1)
@@ -292,18 +310,23 @@ def _list_variants(clause: Clause, context: ExtractionContext) -> Iterator[Claus
             yield make_clause(rest)
         elif context.is_time(lead):
             yield make_clause(f"{rest} {lead}")
-    elif clause.normalized.startswith(("we can ", "we eat ")) and any(each.negated for each in clause.core[:3]):
+    elif clause.normalized.startswith(("we can ", "we eat ")) and any(token.negated for token in clause.core[:3]):
         yield Clause(clause.sentence, (clause.tokens[0]._replace(word="i"), *clause.tokens[1:]))  # a shared limit
 
 
 def _complete_ellipsis(clause: Clause, values: list[ProfileValue]) -> Clause:
-    """Complete "I love shrimp but I'm allergic", "I'm free on Monday but not on Tuesday" and "... and hate golf"."""
+    """Fill in what a clause leaves out, from the `values` of the clauses before it.
+
+    For example: "I love shrimp but I'm allergic", "I'm free on Monday but not on Tuesday", "... and hate golf".
+    """
     is_allergic = clause.normalized in ("i am allergic", "i am allergic to it", "i am allergic to them")
     foods = [food for value in values if isinstance(value, Diet) for food in value.excludes]
-    if isinstance(previous := values[-1], Preference) and previous.category != "activity":
+    previous = values[-1]
+    if isinstance(previous, Preference) and previous.category != "activity":
         foods = [previous.subject.removeprefix("eating ")]
     if foods and is_allergic and not clause.has("not"):
         return make_clause(f"I am allergic to {', '.join(foods)}")
+
     if isinstance(previous, Availability) and clause.tokens[0].word in ("never", "not"):
         return clause.prepend("i can") if previous.state != "unavailable" or clause.has("never") else clause
     if isinstance(previous, PriceLimit) and clause.has("on", "for") and is_fragment(clause.text):
@@ -323,17 +346,20 @@ def _read_scoped_limits(
     """Return the limits that `read` finds in a clause without one of its phrases, if that phrase is a scope."""
     for preposition, name, rest in _list_phrases(clause):
         limits = read(rest)
-        if not limits or not all(isinstance(each.value, Availability | Capacity | PriceLimit) for each in limits):
+        if not limits or not all(isinstance(limit.value, Availability | Capacity | PriceLimit) for limit in limits):
             continue
+
         if _EVERYWHERE.fullmatch(name.lower()):
-            return [each._replace(everywhere=True) for each in limits]
+            return [limit._replace(everywhere=True) for limit in limits]
         if project := _find_project(name, context):
-            return [each._replace(scope=Scope(project=project)) for each in limits]
-        is_absence = any(isinstance(each.value, Availability) and each.value.state == "unavailable" for each in limits)
+            return [limit._replace(scope=Scope(project=project)) for limit in limits]
+
+        values = [limit.value for limit in limits]
+        is_absence = any(isinstance(value, Availability) and value.state == "unavailable" for value in values)
         if is_absence and not rest.has("can", "not"):  # "I am away on Friday for a wedding" gives a reason.
             continue
         if preposition in ("for", "on", "per") and (occasions := _list_occasions(name, context)):
-            return [each._replace(scope=Scope(occasion=occasion)) for each in limits for occasion in occasions]
+            return [limit._replace(scope=Scope(occasion=occasion)) for limit in limits for occasion in occasions]
     return []
 
 
@@ -351,6 +377,7 @@ def _list_phrases(clause: Clause) -> Iterator[tuple[str, str, Clause]]:
 
 
 def _find_project(name: str, context: ExtractionContext) -> str | None:
+    """Return the ID of the one project that "this project" or a title refers to, or None."""
     if _THIS_PROJECT.fullmatch(name.lower()):
         return context.project
     stems = collect_name_stems(name) - {"project", "my", "our"}

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
+from ingestion.extraction.fields import FormField, find_field, is_field
 from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, is_lead_in, read_sentence
 from ingestion.extraction.offline.values import (
     SEVERITIES,
@@ -51,49 +52,42 @@ def _read_restriction(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def _read_allergy(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read an answer in a field for allergies: a restriction such as "vegan", or else a list of allergens."""
     return _read_restriction(text, context) or read_allergies(text, context)
 
 
-_TABLE: list[tuple[str, Reader]] = [
-    ("(?:food )?(?:allerg(?:y|ies)|intolerances?)|allergies (?:and |or )?intolerances|allergic to", _read_allergy),
-    ("diet|(?:dietary|food) (?:needs|requirements|restrictions)|dietary", _read_restriction),
-    ("foods? (?:to|i) avoid|(?:i )?(?:don't|can't|cannot) eat", read_excluded_foods),
-    ("accessibility|access(?:ibility)? (?:needs|requirements)|mobility", read_conditions),
-    ("deal ?breakers?|hard limits?", read_limits),
-    ("budget|price limit", read_budget),
-    ("capacity", read_capacity),
-    ("unavailable|not available|busy", BUSY),
-    ("available|availability", FREE),
-    ("dislikes|hates|pet peeves|(?:things )?i (?:dislike|hate)", DISLIKE),
-    (r"likes|loves|(?:things )?i (?:like|love|enjoy)|favou?rites?(?: \w+)?|hobby|hobbies|interests", LIKE),
-    ("skills|strengths|good at|languages|expertise", SKILLED),
-]
-_LABELS = [(re.compile(f"(?:what is )?(?:my |your |any )?(?:{pattern})"), reader) for pattern, reader in _TABLE]
-
-
-def is_field(label: str) -> bool:
-    """Check whether a label or a heading names a known field."""
-    return _find_reader(label) is not None
+_READERS: dict[FormField, Reader] = {
+    "allergies": _read_allergy,
+    "diet": _read_restriction,
+    "avoided_foods": read_excluded_foods,
+    "access": read_conditions,
+    "limits": read_limits,
+    "budget": read_budget,
+    "capacity": read_capacity,
+    "unavailable": BUSY,
+    "available": FREE,
+    "dislikes": DISLIKE,
+    "likes": LIKE,
+    "skills": SKILLED,
+}
 
 
 def read_field(label: str, text: str, context: ExtractionContext) -> list[Finding]:
     """Read a field's `text`: a list, or a whole sentence. Return nothing unless the label and every part are known."""
-    if (reader := _find_reader(label)) is None:
+    field = find_field(label)
+    if field is None:
         return []
     if findings := read_sentence(text, context):
         return findings
+
+    reader = _READERS[field]
     context = replace(context, clause=f"{label} {text}", is_form=True)
     text = text.rstrip(".")
-    if reader is read_budget:
+    if field == "budget":
         return read_sentence(f"My budget is {text}", context)
-    if reader in (BUSY, FREE):
+    if field in ("unavailable", "available"):
         return reader(text, context)
     return join_readings([reader(part, context) for part in re.split("[,;] (?:and )?", text)])
-
-
-def _find_reader(label: str) -> Reader | None:
-    words = " ".join(split_words(label))
-    return next((reader for pattern, reader in _LABELS if pattern.fullmatch(words)), None)
 
 
 class LayoutSegment(NamedTuple):
@@ -119,9 +113,10 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
     whole = flatten(source.text)
     unasserted = (match.span() for match in _NOT_ASSERTED.finditer(whole))
     flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *unasserted])
+
     heading = ""
     is_own_section = True
-    columns = list[str]()
+    columns: list[str] = []
     parts = split_blocks(source.text)
     for block in parts:
         line = flat[block.start : block.end].strip()
@@ -129,6 +124,7 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
         label, colon, name = line.partition(": ")
         if colon and label.lower().endswith("name") and not heading.lower().endswith(("kin", "contact")):
             is_own_section = refers_to_author(name, author) or (is_own_section and label.lower() not in _SUBJECT_FIELDS)
+
         if len(parts) > 1 and _is_heading(block, line):
             title = line.strip(": ")[-_MAX_LABEL_CHARS:]
             heading = heading if title.lower() in SEVERITIES else title
@@ -145,11 +141,13 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
 
 
 def _is_heading(block: Block, line: str) -> bool:
+    """Return whether a block heads a section: by its markup, by a final colon, or as the bare name of a field."""
     is_bare_title = block.kind is BlockKind.PARAGRAPH and line.isalpha() and line.istitle() and is_field_name(line)
     return block.kind is BlockKind.HEADING or line.endswith(":") or (is_bare_title and not line.endswith("day"))
 
 
 def _names_another(label: str, author: Author) -> bool:
+    """Return whether a label or a heading is about a person other than the author."""
     is_own = label.startswith(("I ", "I'")) or refers_to_author(label, author)
     return not is_own and ((is_person_name(label) and not is_field_name(label)) or is_about_others(label))
 
@@ -159,26 +157,28 @@ def _split_cells(row: str) -> list[str]:
 
 
 def _split_row(block: Block, cells: list[str], columns: list[str], author: Author) -> Iterator[LayoutSegment]:
-    """Read the author's row, the author's column, or a table of labels and values."""
+    """Yield a row's cells that are about the author: in their row or column, or in a table of labels and values."""
     for column, cell in zip(columns[1:], cells[1:], strict=False):
         if "☐" in (cells[0], cell):
             continue
         if refers_to_author(cells[0], author):
             yield LayoutSegment(block.start, block.end, cell, column)
-        elif cells != columns and (
-            refers_to_author(column, author)
-            or (
-                len(cells) == 2
-                and not any(map(is_person_name, (cells[0], column)))
-                and columns[0].lower() not in ("name", "who")
-            )
-        ):
+        elif cells != columns and (refers_to_author(column, author) or _is_label_and_value(cells, columns)):
             yield LayoutSegment(block.start, block.end, cell, cells[0])
 
 
+def _is_label_and_value(cells: list[str], columns: list[str]) -> bool:
+    """Return whether a row has two cells, in a table that is not arranged by person."""
+    if len(cells) != 2 or is_person_name(cells[0]) or is_person_name(columns[1]):
+        return False
+    return columns[0].lower() not in ("name", "who")
+
+
 def _split_checkboxes(flat: str, block: Block, heading: str) -> list[LayoutSegment]:
+    """Return a segment for each checkbox in a block. That of an unticked box has no text."""
     is_trailing = flat.endswith(tuple("☐☑☒"), 0, block.end) and flat[block.start] not in "☐☑☒"
-    pattern, start = (_TRAILING_CHECKBOX, block.start) if is_trailing else (_CHECKBOX, block.line)
+    pattern = _TRAILING_CHECKBOX if is_trailing else _CHECKBOX
+    start = block.start if is_trailing else block.line
     boxes = list(pattern.finditer(flat, start, min(block.end, start + _MAX_SENTENCE_CHARS)))
     label = flat[block.start : boxes[0].start()].strip(": ") if boxes else ""
     answers = (box["label"].strip() if box["checked"] else "" for box in boxes)
@@ -186,10 +186,15 @@ def _split_checkboxes(flat: str, block: Block, heading: str) -> list[LayoutSegme
 
 
 def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> Iterator[LayoutSegment]:
+    """Yield a block's sentences with their labels, except for those that are taken back as a joke.
+
+    A label that names somebody else, or that introduces an example, ends the block.
+    """
     turn = read_inline_name(flat, block.start)
     is_speaker = turn and (refers_to_author(turn.name, author) or turn.name in ("A", "Answer"))
     spans = split_sentences(flat, turn.end if turn and is_speaker else block.start, block.end)
     texts = [" ".join(flat[start:end][:_MAX_SENTENCE_CHARS].split()) for start, end in spans]
+
     for index, ((start, end), text) in enumerate(zip(spans, texts, strict=True)):
         label, colon, value = text.partition(": ")
         if not colon or len(label) > _MAX_LABEL_CHARS:
@@ -199,6 +204,7 @@ def _split_sentences(flat: str, block: Block, heading: str, author: Author) -> I
             return
         elif label.lower() in SEVERITIES or is_lead_in(label):
             label = ""
+
         following = " ".join(texts[index + 1 : index + 2])
         if " ".join(split_words(following)) not in _RETRACTIONS and not text.endswith(" /s"):
             yield LayoutSegment(start, end, value, label, heading)

@@ -54,12 +54,12 @@ _BEFORE_CONDITION = (
 _AFTER_CONDITION = r"(?: (?:user|bound|access\w*|disease|diet|food|meat|meals?|options?|venues?|hotel|room))*"
 CONDITION_NAME = re.compile(rf"\b(?:{'|'.join([*_DIETS.values(), *_ACCESS.values()])})\b")
 """The name of a diet or an access need, in words that are joined by spaces."""
+_CONDITION_VALUES = [
+    *((pattern, Diet(name=name)) for name, pattern in _DIETS.items()),
+    *((pattern, AccessNeed(need=need)) for need, pattern in _ACCESS.items()),
+]
 _CONDITIONS = [
-    (re.compile(f"{_BEFORE_CONDITION}(?:{pattern}){_AFTER_CONDITION}"), value)
-    for pattern, value in (
-        *((pattern, Diet(name=name)) for name, pattern in _DIETS.items()),
-        *((pattern, AccessNeed(need=need)) for need, pattern in _ACCESS.items()),
-    )
+    (re.compile(f"{_BEFORE_CONDITION}(?:{pattern}){_AFTER_CONDITION}"), value) for pattern, value in _CONDITION_VALUES
 ]
 _CATEGORY_WORDS: dict[Category, frozenset[str]] = {
     "drink": make_word_set("drink drinks drinking wine beer coffee tea juice cocktails alcohol"),
@@ -181,6 +181,7 @@ def read_conditions(text: str, context: ExtractionContext) -> list[Finding]:
     until = max((interval.end for interval in context.parse_times(end).intervals), default=None) if end else None
     if end and not (until and context.is_time(end)):
         return []
+
     readings = []
     for item in split_items(named):
         words = " ".join(split_words(item))
@@ -199,6 +200,7 @@ def read_times(state: TimeState, text: str, context: ExtractionContext) -> list[
     """Read dates, weekdays and hours as availability in the given `state`."""
     if not context.is_time(text):
         return []
+
     intervals, recurrences, _ = context.parse_times(text)
     if state == "available" and ("only" in split_words(context.clause) or _EXCEPTION.search(text)):
         state = "only"
@@ -274,6 +276,7 @@ def _is_habitual(text: str) -> bool:
 
 
 def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurrence:
+    """Limit a bare weekday to the coming week, and bare hours to today. What reads as a rule stays unlimited."""
     is_daily = "BYDAY" not in recurrence.rrule
     is_rule = is_daily and not {"before", "after"}.isdisjoint(split_words(context.clause))
     repeats = is_rule or recurrence.rrule.count(",") > 1 or "MONTHLY" in recurrence.rrule
@@ -284,6 +287,7 @@ def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurr
 
 
 def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:
+    """Read one thing that is ruled out: a diet, an access need, a food, or anything else that the tables know."""
     if found := read_conditions(item, context):
         return found
     if item.lower() in ("stairs", "steps"):
@@ -314,10 +318,12 @@ def _list_substances(text: str, context: ExtractionContext) -> list[str]:
 
 
 def _find_category(text: str) -> Category | None:
+    """Return the first category that has one of its keywords in a text, or None."""
     return next((name for name, signs in _CATEGORY_WORDS.items() if not signs.isdisjoint(split_words(text))), None)
 
 
 def _categorize(item: str, lead: str) -> Category | None:
+    """Guess the category of a liked or disliked thing from its name, or else from the words that `lead` up to it."""
     if category := _find_category(item):
         return category
     if find_foods(item) or find_section(item) in INGREDIENT_SECTIONS:

@@ -7,7 +7,7 @@ from datetime import datetime
 from io import StringIO
 from itertools import islice, zip_longest
 
-from ingestion.extraction.offline.segments import is_field
+from ingestion.extraction.fields import is_field
 from ingestion.parsers.base import (
     ByteRange,
     Item,
