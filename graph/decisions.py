@@ -11,25 +11,30 @@ from parley.records import Entity, Fact
 def build_decision_facts(project: str, linked: LinkedDecision) -> list[Fact]:
     """Return the facts for each period in which a decision held. Their `evidence_id` is its ID."""
     made = linked.entry.decision
-    facts = list[Fact]()
     node = _build_node(made)
     owner = Entity(label=Label.PROJECT, key=project, name=project)
     build = partial(Fact, group=project_group(project), source=node, evidence_id=made.id)
+
+    facts: list[Fact] = []
     for start, end in linked.list_periods():
         held = partial(build, valid_at=start, invalid_at=end)
         facts.append(held(source=owner, relation=Relation.DECIDED, target=node, text=linked.entry.search_text))
-        ends = {each.item: max(start, min(each.at, end or END_OF_TIME)) for each in linked.resolve().overturned}
+
+        overturned = linked.resolve().overturned
+        ends = {change.item: max(start, min(change.at, end or END_OF_TIME)) for change in overturned}
         for position, item in enumerate(made.items):
             target = _build_node(made, position)
             facts.append(held(relation=Relation.INCLUDES, target=target, text=item, invalid_at=ends.get(item, end)))
-    for each in linked.earlier:
-        target = _build_node(each.entry.decision, each.item)
+
+    for earlier in linked.earlier:
+        target = _build_node(earlier.entry.decision, earlier.item)
         link = build(relation=Relation.SUPERSEDES, target=target, text="supersedes", valid_at=made.valid_at)
         facts.append(link.replace(invalid_at=made.invalid_at))
     return facts
 
 
 def _build_node(decision: LoggedDecision, item: int | None = None) -> Entity:
+    """Build the node of a decision, or of its item at the position `item`, from 0."""
     if item is not None:
         return Entity(label=Label.ITEM, key=f"{decision.id}:{item}", name=f"item {item + 1}")
     attributes = {"room": decision.room_id or "", "binding": decision.binding}

@@ -110,6 +110,7 @@ class FalkorBackend:
         self._connecting = asyncio.Lock()
 
     async def _connect(self) -> FalkorDriver:
+        """Return the driver that all groups share, connecting on first use."""
         async with self._connecting:
             if self._driver is None:
                 await self._server.execute_command("PING")  # unlike FalkorDB's constructor, this can be cancelled
@@ -129,11 +130,13 @@ class FalkorBackend:
         """
         prepared: dict[str, Any] = FalkorDriver.convert_datetimes_to_strings({**params, "group": group})
         try:
-            result = await (await self._connect()).client.select_graph(group).ro_query(query, prepared)
+            driver = await self._connect()
+            result = await driver.client.select_graph(group).ro_query(query, prepared)
         except redis.exceptions.ResponseError as cause:
             if "empty key" in str(cause):
                 return []
             raise
+
         names = [column[1] for column in result.header]
         return [dict(zip(names, row, strict=True)) for row in result.result_set]
 
@@ -143,7 +146,8 @@ class FalkorBackend:
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        result = await (await self.get_driver(group)).execute_query(query, **params, group=group)
+        driver = await self.get_driver(group)
+        result = await driver.execute_query(query, **params, group=group)
         return result[0] if result else []  # None for an index that exists
 
     async def build_indices(self, group: str) -> None:
@@ -154,7 +158,8 @@ class FalkorBackend:
     async def drop(self, group: str) -> None:
         """Delete the group's graph, if it exists."""
         try:
-            await (await self._connect()).client.select_graph(group).delete()
+            driver = await self._connect()
+            await driver.client.select_graph(group).delete()
         except redis.exceptions.ResponseError as cause:
             if "empty key" not in str(cause):
                 raise
@@ -168,6 +173,7 @@ class FalkorBackend:
         try:
             async for key in server.scan_iter("telemetry{*}", count=1000):
                 await server.delete(key)
+
             config = await server.config_get("appendonly", "save")
             await self._wait_for_persistence()
             if config["appendonly"] == "yes":
@@ -180,6 +186,7 @@ class FalkorBackend:
             return False
 
     async def _rewrite_log(self) -> None:
+        """Start a rewrite of the append-only file, unless one is running."""
         try:
             await self._server.bgrewriteaof()
         except redis.exceptions.ResponseError as cause:
@@ -207,6 +214,7 @@ class FalkorBackend:
 
 
 def _create_pool(socket_or_url: str, connections: int) -> redis.asyncio.ConnectionPool:
+    """Create a blocking pool of Redis connections to a Unix socket or a `falkor://` URL."""
     common: dict[str, Any] = {
         "decode_responses": True,
         "max_connections": connections,
@@ -215,6 +223,7 @@ def _create_pool(socket_or_url: str, connections: int) -> redis.asyncio.Connecti
     if socket_or_url.startswith("/"):
         unix = redis.asyncio.UnixDomainSocketConnection
         return redis.asyncio.BlockingConnectionPool(connection_class=unix, path=socket_or_url, **common)
+
     url = re.sub(r"^falkor(s?)://", r"redis\1://", socket_or_url)
     keepalive = {getattr(socket, name): value for name, value in _KEEPALIVE.items() if hasattr(socket, name)}
     return redis.asyncio.BlockingConnectionPool.from_url(
@@ -258,6 +267,7 @@ class Neo4jBackend:
         return await self._execute(query, {**params, "group": group}, routing="w")
 
     async def _execute(self, query: str, params: Mapping[str, Any], routing: str) -> Rows:
+        """Run a query and return its rows. `routing` is "r" to read and "w" to write."""
         driver = await self.get_driver()
         result = await driver.execute_query(cast(LiteralString, query), params=params, routing_=routing)
         return [record.data() for record in result.records]
@@ -265,7 +275,10 @@ class Neo4jBackend:
     async def build_indices(self, group: str) -> None:
         """Create the indices that all groups share, on the first call only."""
         async with self._indexing:
-            for query in () if self._indexed else queries.NEO4J_SCHEMA:
+            if self._indexed:
+                return
+
+            for query in queries.NEO4J_SCHEMA:
                 try:
                     await self.write(group, query, {})
                 except neo4j.exceptions.ClientError as cause:
@@ -297,7 +310,8 @@ class Neo4jBackend:
         """
         while True:
             try:
-                return await (await self.get_driver()).client.get_server_info()
+                driver = await self.get_driver()
+                return await driver.client.get_server_info()
             except neo4j.exceptions.ServiceUnavailable:
                 await asyncio.sleep(0.2)
 

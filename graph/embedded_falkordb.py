@@ -64,11 +64,15 @@ def install_missing_libraries() -> Path | None:
 
 
 def _describe_server(folder: Path) -> SharedServer:
+    """Return the handle by which processes find, start and stop the server in a folder."""
     return SharedServer("falkordb", folder, _is_ready)
 
 
 def _is_ready(sockets: Path) -> bool:
-    """Ping over a plain socket, since redis-py would retry for seconds while the server loads its data."""
+    """Return whether the server answers a ping on its socket in the folder `sockets`.
+
+    A plain socket is used, since redis-py would retry for seconds while the server loads its data.
+    """
     try:
         with socket.socket(socket.AF_UNIX) as connection:
             connection.settimeout(5)
@@ -82,6 +86,7 @@ def _is_ready(sockets: Path) -> bool:
 
 
 def _find_binaries() -> tuple[Path, Path]:
+    """Return the paths of the Redis server and the FalkorDB module. Raises `ServerFailed` if they are missing."""
     try:
         import falkordb_bin
     except ImportError as cause:
@@ -93,12 +98,15 @@ def _find_binaries() -> tuple[Path, Path]:
 
 
 def _prepare_launch(server: SharedServer, executable: Path, module: Path) -> LaunchSpec:
+    """Prepare the folders for data and socket, and return the command that starts the server."""
     data = server.folder / "data"
     data.mkdir(exist_ok=True)
     for leftover in data.rglob("temp-*"):  # an interrupted snapshot, which no erasure would reach
         leftover.unlink(missing_ok=True)
+
     path = create_socket_folder(server) / _SOCKET
     path.unlink(missing_ok=True)
+
     options = {
         "port": "0",
         "unixsocket": str(path),

@@ -75,6 +75,7 @@ class GraphitiGraph:
         for fact in facts:
             ontology.validate_relation(fact.source, fact.relation, fact.target)
             groups.setdefault(validate_group(fact.group), []).append(fact)
+
         for group, members in groups.items():
             await self._run(lambda group=group, members=members: self._put(group, members))
 
@@ -117,6 +118,7 @@ class GraphitiGraph:
         if slot:
             source, relation, name = slot
             params["slot"] = rows.derive_slot_id(rows.derive_entity_id(group, source), relation, name)
+
         found = await self._read(group, lambda _: self._database.read(group, query, params))
         facts = [(rows.parse_fact(group, row), row["id"]) for row in found]
         return [fact for fact, _ in sorted(facts, key=lambda pair: (pair[0].valid_at, pair[1]))]
@@ -202,10 +204,12 @@ class GraphitiGraph:
         )
 
     async def _run[T](self, operation: Callable[[], Awaitable[T]]) -> T:
+        """Run a database operation, and fail with a retryable `RetrievalError` if the server stops answering pings."""
         with translate_errors(RetrievalError, "Graph database unavailable", PeerUnresponsive, retryable=True):
             return await self._liveness.run(self._run_with_restart(operation))
 
     async def _run_with_restart[T](self, operation: Callable[[], Awaitable[T]]) -> T:
+        """Run an operation. If an embedded server is unavailable, restart it and try once more."""
         try:
             return await self._run_once(operation)
         except RetrievalError as cause:
@@ -216,6 +220,7 @@ class GraphitiGraph:
         return await self._run_once(operation)
 
     async def _run_once[T](self, operation: Callable[[], Awaitable[T]]) -> T:
+        """Run an operation, translating the driver's errors to `RetrievalError`."""
         with (
             translate_errors(RetrievalError, "Graph query failed", *QUERY_ERRORS),
             translate_errors(RetrievalError, "Graph database unavailable", *CONNECTION_ERRORS, retryable=True),
@@ -223,7 +228,10 @@ class GraphitiGraph:
             return await operation()
 
     async def _read[T](self, group: str, operation: Callable[[Graphiti], Awaitable[list[T]]]) -> list[T]:
-        """Skip a group that was never written: it has no indices."""
+        """Run an operation with a group's cached `Graphiti`. A group that was never written gives an empty list.
+
+        Such a group has no indices to search.
+        """
 
         async def read() -> list[T]:
             if (graphiti := self._readers.get(group)) is None:
@@ -231,7 +239,8 @@ class GraphitiGraph:
                     return []
                 driver = copy.copy(await self._database.get_driver(group))
                 driver.search_interface = SearchQueries(group=group, read=self._database.read)
-                graphiti = self._readers[group] = self._build_graphiti(driver)
+                graphiti = self._build_graphiti(driver)
+                self._readers[group] = graphiti
             return await operation(graphiti)
 
         return await self._run(read)
@@ -250,14 +259,20 @@ class GraphitiGraph:
         return bool(records)
 
     async def _put(self, group: str, facts: Sequence[Fact], entities: Sequence[Entity] = ()) -> None:
-        """Write facts after their nodes and typed edges, so that a stored fact is complete even after a crash."""
+        """Write the new or changed facts and entities of one group, and end the facts that they supersede.
+
+        Facts are written after their nodes and typed edges, so that a stored fact is complete even after a crash.
+        """
         async with self._write_locks[group]:
             await self._create_group(group)
-            stored = await self._load_slots(group, intervals := [rows.build_interval(fact) for fact in facts])
+            intervals = [rows.build_interval(fact) for fact in facts]
+            stored = await self._load_slots(group, intervals)
+
             changed_facts = rows.select_changed(facts, stored)
             incoming = [*entities, *(end for fact in facts for end in (fact.source, fact.target))]
             nodes = await self._build_changed_nodes(group, incoming)
             edges = await self._build_edges(group, changed_facts, stored)
+
             graphiti = await self.open_graphiti(group)
             if nodes:
                 await graphiti.nodes.entity.save_bulk(nodes)
@@ -269,20 +284,25 @@ class GraphitiGraph:
             await self._invalidate_superseded(group, intervals)
 
     async def _retract(self, group: str, evidence_ids: list[str]) -> int:
+        """Delete the events' facts and the nodes left without any, correct end times, and count the deleted facts."""
         async with self._write_locks[group]:
             if not await self._check_group(group):
                 return 0
             if NO_EVENT in evidence_ids:
                 await self._database.write(group, queries.DELETE_FOREIGN, {})
+
             keys = [rows.derive_event_key(group, id) for id in evidence_ids]
             found = await self._database.read(group, queries.FACTS_BY_EVIDENCE, {"keys": keys})
             if intervals := [rows.parse_interval(row) for row in found]:
-                await self._database.write(group, queries.DELETE_FACTS, {"ids": [each.id for each in intervals]})
+                fact_ids = [interval.id for interval in intervals]
+                await self._database.write(group, queries.DELETE_FACTS, {"ids": fact_ids})
+
             await self._database.write(group, queries.DELETE_ORPHANS, {})
             await self._invalidate_superseded(group, intervals)
             return len(intervals)
 
     async def _create_group(self, group: str) -> None:
+        """Create a group's indices and record its embedder, unless the group exists."""
         if not await self._check_group(group):
             await self._database.build_indices(group)
             record = {"embedder": self._embedder.model, "dimension": self._embedder.dimension}
@@ -290,19 +310,22 @@ class GraphitiGraph:
 
     async def _load_slots(self, group: str, intervals: Sequence[FactInterval]) -> dict[str, StoredFact]:
         """Return, by ID, the stored facts that share a slot with one of these."""
-        slots = sorted({rows.derive_slot_id(each.source, each.relation, each.slot) for each in intervals})
+        slots = sorted({rows.derive_slot_id(fact.source, fact.relation, fact.slot) for fact in intervals})
         found = await self._database.read(group, queries.SLOT_FACTS, {"slots": slots}) if slots else []
         return {row["id"]: StoredFact(rows.parse_interval(row), row) for row in found}
 
     async def _build_changed_nodes(self, group: str, incoming: Iterable[Entity]) -> list[EntityNode]:
+        """Merge entities with their stored versions, and build embedded nodes for those that are new or changed."""
         by_id: dict[str, Entity] = {}
         for entity in incoming:
             node = rows.derive_entity_id(group, entity)
             by_id[node] = rows.merge_entities(by_id.get(node), entity)
+
         found = await self._database.read(group, queries.ENTITIES, {"ids": sorted(by_id)})
         known = {row["id"]: rows.parse_entity(row) for row in found}
         merged = {node: rows.merge_entities(known.get(node), entity) for node, entity in by_id.items()}
         changed = {node: entity for node, entity in merged.items() if known.get(node) != entity}
+
         vectors = await self._embed(map(ontology.describe_entity, changed.values()))
         return [
             EntityNode(
@@ -320,12 +343,13 @@ class GraphitiGraph:
     async def _build_edges(
         self, group: str, changed_facts: Mapping[str, Fact], stored: Mapping[str, StoredFact]
     ) -> list[EntityEdge]:
+        """Build an embedded edge for each changed fact, which ends where the next fact in its slot begins."""
         now = self._clock.now()
         vectors = await self._embed(map(ontology.describe_fact, changed_facts.values()))
         intervals = {name: existing.interval for name, existing in stored.items()}
-        end_times = compute_end_times(
-            (intervals | {name: rows.build_interval(fact) for name, fact in changed_facts.items()}).values()
-        )
+        intervals |= {name: rows.build_interval(fact) for name, fact in changed_facts.items()}
+        end_times = compute_end_times(intervals.values())
+
         return [
             EntityEdge(
                 uuid=name,
@@ -346,18 +370,24 @@ class GraphitiGraph:
         ]
 
     async def _embed(self, texts: Iterable[str]) -> dict[str, list[float]]:
-        """FalkorDB receives vectors as text. Six decimals are a third as long and change a cosine by under 1e-5."""
-        if not (unique := [text for text in dict.fromkeys(texts) if text or self._database.requires_vectors]):
+        """Return a rounded vector for each distinct text. An empty text gets one only if the database needs it.
+
+        FalkorDB receives vectors as text. Six decimals are a third as long and change a cosine by under 1e-5.
+        """
+        unique = [text for text in dict.fromkeys(texts) if text or self._database.requires_vectors]
+        if not unique:
             return {}
         vectors = await self._embedder.embed([text or "none" for text in unique])
         return dict(zip(unique, np.round(vectors, 6).tolist(), strict=True))
 
     async def _write_typed_edges(self, group: str, facts: Iterable[Fact], edges: Iterable[EntityEdge]) -> None:
+        """Mirror Graphiti's generic edges as edges of their relation's own type, for queries in plain Cypher."""
         relations: dict[Relation, list[dict[str, Any]]] = {}
         for fact, edge in zip(facts, edges, strict=True):
             row = {"id": edge.uuid, "source": edge.source_node_uuid, "target": edge.target_node_uuid}
             row |= {"ts": edge.valid_at, "until": edge.invalid_at, "evidence_id": fact.evidence_id}
             relations.setdefault(Relation(fact.relation), []).append(row)
+
         for relation, batch in relations.items():
             await self._database.write(group, queries.build_typed_edge_query(relation), {"facts": batch})
 

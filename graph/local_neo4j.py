@@ -79,12 +79,14 @@ def fetch(folder: Path) -> Path:
         return library
     if missing := describe_missing_tools():
         raise ServerFailed(missing)
+
     goal = "dependency:copy-dependencies"
     command = ["mvn", "-q", "-B", "-f", str(_POM), goal, f"-DoutputDirectory={library}", "-DincludeScope=runtime"]
     run = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     if run.returncode or not (library / _MAIN_JAR).exists():
         output = "\n".join((run.stdout + run.stderr).strip().splitlines()[-5:])
         raise ServerFailed(f"Maven could not fetch Neo4j:\n{output}")
+
     (library / ".complete").touch()
     return library
 
@@ -103,6 +105,7 @@ def start(home: Path, library: Path, *, within_s: float = 180.0) -> Neo4jLogin:
     home.mkdir(parents=True, exist_ok=True)
     if missing := describe_missing_tools():
         raise ServerFailed(missing)
+
     start_or_join(_describe_server(home), lambda: _prepare_launch(home, library.resolve()), within_s=within_s)
     login = _read_login(home)
     _wait_until_ready(login, within_s)
@@ -134,6 +137,7 @@ def build_reset_command(folder: Path) -> str:
 
 
 def _describe_server(home: Path) -> SharedServer:
+    """Return the handle by which processes find, start and stop the server in `home`."""
     return SharedServer("neo4j", home, lambda _: _is_listening(home))
 
 
@@ -154,11 +158,13 @@ def _read_login(home: Path) -> Neo4jLogin:
 
 
 def _prepare_launch(home: Path, library: Path) -> LaunchSpec:
+    """Create the server's folders, login and configuration, and return the command that starts it."""
     for name in ("conf", "data", "logs", "run", "plugins", "import"):
         (home / name).mkdir(exist_ok=True)
     create_socket_folder(_describe_server(home))
     port = _save_login(home)
     (home / "conf" / "neo4j.conf").write_text(_CONFIGURATION.format(port=port))
+
     opened = [f"--add-opens={module}=ALL-UNNAMED" for module in _OPENED_MODULES]
     java = [shutil.which("java") or "java", *_JVM_OPTIONS, "-cp", f"{library}/*", *opened]
     entry = ["org.neo4j.server.CommunityEntryPoint", f"--home-dir={home}", f"--config-dir={home / 'conf'}"]
@@ -166,7 +172,10 @@ def _prepare_launch(home: Path, library: Path) -> LaunchSpec:
 
 
 def _save_login(home: Path) -> int:
-    """Keep the previous password, and the previous port if it is free. Return the port."""
+    """Write the port and password to `login.json`, and return the port.
+
+    The previous password is kept, and so is the previous port if it is free.
+    """
     path = home / "login.json"
     saved = json.loads(path.read_text()) if path.exists() else {"port": 0, "password": secrets.token_urlsafe(18)}
     with socket.socket() as probe:
@@ -176,13 +185,17 @@ def _save_login(home: Path) -> int:
         except OSError:
             probe.bind(("127.0.0.1", 0))
         saved["port"] = probe.getsockname()[1]
+
     path.touch(mode=0o600)
     path.write_text(json.dumps(saved))
     return int(saved["port"])
 
 
 def _wait_until_ready(login: Neo4jLogin, within_s: float) -> None:
-    """Recovery after a crash takes about 20 seconds."""
+    """Block until the server answers a query, or raise `ServerFailed` after `within_s` seconds.
+
+    Recovery after a crash takes about 20 seconds.
+    """
     deadline = time.monotonic() + within_s
     while not _log_in(*login):
         if time.monotonic() > deadline:
@@ -203,6 +216,7 @@ def _log_in(url: str, user: str, password: str) -> bool:
 
 
 def _change_first_password(url: str, user: str, password: str) -> bool:
+    """Try to replace Neo4j's default password. Always return False, since that is not yet a login."""
     with suppress(*_ERRORS), neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
         change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
         driver.execute_query(change, password=password, database_="system")

@@ -72,7 +72,7 @@ _HARD_LIMIT_PRECEDENCE = 1 << 40  # above any offset into a document
 def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
     owner = twin(person, name)
-    facts = list[Fact]()
+    facts: list[Fact] = []
     for stored in events:
         event = stored.event
         match event:
@@ -83,7 +83,9 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
             case Corrected(decision=OwnChoice(follows_advice=True) as decision):
                 facts.append(_build_choice_fact(owner, event.ids[0], decision))
             case Corrected(statements=corrected):
-                facts += [_build_statement_fact(owner, id, x) for id, x in corrected.items() if not x.is_unread]
+                for id, statement in corrected.items():
+                    if not statement.is_unread:
+                        facts.append(_build_statement_fact(owner, id, statement))
             case AppointmentImported(busy=busy):
                 facts.append(_build_busy_fact(owner, stored, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.
@@ -94,6 +96,7 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
                 facts += _build_mention_facts(person_group(person), stored, event)
             case MessageSent(is_follow_up=False):
                 facts.append(_build_chat_fact(owner, stored, event))
+
     return [build_twin_fact(person, name), *facts] if facts else []
 
 
@@ -111,28 +114,42 @@ def build_twin_fact(person: str, name: str) -> Fact:
 
 
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
-    """The fact's slot is the statement's key. Of two at one instant, a hard limit wins, then the later quote."""
+    """Build the fact for something that a person has stated, without its reason.
+
+    The fact's slot is the statement's key. Of two at one instant, a hard limit wins, then the later quote.
+    """
     statement = statement.hide_reason()
     value = statement.value
-    edge = statement.value.to_edge()
-    is_binding = value.is_hard and not statement.is_ending
+    edge = value.to_edge()
+
+    precedence = statement.span.start if statement.span else 0
+    if value.is_hard and not statement.is_ending:
+        precedence += _HARD_LIMIT_PRECEDENCE
+
     attributes: dict[str, Attribute] = edge._asdict() | {
         "quote": statement.quote,
         "dated_by": statement.dated_by,
         "private": statement.private,
-        PRECEDENCE: (statement.span.start if statement.span else 0) + (_HARD_LIMIT_PRECEDENCE if is_binding else 0),
+        PRECEDENCE: precedence,
     }
     if statement.source_file:
         attributes["source_file"] = statement.source_file
     if isinstance(value, Preference) and value.over:
         attributes["over"] = value.over
+
+    slot = statement.key
+    if value.is_soft_limit:
+        slot += ":soft"
+    if statement.is_temporary:
+        slot += ":temporary"
+
     return Fact(
         group=person_group(owner.key),
         source=owner,
         relation=_RELATIONS[edge.kind],
         target=user(value.key, edge.object) if edge.kind == "relation" else topic(edge.object),
         text=statement.scope.qualify(_describe_statement(owner.name, statement, edge)),
-        slot=statement.key + ":soft" * value.is_soft_limit + ":temporary" * statement.is_temporary,
+        slot=slot,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,
         evidence_id=evidence_id,
@@ -141,6 +158,7 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
 
 
 def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
+    """Word a statement as the searchable text of its fact, such as `Ana likes jazz ("I love jazz")`."""
     value = statement.value
     if edge.kind == "fact" or isinstance(value, TextLimit):
         return f'{name}: "{statement.quote}"'
@@ -161,12 +179,14 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
 
 
 def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: Statement) -> list[Fact]:
+    """Build a statement's fact, markers that end what it supersedes, and a mention by its document, if any."""
     fact = _build_statement_fact(owner, str(stored.id), statement)
     named = () if statement.value.is_soft_limit or statement.is_temporary else statement.supersedes
     ended = [key for key in named if statement.scope.conditions.issubset(key.split("|"))]  # A wider one stays.
     facts = [fact, *(_build_end_marker(fact, key) for key in ended if key != fact.slot)]
     if statement.span is None:
         return facts
+
     source = document(statement.span.document, statement.source_file or statement.span.document)
     mention = Fact(
         group=fact.group,
@@ -181,7 +201,10 @@ def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: State
 
 
 def _build_choice_fact(owner: Entity, evidence_id: str, decision: OwnChoice) -> Fact:
-    """The reason stays out: it can be forgotten apart from the choice."""
+    """Build the `CHOSE` fact for a person's own choice.
+
+    The reason stays out: it can be forgotten apart from the choice.
+    """
     quote = decision.replace(why="").description
     return Fact(
         group=person_group(owner.key),
@@ -198,6 +221,7 @@ def _build_choice_fact(owner: Entity, evidence_id: str, decision: OwnChoice) -> 
 
 
 def _build_busy_fact(owner: Entity, stored: StoredEvent, busy: Busy) -> Fact:
+    """Build the fact that a person is busy for the duration of an appointment."""
     start = busy.start.astimezone(UTC)
     end = busy.end.astimezone(UTC)
     status = "may be away" if busy.unsure else "is busy"
@@ -216,7 +240,7 @@ def _build_busy_fact(owner: Entity, stored: StoredEvent, busy: Busy) -> Fact:
 
 
 def _build_free_fact(owner: Entity, stored: StoredEvent, covered: CalendarCovered) -> Fact:
-    """Mark the period that a calendar covers as free. Time after it is unknown."""
+    """Build the fact that a person is free, unless busy, in the period that a calendar covers."""
     start = covered.start.astimezone(UTC)
     end = covered.end.astimezone(UTC)
     return Fact(
@@ -234,6 +258,7 @@ def _build_free_fact(owner: Entity, stored: StoredEvent, covered: CalendarCovere
 
 
 def _build_authored_fact(group: str, author: Entity, stored: StoredEvent, file: FileEvent) -> Fact:
+    """Build the `AUTHORED` fact that links a twin to an uploaded file."""
     return Fact(
         group=group,
         source=author,
@@ -246,7 +271,7 @@ def _build_authored_fact(group: str, author: Entity, stored: StoredEvent, file: 
 
 
 def _build_chat_fact(owner: Entity, stored: StoredEvent, message: MessageSent) -> Fact:
-    """Record that someone chatted with the twin, without the text."""
+    """Build the fact that someone chatted with the twin, without the text."""
     sender = message.sender
     speaker = user(sender, owner.name if sender == owner.key else sender)
     session = message.session_id
@@ -276,13 +301,16 @@ def build_project_facts(
         names: Display names by person ID.
     """
     events = list(events)
-    facts = list[Fact]()
+    facts: list[Fact] = []
     for shared in select(events, DocumentShared):
         author = _build_twin_node(shared.event.person, names)
         facts.append(_build_authored_fact(project_group(project), author, shared, shared.event))
+
     for post in select(events, MessagePosted):
-        if post.event.by:
-            facts.append(_build_said_fact(project, _build_twin_node(post.event.by, names), post))
+        if author_id := post.event.by:
+            author = _build_twin_node(author_id, names)
+            facts.append(_build_said_fact(project, author, post))
+
     for opening in select(events, RoomOpened):
         asked = opening.event.config.proposal
         facts += _build_revision_facts(opening)
@@ -293,6 +321,7 @@ def build_project_facts(
 
 
 def _build_said_fact(project: str, author: Entity, post: StoredEvent[MessagePosted]) -> Fact:
+    """Build the `SAID` fact for a posted message, with its text."""
     return Fact(
         group=project_group(project),
         source=author,
@@ -347,6 +376,7 @@ def _build_revision_facts(stored: StoredEvent[RoomOpened]) -> list[Fact]:
 
 
 def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes: Attribute) -> Entity:
+    """Build the node of a room's question, with attributes that are dated by an event."""
     return proposal(asked.id, asked.question, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
@@ -357,6 +387,7 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
 def _build_vote_facts(
     asked: RoomQuestion, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
+    """Build a counted ballot's two facts: from the twin to its vote, and from that vote to the question."""
     ballot = stored.event.ballot
     proposal_id = asked.id
     node = _build_vote_node(ballot, proposal_id, stored.version)
@@ -364,6 +395,7 @@ def _build_vote_facts(
     voter = _build_twin_node(ballot.person, names)
     group = project_group(asked.project)
     evidence = str(stored.id)
+
     voted = Fact(
         group=group,
         source=voter,
@@ -376,6 +408,7 @@ def _build_vote_facts(
         evidence_id=evidence,
         attributes={"choice": ballot.choice, "predicted": ballot.predicted},
     )
+
     on = Fact(
         group=group,
         source=node,
@@ -389,7 +422,10 @@ def _build_vote_facts(
 
 
 def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> Entity:
-    """Use the confidence in the chosen option, or the mean over all options if none was chosen."""
+    """Build the node of a ballot, with its scores.
+
+    Its confidence is that in the chosen option, or the mean over all options if none was chosen.
+    """
     chosen = ballot.find_rating(ballot.choice)
     considered = [chosen] if chosen else list(ballot.ratings)
     confidence = sum(rating.confidence for rating in considered) / max(1, len(considered))
@@ -404,7 +440,7 @@ def _build_mention_facts(group: str, stored: StoredEvent, event: EntitiesFound) 
         group: The graph partition of a person or project, such as "person-ana".
     """
     source = document(event.sha256, event.name)
-    entities = [named_entity(each.text, each.type) for each in event.mentions if _is_name(each)]
+    entities = [named_entity(mention.text, mention.type) for mention in event.mentions if _is_name(mention)]
     by_key = {entity.key: entity for entity in reversed(entities)}  # the first spelling wins
     return [
         Fact(
@@ -425,5 +461,5 @@ _NUMERIC_TYPES = frozenset({"DATE", "TIME", "PERCENT", "MONEY", "QUANTITY", "ORD
 
 
 def _is_name(mention: LocatedEntity) -> bool:
-    """Numbers and dates identify nothing that two documents could share."""
+    """Return whether a mention is a name. Numbers and dates identify nothing that two documents could share."""
     return mention.type not in _NUMERIC_TYPES

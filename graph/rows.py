@@ -60,6 +60,7 @@ def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime |
     slots: dict[Slot, list[FactInterval]] = {}
     for interval in intervals:
         slots.setdefault(interval.slot_key, []).append(interval)
+
     end_times: dict[str, datetime | None] = {}
     for chain in slots.values():
         chain.sort(key=lambda interval: (interval.valid_at, interval.priority))
@@ -92,6 +93,7 @@ def derive_event_key(group: str, evidence_id: str) -> str:
 
 
 def _resolve_slot(fact: Fact) -> str:
+    """Return the name of a fact's slot, which defaults to its target's key."""
     return fact.slot or fact.target.key
 
 
@@ -132,8 +134,14 @@ def parse_time(value: object) -> datetime | None:
     """Convert a FalkorDB ISO string or a Neo4j time to UTC. None stays None."""
     if value is None:
         return None
-    native = getattr(value, "to_native", None)
-    time = datetime.fromisoformat(value) if isinstance(value, str) else native() if native else value
+
+    if isinstance(value, str):
+        time = datetime.fromisoformat(value)
+    elif to_native := getattr(value, "to_native", None):
+        time = to_native()
+    else:
+        time = value
+
     if not isinstance(time, datetime):
         raise TypeError(f"not a stored time: {value!r}")
     return time.astimezone(UTC)
@@ -210,12 +218,13 @@ def merge_entities(stored: Entity | None, incoming: Entity) -> Entity:
     """
     if stored is None:
         return incoming
-    newer, older = (stored, incoming) if _read_as_of(stored) > _read_as_of(incoming) else (incoming, stored)
+    older, newer = sorted((stored, incoming), key=_read_as_of)  # The sort is stable.
     name = older.name if newer.name == newer.key else newer.name
     return Entity(label=newer.label, key=newer.key, name=name, attributes=older.attributes | newer.attributes)
 
 
 def _read_as_of(entity: Entity) -> str:
+    """Return the ISO time of an entity's attributes, or "" if they are undated."""
     return str(entity.attributes.get(AS_OF, ""))
 
 
@@ -234,13 +243,15 @@ def select_changed(facts: Sequence[Fact], stored: Mapping[str, StoredFact]) -> d
 
 
 def _should_replace(fact: Fact, stored: StoredFact) -> bool:
+    """Return whether a fact differs from the stored one with its ID, and has at least its priority."""
     interval = build_interval(fact)
-    (current, row) = stored
+    current, row = stored
     if interval.priority < current.priority:
         return False
-    same = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)
+
+    old = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)
     target = derive_entity_id(fact.group, fact.target)
-    return same != (fact.text, _dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
+    return old != (fact.text, _dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
 
 
 def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[str]:

@@ -96,6 +96,7 @@ async def search_facts(
             [DateFilter(date=period[0], comparison_operator=ComparisonOperator.greater_than)],
         ],
     )
+
     keywords = _extract_keywords(query)
     methods = [EdgeSearchMethod.cosine_similarity, *([EdgeSearchMethod.bm25] if keywords else [])]
     results = await graphiti.search_(
@@ -123,22 +124,21 @@ async def search_entities(graphiti: Graphiti, group: str, text: str, *, limit: i
 
 
 def _select_groups(graphiti: Graphiti, group: str) -> list[str] | None:
-    """A FalkorDB graph holds one group, and filtering by it would only make the search three times slower."""
+    """Return the group IDs by which a search must filter, or None on FalkorDB.
+
+    A FalkorDB graph holds one group, and filtering by it would only make the search three times slower.
+    """
     return None if graphiti.driver.provider is GraphProvider.FALKORDB else [group]
 
 
 def _extract_keywords(text: str) -> str:
-    """Drop stop words and add singular forms, because Neo4j's default analyser does neither."""
+    """Return the distinct words of a text to look up in the full-text index, joined by spaces.
+
+    Drop stop words and add singular forms, because Neo4j's default analyser does neither.
+    """
     words = [word for word in re.findall(r"[^\W_]{2,}", text.lower()) if word not in SEARCH_STOP_WORDS]
     singulars = [word.removesuffix("s") for word in words if len(word) > 3]
     return " ".join(list(dict.fromkeys(words + singulars))[:_MAX_KEYWORDS])
-
-
-# --- The queries behind `Graphiti.search_`, supplied through Graphiti's `SearchInterface`. Graphiti's own queries
-# return every candidate with its vector, need another round trip for the nodes of an edge, and leave ties in storage
-# order. These return what Parley reads, in an order that depends only on the graph's contents. The full-text index
-# finds matches but does not score them, because FalkorDB's scores change with every update (findings/falkordb-update-
-# lowers-text-score.sh). Instead, a word with n matches gives each of them 1 / sqrt(n).
 
 
 class SearchQueries(SearchInterface):
@@ -201,6 +201,7 @@ class SearchQueries(SearchInterface):
         )
 
     async def _fetch_edges(self, ranking: str, params: Mapping[str, Any]) -> list[EntityEdge]:
+        """Complete a query that ranks edges with the columns to return, run it, and wrap its rows for Graphiti."""
         rows = await self.read(self.group, ranking + _EDGE_COLUMNS, params)
         return [
             EntityEdge(
@@ -217,20 +218,26 @@ class SearchQueries(SearchInterface):
         ]
 
     async def _fetch_nodes(self, ranking: str, params: Mapping[str, Any]) -> list[EntityNode]:
+        """Complete a query that ranks nodes with the columns to return, run it, and wrap its rows for Graphiti."""
         rows = await self.read(self.group, ranking + ENTITY_COLUMNS, params)
         return [EntityNode(uuid=row["id"], group_id=self.group, name=row["name"], attributes=row) for row in rows]
 
 
 def _filter_edges(driver: GraphDriver, filters: SearchFilters, groups: list[str] | None) -> tuple[str, dict[str, Any]]:
-    """Facts of zero duration only mark the end of another fact, so they are never found."""
+    """Return the Cypher condition and its parameters for the filters of an edge search.
+
+    Facts of zero duration only mark the end of another fact, so they are never found.
+    """
     conditions, params = edge_search_filter_query_constructor(filters, driver.provider)
     conditions.append("(e.invalid_at IS NULL OR e.invalid_at > e.valid_at)")
-    return " AND ".join([*conditions, *(["e.group_id = $group"] if groups else [])]), params
+    if groups:
+        conditions.append("e.group_id = $group")
+    return " AND ".join(conditions), params
 
 
 def _build_word_queries(driver: GraphDriver, text: str, filters: SearchFilters, groups: list[str] | None) -> list[str]:
-    """The index itself leaves out the facts of other relations and sources."""
-    sources = [each.replace("-", "") for each in filters.edge_source_node_uuids or ()]
+    """Build one full-text query for each word, limited to the relations and sources in the filters."""
+    sources = [uuid.replace("-", "") for uuid in filters.edge_source_node_uuids or ()]
     template, separator = _FIELD_FILTER[driver.provider]
     fields = {"name": filters.edge_types, "source_key": sources}
     prefix = "".join(template.format(name, separator.join(values)) for name, values in fields.items() if values)
@@ -238,5 +245,8 @@ def _build_word_queries(driver: GraphDriver, text: str, filters: SearchFilters, 
 
 
 def _scale_to_integers(vector: Sequence[float]) -> list[int]:
-    """FalkorDB receives vectors as text, where integers cost a third as much. A cosine ignores the scale."""
+    """Scale a vector by a million, and round it to integers.
+
+    FalkorDB receives vectors as text, where integers cost a third as much. A cosine ignores the scale.
+    """
     return np.rint(np.multiply(vector, 1e6)).astype(int).tolist()
