@@ -44,14 +44,14 @@ class LiveCalendars:
         """Write decisions if the person opted in, and then call `read`, even if writing failed."""
         try:
             if source.wanted.get("write_back") is True and isinstance(connector, CalendarWriter):
-                await connector.write(
-                    source.wanted | source.secret, source.person, await self.load_decisions(source.person)
-                )
+                decisions = await self.load_decisions(source.person)
+                await connector.write(source.wanted | source.secret, source.person, decisions)
         finally:
             result = await self._read(source, read)
         return result
 
     async def _read[T](self, source: SourceConnection, read: Callable[[], Awaitable[T]]) -> T:
+        """Call `read`. If it fails for good, or has not succeeded for hours, mark the calendar stale before raising."""
         try:
             return await read()
         except Exception as error:

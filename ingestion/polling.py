@@ -42,6 +42,7 @@ class ConnectorPoller:
         connection = await self._connections.find(name)
         if connection is None:  # Deleted while the job was queued.
             return DONE
+
         with bind_scope(twin=name.person):
             try:
                 if self._calendars and name.kind in LIVE_KINDS:
@@ -58,9 +59,11 @@ class ConnectorPoller:
                 return JobOutcome(again=True, reason=str(error), after_s=after_s)
 
     async def _fetch_batches(self, connection: SourceConnection) -> JobOutcome:
+        """Fetch and store batches up to the limit of one poll, until none is left or the connection has changed."""
         connector = self._connectors[connection.kind]
         cursor = connection.cursor
         config = {**connection.wanted, **connection.secret}
+
         for batch in range(1, _MAX_BATCHES + 1):
             fetched = await connector.fetch(config, cursor)
             is_last = not fetched.more or batch == _MAX_BATCHES
@@ -78,6 +81,7 @@ class ConnectorPoller:
         ]
         if not files:
             return await self._connections.advance(polled, fetched.cursor, is_last=is_last)
+
         is_current = True
 
         async def advance(connection: Connection) -> None:

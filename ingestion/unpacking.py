@@ -9,7 +9,6 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from io import BytesIO
-from itertools import chain
 from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
@@ -55,6 +54,8 @@ _SPLITTERS: dict[type[Parser], _Splitter] = {
 
 
 class _Member(NamedTuple):
+    """A file in a zip, and the parser that accepts it."""
+
     name: str
     parser: Parser
 
@@ -91,21 +92,26 @@ class Unpacker:
         if not is_zip(self._file.read(4)) or self.name.lower().endswith(OFFICE_SUFFIXES):
             yield from self._unpack_plain_file(self._read_up_to_limit())
             return
+
         size = self._file.seek(0, 2)
         archive = Archive(self.name, self._file, MAX_UNPACKED_BYTES)
         names = [name for name in archive.names() if not self._skip_by_name(name)]
+        zip_data = self._read_up_to_limit() if size <= self._limit else None
+
         count = 0
-        for part in self._unpack_archive(archive, names, self._read_up_to_limit() if size <= self._limit else None):
+        for part in self._unpack_archive(archive, names, zip_data):
             count += 1
             if count > MAX_PARTS:
                 raise RejectedInputError(
                     "too_large", f"{self.name!r} holds more than {MAX_PARTS:,} files to read.", "Split it."
                 )
             yield part
+
         if not count:
             raise self._no_files_error()
 
     def _unpack_plain_file(self, data: bytes) -> Iterator[UnpackedFile]:
+        """Yield an upload that is no zip: in pieces if it is too large and can be split, and otherwise whole."""
         for kind in _SPLITTERS if len(data) > self._limit else ():
             if kind().can_parse(self.name, data):
                 self._file.seek(0)
@@ -114,16 +120,19 @@ class Unpacker:
         yield self._validate(self.name, data)
 
     def _split(self, name: str, file: BinaryIO, split: _Splitter) -> Iterator[UnpackedFile]:
+        """Yield the pieces of a large export, named "(part 2)" and so on after the first."""
         path = PurePosixPath(name)
         for number, data in enumerate(split(file, self._limit), 1):
             part = path.with_stem(f"{path.stem} (part {number})") if number > 1 else path
             yield self._validate(str(part), data)
 
     def _read_up_to_limit(self) -> bytes:
+        """Read the upload from its start, up to one byte beyond the limit, which shows that it is too large."""
         self._file.seek(0)
         return self._file.read(self._limit + 1)
 
     def _validate(self, name: str, data: bytes) -> UnpackedFile:
+        """Wrap data as an unpacked file. If it is rejected, the file has the error in place of the data."""
         try:
             validate_file(name, data, self._limit)
         except RejectedInputError as error:
@@ -131,7 +140,7 @@ class Unpacker:
         return UnpackedFile(name, data)
 
     def _skip_by_name(self, name: str) -> bool:
-        """Return whether a member is media or a system file."""
+        """Return whether a member is media or a system file, and note media as left out."""
         if any(part.startswith(".") or part.lower() in _JUNK for part in PurePosixPath(name).parts):
             return True
         media_type = (mimetypes.guess_type(name)[0] or "").partition("/")[0]
@@ -155,6 +164,7 @@ class Unpacker:
         yield from self._unpack_members(archive, names, zip_data)
 
     def _unpack_members(self, archive: Archive, names: Sequence[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
+        """Yield a zip's members as separate files, except for attachments, duplicates and generated pages."""
         members: list[_Member] = []
         for name in names:
             if name.lower().endswith(".zip"):
@@ -167,18 +177,20 @@ class Unpacker:
                 continue
             if parser is not None:
                 members.append(_Member(name, parser))
+
         members = list(self._skip_assistant_files(members))
-        chats = [
-            member for member in members if _is_chat(member.parser) and not self._skip_duplicate_chat(member, members)
-        ]
+        chats = [member for member in members if _is_chat(member.parser)]
+        chats = [chat for chat in chats if not self._skip_duplicate_chat(chat, members)]
         others = [member for member in members if not _is_chat(member.parser)]
-        attachments = set[str]()
+
+        attachments: set[str] = set()
         for chat in chats:
             part = self._read_member(archive, chat.name)
             attachments |= {member.name for member in others if _is_attachment(member.name, part.data)}
             alone = len(chats) == 1 and len(attachments) == len(others)
             yield self._keep_zipped(archive, chat, zip_data) if alone and part.error is None else part
         self._skipped["sent in a chat, author unknown"] += sorted(attachments)
+
         for member in self._skip_generated([member for member in others if member.name not in attachments]):
             if team := self._read_team(archive, member):
                 yield from self._split_member(archive, member.name, partial(split_conversations, team=team))
@@ -197,7 +209,7 @@ class Unpacker:
 
     def _skip_assistant_files(self, members: Sequence[_Member]) -> Iterator[_Member]:
         """Drop the files next to an assistant's conversations: its viewer, what it wrote and what it was shown."""
-        exports = {each.name for each in members if isinstance(each.parser, AssistantJsonParser | GeminiPageParser)}
+        exports = {file.name for file in members if isinstance(file.parser, AssistantJsonParser | GeminiPageParser)}
         folders = {PurePosixPath(name).parent for name in exports}
         for member in members:
             if member.name in exports or folders.isdisjoint(PurePosixPath(member.name).parents):
@@ -215,6 +227,7 @@ class Unpacker:
         return is_duplicate
 
     def _split_member(self, archive: Archive, name: str, split: _Splitter) -> Iterator[UnpackedFile]:
+        """Yield the pieces of a member, or a file with an error if it cannot be unpacked."""
         try:
             if archive.is_bomb(name):
                 raise RejectedInputError(
@@ -226,11 +239,13 @@ class Unpacker:
             yield UnpackedFile(name, b"", error)
 
     def _find_parser(self, archive: Archive, name: str) -> Parser | None:
+        """Return the parser for a member. If it is empty or of an unknown type, note it as left out and return None."""
         large = archive.size(name) > self._limit
         data = archive.read_head(name, _SNIFF_BYTES) if large else archive.read(name, self._limit)
         if not data.strip():
             self._skipped["empty"].append(name)
             return None
+
         try:
             return find_parser(name, data)
         except RejectedInputError:
@@ -238,6 +253,7 @@ class Unpacker:
             return None
 
     def _read_member(self, archive: Archive, name: str) -> UnpackedFile:
+        """Read a member whole. If it is too large or rejected, the file has the error in place of the data."""
         if archive.size(name) > self._limit:
             message = f"{name!r} in {self.name!r} has {archive.size(name):,} bytes; the limit is {self._limit:,}."
             return UnpackedFile(name, b"", RejectedInputError("too_large", message, "Export less of it at once."))
@@ -254,10 +270,12 @@ class Unpacker:
         return self._read_member(archive, chat.name)
 
     def _unpack_nested(self, archive: Archive, name: str) -> Iterator[UnpackedFile]:
+        """Yield the files of a zip within the zip, or one with an error if it is too large, too deep or rejected."""
         if self._depth >= _MAX_DEPTH or archive.size(name) > self._limit:
             message = f"{name!r} in {self.name!r} is a zip too large, or too deep inside, to be opened."
             yield UnpackedFile(name, b"", RejectedInputError("too_large", message, "Upload it by itself."))
             return
+
         try:
             inner = Unpacker(name, BytesIO(archive.read(name, self._limit)), self._limit, self._depth + 1)
             yield from inner.iter_files()
@@ -269,14 +287,12 @@ class Unpacker:
         """Drop prose next to an export's data files, such as a README, which the user did not write."""
         unknown = self._skipped.get(_UNKNOWN, ())
         data_folders = {str(PurePosixPath(name).parent) for name in unknown if name.lower().endswith(_DATA_SUFFIXES)}
-        export_folders = {
-            str(folder) for name in data_folders for folder in (PurePosixPath(name), *PurePosixPath(name).parents)
-        }
+        export_folders = data_folders | {str(parent) for name in data_folders for parent in PurePosixPath(name).parents}
         has_index = any(member.name.lower().endswith(_INDEX_PAGES) for member in members)
+
         for member in members:
-            is_generated = str(PurePosixPath(member.name).parent) in export_folders and isinstance(
-                member.parser, _PROSE_PARSERS
-            )
+            is_in_export = str(PurePosixPath(member.name).parent) in export_folders
+            is_generated = is_in_export and isinstance(member.parser, _PROSE_PARSERS)
             if is_generated or (has_index and isinstance(member.parser, WebPageParser)):
                 self._skipped["generated by the exporting program"].append(member.name)
             else:
@@ -304,6 +320,7 @@ def _find_export(
             if everything is None and sum(map(archive.size, names)) <= MAX_BYTES:
                 everything = repack_members(archive, names, MAX_BYTES)
             data = everything or b""
+
         if data and parser.can_parse(archive.name, data):
             return data, _find_export_root(members) if members is not names else "", members
     return None
@@ -311,7 +328,7 @@ def _find_export(
 
 def _find_export_root(members: Iterable[str]) -> str:
     """Return the members' common folder above any data folder, with a trailing slash, or ""."""
-    shared = list[str]()
+    shared: list[str] = []
     for level in zip(*(PurePosixPath(name).parts[:-1] for name in members), strict=False):
         if len(set(level)) > 1 or level[0].lower() in _DATA_FOLDERS:
             break
@@ -334,4 +351,5 @@ def _summarize_names(names: Sequence[str]) -> str:
     if len(names) <= 3:
         return ", ".join(PurePosixPath(name).name for name in names)
     counts = Counter(PurePosixPath(name).suffix.lower() or "without an extension" for name in names)
-    return ", ".join(chain((f"{count} {kind}" for kind, count in counts.most_common(5)), ["..."] * (len(counts) > 5)))
+    summary = ", ".join(f"{count} {kind}" for kind, count in counts.most_common(5))
+    return f"{summary}, ..." if len(counts) > 5 else summary

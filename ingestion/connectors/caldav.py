@@ -78,6 +78,7 @@ class CalDavConnector:
             await asyncio.to_thread(self._run, params, lambda calendars: _write_events(calendars, person, events))
 
     def _run[T](self, config: CalDavConfig, work: Callable[[list[Any]], T]) -> T:
+        """Connect, and run `work` on the chosen calendars. Blocks. The library's errors become retryable ones."""
         try:
             with closing(_GuardedDavClient(self._settings, config)) as client:
                 return work(_find_calendars(client, config.calendar))
@@ -101,14 +102,17 @@ class _GuardedDavClient(DAVClient):
     def request(
         self, url: str, method: str = "GET", body: Any = "", headers: Any = None, *_args: Any, **_kwargs: Any
     ) -> DAVResponse:
+        """Send one of the library's requests through the guard, with the login and within the session's deadline."""
         if time.monotonic() > self._deadline:
             raise retryable_error(f"The calendar server took more than {_SESSION_S} seconds")
+
         sent = {"Content-Type": "text/xml", **(headers or {}), "Authorization": f"Basic {self._login}"}
         data = body.encode() if isinstance(body, str) else body
         answer = asyncio.run(send_request(self._settings, method, parse_url(str(url), self._root), sent, data))
         if method in ("PROPFIND", "REPORT") and (answer.status != 207 or not answer.body):
             advice = "Use the CalDAV URL from your provider's settings."
             raise RejectedInputError("not_found", "There is no CalDAV server at this URL.", advice)
+
         content = answer.body if answer.status == 207 or method == "GET" else b""
         media_type = "text/xml" if answer.status == 207 else "text/calendar"
         response: Any = httpx.Response(answer.status, headers={"Content-Type": media_type}, content=content)
@@ -121,32 +125,41 @@ def _find_calendars(client: Any, name: str) -> list[Any]:
     properties = direct.get_properties([dav.ResourceType()], parse_response_xml=False)
     if properties.tree.find(f".//{cdav.Calendar.tag}") is not None:
         return [direct]
-    calendars = [each for each in client.principal().get_calendars() if "VEVENT" in each.get_supported_components()]
-    if chosen := [each for each in calendars if not name or each.get_display_name() == name]:
+
+    everything = client.principal().get_calendars()
+    calendars = [calendar for calendar in everything if "VEVENT" in calendar.get_supported_components()]
+    if chosen := [calendar for calendar in calendars if not name or calendar.get_display_name() == name]:
         return chosen
     raise RejectedInputError("not_found", "The account has no such calendar.", _advise_choice(calendars))
 
 
 def _advise_choice(calendars: list[Any]) -> str:
-    names = ", ".join(sorted(str(each.get_display_name()) for each in calendars))
+    """Return the advice that tells the person which calendars they can choose."""
+    names = ", ".join(sorted(str(calendar.get_display_name()) for calendar in calendars))
     return f"Set `calendar` to one of: {names}." if names else "Create a calendar first."
 
 
 def _read_components(calendars: list[Any]) -> list[str]:
+    """Download the calendars' events and time zones as distinct, sorted iCalendar components."""
     events = (event for calendar in calendars for event in calendar.get_events())
     return sorted({found[0] for event in events for found in _COMPONENT.finditer(event.data)})
 
 
 def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) -> None:
-    """A property on each copy identifies its person and contents, so no state is kept and a retry is safe."""
+    """Add, update and delete a person's copies in the only calendar, so that they equal `events`.
+
+    A property on each copy identifies its person and contents, so no state is kept and a retry is safe.
+    """
     if len(calendars) > 1:
         raise RejectedInputError("bad_connection", "Write-back needs a single calendar.", _advise_choice(calendars))
+
     calendar = calendars[0]
     marker = f"X-PARLEY-COPY:{_hash_text(person)}-"
-    stored = {str(each.id): each for each in calendar.get_events()}
+    stored = {str(event.id): event for event in calendar.get_events()}
     for uid, copy in stored.items():
         if uid not in events and marker in copy.data:
             copy.delete()
+
     for uid, text in events.items():
         revision = marker + _hash_text(text)
         data = text.replace("\nBEGIN:VEVENT\r\n", f"\nBEGIN:VEVENT\r\n{revision}\r\n")

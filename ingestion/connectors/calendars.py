@@ -1,4 +1,4 @@
-"""Live calendars: the snapshots in which they are imported, requests to their servers, and the iCal connector."""
+"""Live calendars: the snapshots in which they are imported, and the iCal connector."""
 
 import asyncio
 import hashlib
@@ -84,10 +84,12 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
         raise RejectedInputError("malformed", "The URL does not lead to a calendar.", "Use its iCal (.ics) link.")
     if not unfolded.upper().endswith("END:VCALENDAR"):
         raise retryable_error("The calendar server sent an incomplete calendar")
+
     # Feeds may repeat their secret URL, and many reorder and restamp their events for every request.
-    body = "\n".join(x for x in lines if not re.match(r"(?i)(METHOD|SOURCE|URL|X-ORIGINAL-URL)[:;]", x))
+    body = "\n".join(line for line in lines if not re.match(r"(?i)(METHOD|SOURCE|URL|X-ORIGINAL-URL)[:;]", line))
     parts = sorted(re.split(r"(?:BEGIN|END):VEVENT", re.sub(r"(?m)^DTSTAMP.*\n", "", body)))
     digest = hashlib.sha256(f"{now:%G-%V}{parts}".encode()).hexdigest()
+
     files: tuple[FetchedFile, ...] = ()
     if digest != cursor.get("digest"):
         # Imports are keyed by content, so a return to earlier contents needs a file of its own.
@@ -95,9 +97,6 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
         IcsParser().parse(name, data, ParseOptions(now=now))  # An unreadable calendar must not count as fresh.
         files = (FetchedFile(name=f"{kind}/{name}.ics", media_type="text/calendar", data=data),)
     return FetchResult(files=files, cursor={"digest": digest, "read_at": now.isoformat()})
-
-
-# --- Guarded requests to calendar servers. Errors never quote a URL, because it may be the credential.
 
 
 def parse_url(text: str, base: WebAddress | None = None) -> WebAddress:
@@ -135,6 +134,7 @@ async def send_request(
             except RejectedInputError as error:
                 advice = "The server's owner can allow it in PARLEY_CALENDARS__NETWORKS."
                 raise RejectedInputError(error.code, str(error), advice) from None
+
             if response.status not in (301, 302, 303, 307, 308):
                 return _check_response(response)
             address = parse_url(response.headers.get("location", ""), address)
@@ -144,6 +144,7 @@ async def send_request(
 
 
 def _check_response(response: WebResponse) -> WebResponse:
+    """Return a successful response, or raise the error that fits its status or size."""
     if response.status in (401, 403):
         advice = "Check the URL, the password and your rights, and connect it again."
         raise access_error("The calendar server denied access.", advice)

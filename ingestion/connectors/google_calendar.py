@@ -83,16 +83,18 @@ class GoogleCalendarConnector:
         return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, params, dict(cursor)))
 
     def _sync(self, config: GoogleCalendarConfig, cursor: dict[str, Any]) -> FetchResult:
+        """Fetch the changes since the cursor, or everything if that is due or its sync token has expired. Blocks."""
         now = self._clock.now()
         deadline = time.monotonic() + _POLL_TIMEOUT_S
         token = None if self._needs_full_sync(cursor, now) else cursor["token"]
+
         http = self._build_http(config.refresh_token.get_secret_value())
         try:
             sync = _Sync(http, self._settings.calendar_url, config.calendar, deadline)
             try:
-                return (
-                    sync.fetch_changes(token, cursor | {"read_at": now.isoformat()}) if token else sync.fetch_all(now)
-                )
+                if token:
+                    return sync.fetch_changes(token, cursor | {"read_at": now.isoformat()})
+                return sync.fetch_all(now)
             except _SyncTokenExpiredError:
                 return sync.fetch_all(now)
         finally:
@@ -132,16 +134,19 @@ class _Sync:
         self._deadline = deadline
 
     def fetch_all(self, now: datetime) -> FetchResult:
+        """Fetch all events in the window around `now` as one file, with a new cursor."""
         start, end = ParseOptions(now=now).window
         window = {"timeMin": start.isoformat(), "timeMax": end.isoformat()}
         head, items, token = self._fetch_pages(window)
         uids = _index_external_uids(items)
         cursor = {"token": token, "synced": now.isoformat(), "read_at": now.isoformat(), "uids": uids}
+
         # Imports are keyed by content, so an unchanged calendar needs a file of its own after an outage.
         origin = {"live_id": derive_live_id(GoogleCalendarConnector.kind, self._calendar), "fetch": uuid4().hex}
         return FetchResult(files=(self._build_file(head, items, {"whole": True, **window, **origin}),), cursor=cursor)
 
     def fetch_changes(self, token: str, cursor: dict[str, Any]) -> FetchResult:
+        """Fetch the events that have changed since a sync token as one file, or no file if none has."""
         head, items, next_token = self._fetch_pages({"syncToken": token})
         uids = {**cursor.get("uids", {}), **_index_external_uids(items)}
         named = [_complete_cancellation(item, uids) for item in items]
@@ -162,6 +167,7 @@ class _Sync:
         raise retryable_error("Google gave more pages than one poll can read")
 
     def _fetch_page(self, params: dict[str, Any]) -> dict[str, Any]:
+        """Request one page of events, translating Google's errors."""
         request = self._events.list(
             calendarId=self._calendar, singleEvents=True, maxResults=_PAGE_SIZE, fields=_FIELDS, **params
         )
@@ -175,17 +181,20 @@ class _Sync:
             raise access_error("Google no longer accepts the refresh token.", "Connect the calendar again.") from None
         except (GoogleAuthError, httplib2.HttpLib2Error, OSError, Error, ValueError) as error:
             raise retryable_error(f"Google did not answer: {type(error).__name__}") from None
+
         if not isinstance(page, dict) or not all(isinstance(item, dict) for item in page.get("items") or []):
             raise retryable_error("Google returned an invalid response")
         return page
 
     def _build_file(self, head: dict[str, Any], items: list[dict[str, Any]], metadata: dict[str, Any]) -> FetchedFile:
+        """Pack events as the JSON file that the parser reads, with our own `metadata` under the key "parley"."""
         payload = {**head, "items": items, "parley": {**metadata, "calendar": self._calendar}}
         data = json.dumps(payload, ensure_ascii=False).encode()
         return FetchedFile(name=f"google-calendar/{self._calendar}.json", media_type="application/json", data=data)
 
 
 def _merge_pages(pages: list[dict[str, Any]]) -> tuple[dict[str, Any], list[dict[str, Any]], str]:
+    """Return the calendar's metadata, the events of all pages and the next sync token."""
     token = pages[-1].get("nextSyncToken")
     if not isinstance(token, str):
         raise retryable_error("Google returned no sync token")
@@ -219,14 +228,17 @@ def _complete_cancellation(item: dict[str, Any], uids: Mapping[str, str]) -> dic
 
 
 def _format_original_start(match: re.Match[str]) -> dict[str, str]:
+    """Convert the date and time in an occurrence's ID to Google's `originalStartTime`."""
     day = f"{match['date'][:4]}-{match['date'][4:6]}-{match['date'][6:]}"
     clock = match["time"]
     return {"dateTime": f"{day}T{clock[:2]}:{clock[2:4]}:{clock[4:]}Z"} if clock else {"date": day}
 
 
 def _translate_error(error: HttpError, calendar: str, incremental: bool) -> Exception:
+    """Return the exception to raise for an HTTP error. A request is `incremental` if it had a sync token."""
     status = int(error.resp.status)
     reasons = [error_detail.get("reason") for error_detail in error.error_details if isinstance(error_detail, dict)]
+
     if incremental and status in (400, 410):
         return _SyncTokenExpiredError()
     if status == 429 or status >= 500 or any(reason in _RETRYABLE_REASONS for reason in reasons):

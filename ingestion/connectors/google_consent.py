@@ -15,7 +15,7 @@ _ADVICE = "Connect the calendar again, and allow Parley to view its events."
 
 
 class GoogleConsent:
-    """One consent. Both steps need the same redirect URI and PKCE verifier."""
+    """One run of Google's consent flow. Both of its steps need the same redirect URI and PKCE verifier."""
 
     def __init__(self, settings: GoogleSettings, redirect_uri: str, verifier: str) -> None:
         client = {
@@ -55,6 +55,7 @@ class GoogleConsent:
             raise RequestError("Google did not grant the requested access.", 422, _ADVICE) from None
         except OSError:
             raise RequestError("Google cannot be reached.", 503, "Try again in a moment.") from None
+
         if not token.get("refresh_token"):
             raise RequestError("Google did not grant lasting access.", 422, _ADVICE)
         return token["refresh_token"]

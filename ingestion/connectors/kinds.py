@@ -63,11 +63,13 @@ def validate_connection(
         raise RequestError(
             f"{kind!r} is not a supported source.", 404, f"Use one of {', '.join(sorted(CONNECTOR_KINDS))}."
         )
+
     definition = CONNECTOR_KINDS[kind]
     config = {definition.name_field: name, **values}
     if config.get("name", name) != name:
         raise RequestError("The name is given in the path.", 422, "Leave out the field `name`.")
     connectors[kind].validate(config)
+
     return ConnectionSpec(
         wanted={key: value for key, value in config.items() if key not in definition.secrets},
         secret={key: value for key, value in config.items() if key in definition.secrets},
@@ -83,6 +85,7 @@ def list_setup_steps(kind: str, settings: Settings) -> list[str]:
     """
     extra = kind.replace("_", "-")
     steps = [format_install_hint(extra)] if extra in EXTRAS and not has_extra(extra) else []
+
     if kind == "google_calendar" and not (settings.google.client_id and settings.google.client_secret):
         steps += [
             "In the Google Cloud console, enable the Calendar API and create an OAuth client for a web application.",
@@ -96,6 +99,7 @@ def list_setup_steps(kind: str, settings: Settings) -> list[str]:
         ]
     elif kind == "twitter" and not settings.twitter.bearer_token:
         steps += ["Create a project with read access at developer.x.com.", "Set PARLEY_TWITTER__BEARER_TOKEN."]
+
     return [*steps, "Restart Parley."] if steps else []
 
 

@@ -53,18 +53,20 @@ class LinkedInConnector:
             raise retryable_error(f"LinkedIn does not answer: {cause}. {_EXPORT_ADVICE}") from cause
         except IngestionError as cause:
             raise IngestionError(f"{cause}. {_EXPORT_ADVICE}", retryable=True, **cause.context) from cause
+
         sha256 = hashlib.sha256(body).hexdigest()
         file = FetchedFile(name=f"https://www.linkedin.com{address.target}", media_type="text/html", data=body)
         return FetchResult(files=() if cursor.get("sha256") == sha256 else (file,), cursor={"sha256": sha256})
 
     async def _fetch_page(self, client: WebClient, address: WebAddress) -> WebResponse:
-        """Follow redirects to a renamed profile, but not to the sign-in page."""
+        """Fetch a profile if robots.txt allows it, following redirects to a renamed one but not to the sign-in page."""
         robots = RobotsCache(client, self._http_config.user_agent)
         for _ in range(_MAX_REQUESTS):
             if not (await robots.get_rules(address)).allows(address):
                 raise RejectedInputError(
                     "robots", f"LinkedIn's robots.txt does not let {robots.robot} read profiles.", _EXPORT_ADVICE
                 )
+
             page = await client.get(address, ("text/html",), CrawlLimits.page_bytes)
             redirect = WebAddress.parse(page.headers.get("location", ""), address) if page.status in REDIRECTS else None
             if redirect is None or redirect.origin != address.origin or not redirect.target.startswith("/in/"):
@@ -73,6 +75,7 @@ class LinkedInConnector:
         raise RejectedInputError("not_found", "LinkedIn redirects too many times.", _EXPORT_ADVICE)
 
     def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+        """Return the address of a connection's profile, or raise `RejectedInputError`."""
         text = parse_config(WebsiteConfig, config).address
         match = _PROFILE.fullmatch(text)
         if match is None or (address := WebAddress.parse(f"{self._base_url}/in/{match[1]}")) is None:

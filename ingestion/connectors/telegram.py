@@ -45,13 +45,12 @@ _MAX_LOOKBACK = 1_000  # Recent messages that are checked for edits.
 _MAX_DIALOGS = 1_000
 _NAME = re.compile(r"(?:(?:https?://)?t\.me/|@)?(?P<name>[A-Za-z]\w{3,31})/?", re.ASCII)
 _NUMBER = re.compile(r"-?\d{1,19}", re.ASCII)
-_PRIVATE_LINK = re.compile(
-    r"(?:https?://)?t\.me/c/(?P<number>\d{1,19})(?:/\d+)*/?", re.ASCII
-)  # A message link in a private group.
+# A link to a message in a private group.
+_PRIVATE_LINK = re.compile(r"(?:https?://)?t\.me/c/(?P<number>\d{1,19})(?:/\d+)*/?", re.ASCII)
 # Telegram's published networks. A string session contains a server address, which must be in one of them.
 _TELEGRAM_NETWORKS = [
-    ip_network(each)
-    for each in (
+    ip_network(network)
+    for network in (
         *("149.154.160.0/20", "91.108.4.0/22", "91.108.8.0/22", "91.108.12.0/22", "91.108.16.0/22", "91.108.20.0/22"),
         *("91.108.56.0/22", "91.105.192.0/23", "95.161.64.0/20", "185.76.151.0/24"),
         *("2001:67c:4e8::/48", "2001:b28:f23c::/48", "2001:b28:f23d::/48", "2001:b28:f23f::/48", "2a0a:f280::/32"),
@@ -106,20 +105,24 @@ class TelegramConnector:
         return await run_with_timeout(_POLL_TIMEOUT_S, "Telegram", self._poll(parsed, dict(cursor)))
 
     async def _poll(self, config: TelegramConfig, cursor: dict[str, Any]) -> FetchResult:
+        """Connect, and fetch the chat's next batch of messages and, once caught up, its recent edits."""
         async with _translate_errors(config.chat), self._connect(config) as client:
             me: Any = await client.get_me()
             if me is None:
                 raise access_error("Telegram no longer accepts the session it was given.", "Connect the account again.")
+
             entity = await _resolve_chat(client, config.chat, cursor.get("peer"))
             poll = _Poll(client, entity, cursor, self._clock.now())
             await poll.fetch_new(_FIRST_POLL_HISTORY)
             if not poll.more:
                 await poll.fetch_edits()
+
             owner = me.id if config.mine and not me.bot else None
             return FetchResult(files=poll.build_files(owner), cursor=poll.cursor, more=poll.more)
 
     @asynccontextmanager
     async def _connect(self, config: TelegramConfig) -> AsyncGenerator[TelegramClient]:
+        """Connect a client for the duration of the block. It does not repeat requests, or wait out rate limits."""
         settings = self._settings
         session = self._load_session(config)
         assert settings.api_hash is not None
@@ -140,6 +143,7 @@ class TelegramConnector:
             system_version="1",
             app_version="1",
         )
+
         try:
             await client.connect()
             yield client
@@ -148,6 +152,7 @@ class TelegramConnector:
             await asyncio.gather(client.disconnected, return_exceptions=True)  # Already raised by a request.
 
     def _parse_config(self, config: Mapping[str, Any]) -> TelegramConfig:
+        """Validate a connection's settings, replacing a link to a private group with that group's number."""
         parsed = parse_config(TelegramConfig, config)
         if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
             return TelegramConfig.model_validate(dict(parsed) | {"chat": linked["number"]})
@@ -171,6 +176,7 @@ class TelegramConnector:
                 "The Telegram connector needs a session, as a valid Telethon string.",
                 "Make one by StringSession.save().",
             )
+
         if self._server is not None:
             host, _, port = self._server.rpartition(":")
             session.set_dc(session.dc_id, host.strip("[]"), int(port))
@@ -215,6 +221,7 @@ class _Poll:
         first = min(self._messages, default=self._last + 1)
         for number, message in self._messages.items():
             self._record_edit(number, message, until)
+
         async for message in self._client.iter_messages(self._entity, limit=_MAX_LOOKBACK, offset_id=first):
             if message.date < until:
                 break
@@ -223,18 +230,22 @@ class _Poll:
                 self._messages[message.id] = message
 
     def _record_edit(self, number: int, message: Any, until: datetime) -> None:
+        """Note for the cursor when a message was last edited, unless it was sent before `until`."""
         if message.date >= until and (changed := _get_edit_time(message)) is not None:
             self._changes[str(number)] = int(changed.timestamp())
 
     @property
     def cursor(self) -> dict[str, Any]:
+        """The position after this poll: the chat, its last message, and the times of recent edits."""
         return {"peer": _serialize_peer(self._entity), "last": self._last, "changes": self._changes}
 
     def build_files(self, owner: int | None) -> tuple[FetchedFile, ...]:
+        """Return the fetched messages as one export, if any has content. `owner` is the person's user ID."""
         records = [serialize_message(self._messages[number]) for number in sorted(self._messages)]
         messages = [message for message in records if message["text"] or "poll" in message]
         if not messages:
             return ()
+
         export: dict[str, Any] = {
             "name": self._entity.title,
             "type": _get_chat_type(self._entity),
@@ -258,9 +269,11 @@ async def _resolve_chat(client: TelegramClient, chat: str, peer: Mapping[str, An
         entity = await client.get_entity(types.InputPeerChannel(peer["id"], peer["hash"]))
     else:
         entity = await client.get_entity(types.InputPeerChat(peer["id"]))
+
     migrated = getattr(entity, "migrated_to", None)
     if migrated is not None:
         entity = await client.get_entity(types.InputPeerChannel(migrated.channel_id, migrated.access_hash))
+
     if isinstance(entity, types.User):
         raise RejectedInputError(
             "bad_connection", f"{chat!r} is not a group.", "Private chats are read from their export."
@@ -271,6 +284,7 @@ async def _resolve_chat(client: TelegramClient, chat: str, peer: Mapping[str, An
 
 
 async def _find_by_name(client: TelegramClient, name: str) -> Any:
+    """Look up the chat or user with a public name. None if Telegram's answer lacks it."""
     resolved = await client(ResolveUsernameRequest(name))
     number = utils.get_peer_id(resolved.peer)  # type: ignore[union-attr]
     entities = [*resolved.users, *resolved.chats]  # type: ignore[union-attr]
@@ -278,7 +292,7 @@ async def _find_by_name(client: TelegramClient, name: str) -> Any:
 
 
 async def _find_by_id(client: TelegramClient, number: int) -> Any:
-    """Search the account's groups, since an ID alone does not grant access."""
+    """Find a chat by its ID among the account's groups, since an ID alone does not grant access."""
     async for dialog in client.iter_dialogs(limit=_MAX_DIALOGS):
         if dialog.is_user:
             continue
@@ -288,6 +302,7 @@ async def _find_by_id(client: TelegramClient, number: int) -> Any:
 
 
 def _serialize_peer(entity: Any) -> dict[str, int]:
+    """Return what the cursor needs to find a chat again: its ID and, for a channel, its access hash."""
     if isinstance(entity, types.Channel):
         return {"id": entity.id, "hash": entity.access_hash or 0}
     return {"id": entity.id}
@@ -324,6 +339,7 @@ async def _translate_errors(chat: str) -> AsyncGenerator[None]:
 
 
 def _get_chat_type(entity: Any) -> str:
+    """Return a chat's type as Telegram's export names it, such as "public_supergroup"."""
     if isinstance(entity, types.Chat):
         return "private_group"
     public = "public" if entity.username or entity.usernames else "private"
@@ -342,6 +358,7 @@ def serialize_message(message: Any) -> dict[str, Any]:
         record |= _format_time_fields("edited", changed)
     record["from"] = utils.get_display_name(message.sender) or None
     record["from_id"] = _format_sender_id(message)
+
     if message.fwd_from is not None:
         source = message.forward.sender or message.forward.chat
         record["forwarded_from"] = utils.get_display_name(source) or message.fwd_from.from_name
@@ -353,6 +370,7 @@ def serialize_message(message: Any) -> dict[str, Any]:
             record["reply_to_peer_id"] = utils.get_peer_id(message.reply_to.reply_to_peer_id)
     if message.poll is not None:
         record["poll"] = {"question": message.poll.poll.question.text}
+
     return {**record, "text": "" if message.action is not None else serialize_text(message)}
 
 
@@ -369,6 +387,7 @@ def serialize_text(message: Any) -> str | list[str | dict[str, str]]:
                 del_surrogate(before),
                 {"type": "blockquote", "text": del_surrogate(text[entity.offset : offset])},
             ]
+
     rest = del_surrogate(text[offset:])
     return [*pieces, rest] if pieces else rest
 
@@ -382,4 +401,5 @@ def _format_sender_id(message: Any) -> str:
 
 
 def _format_time_fields(field: str, at: datetime) -> dict[str, str]:
+    """Return a time as an export's two fields for it: in ISO format, and as Unix time."""
     return {field: at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S"), f"{field}_unixtime": str(int(at.timestamp()))}

@@ -32,7 +32,8 @@ _IMPORT_TIMEOUT_S = 300.0
 silence_loggers("tweepy", "urllib3", "requests_oauthlib")
 
 _DEFAULT_BASE_URL = "https://api.twitter.com"  # Hard-coded in tweepy.
-_PAGE_SIZE, _MAX_PAGES = 100, 33  # the API gives the newest 3,200 tweets and no more
+_PAGE_SIZE = 100
+_MAX_PAGES = 33  # The API gives the newest 3,200 tweets and no more.
 _FIELDS = [
     "author_id",
     "conversation_id",
@@ -64,6 +65,7 @@ class _Pull:
     users: dict[str, dict[str, Any]] = field(default_factory=dict)
 
     def add(self, page: dict[str, Any]) -> None:
+        """Take in a page's tweets and users, and move the bounds past them."""
         tweets = page["data"] if isinstance(page.get("data"), list) else []
         self.tweets += tweets
         self.users |= {user["id"]: user for user in page["includes"]["users"]}
@@ -80,6 +82,7 @@ class _Pull:
         return {**user, "since": self.newest or self.since}
 
     def build_files(self, handle: str) -> tuple[FetchedFile, ...]:
+        """Return the fetched tweets as one JSON file, or no file if there are none."""
         if not self.tweets:
             return ()
         users = {self.user["id"]: self.user, **self.users}
@@ -109,10 +112,13 @@ class TwitterConnector:
         return await run_with_timeout(_IMPORT_TIMEOUT_S, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
 
     def _pull(self, handle: str, cursor: dict[str, Any]) -> FetchResult:
+        """Page back through the timeline until it ends, time runs out or a later request fails. Blocks."""
         deadline = time.monotonic() + _IMPORT_TIMEOUT_S
         client = _build_client(self._settings, self._base_url)
         with client.session:
-            pull = self._start_pull(self._call_api(handle, client.get_user, username=handle), handle, cursor)
+            account = self._call_api(handle, client.get_user, username=handle)
+            pull = self._start_pull(account, handle, cursor)
+
             for count in range(_MAX_PAGES):
                 if count and time.monotonic() > deadline - 2 * _REQUEST_TIMEOUT_S:
                     break
@@ -122,15 +128,18 @@ class TwitterConnector:
                     if count == 0:
                         raise
                     break  # Keep the partial batch. The next fetch reports the error.
+
                 pull.add(page)
                 if pull.before is None or "next_token" not in page["meta"]:
                     pull.before = None
                     break
             else:
                 pull.before = None
+
         return FetchResult(files=pull.build_files(handle), cursor=pull.cursor, more=pull.before is not None)
 
     def _start_pull(self, response: dict[str, Any], handle: str, cursor: dict[str, Any]) -> _Pull:
+        """Resume from the cursor, after checking that the handle still belongs to the same account."""
         user = response.get("data")
         if not isinstance(user, dict):
             raise retryable_error("X returned an invalid response")
@@ -143,6 +152,7 @@ class TwitterConnector:
         return _Pull(user, cursor.get("since"), cursor.get("newest"), cursor.get("before"))
 
     def _fetch_page(self, client: tweepy.Client, handle: str, pull: _Pull) -> dict[str, Any]:
+        """Request the next page of tweets within the pull's bounds."""
         params = {
             "max_results": _PAGE_SIZE,
             "tweet_fields": _FIELDS,
@@ -179,10 +189,12 @@ class TwitterConnector:
 
 
 def _check_response(response: Any, handle: str) -> dict[str, Any]:
+    """Return a valid response, or raise the error that its body reports."""
     if not isinstance(response, dict):
         raise retryable_error("X returned an invalid response")
     if "data" in response or "meta" in response:
         return _validate_schema(response)
+
     errors = [error for error in response.get("errors") or [] if isinstance(error, dict)]
     if any(str(error.get("type", "")).endswith("/resource-not-found") for error in errors):
         raise _not_found_error(handle)
@@ -192,14 +204,16 @@ def _check_response(response: Any, handle: str) -> dict[str, Any]:
 
 
 def _validate_schema(response: dict[str, Any]) -> dict[str, Any]:
+    """Check that all tweets and users have IDs, and return the response with `includes` and `meta` filled in."""
     data = response.get("data") or []
     includes = response.get("includes") or {}
     meta = response.get("meta") or {}
-    users = includes.get("users") or [] if isinstance(includes, dict) else None
-    records = [*(data if isinstance(data, list) else [data]), *(users if isinstance(users, list) else [None])]
-    if not isinstance(meta, dict) or not all(
-        isinstance(record, dict) and _is_id(record.get("id")) for record in records
-    ):
+    users = (includes.get("users") or []) if isinstance(includes, dict) else None
+    if not (isinstance(users, list) and isinstance(meta, dict)):
+        raise retryable_error("X returned an invalid response")
+
+    records = [*data, *users] if isinstance(data, list) else [data, *users]
+    if not all(isinstance(record, dict) and _is_id(record.get("id")) for record in records):
         raise retryable_error("X returned an invalid response")
     return {**response, "includes": {"users": users}, "meta": meta}
 

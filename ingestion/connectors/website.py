@@ -60,6 +60,7 @@ class WebsiteConnector:
             return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
 
     def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+        """Return a connection's start address. Raises `RejectedInputError` if it is invalid or a private IP address."""
         text = parse_config(WebsiteConfig, config).address
         address = WebAddress.parse(text if "://" in text else f"https://{text}")
         if address is None or address.port not in self._ports or "." not in address.host:
@@ -68,6 +69,7 @@ class WebsiteConnector:
                 f"{text!r} is not the address of a website that can be read.",
                 "Give it as https://name.example/, without user name and password.",
             )
+
         if re.fullmatch(r"[\d.]+", address.host) and not self._http_config.guard.allows(address.host):
             raise RejectedInputError(
                 "forbidden_address", f"{text!r} is not on the public internet.", "Only public sites are read."

@@ -160,6 +160,7 @@ class GroundedBatch:
             raise ValueError("; ".join(problems))
 
     def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
+        """Record a claim as a statement or dismissal, unless it quotes somebody else. Raises ValueError if wrong."""
         evidence = self._locate_quote(claim)
         if evidence is None:
             return

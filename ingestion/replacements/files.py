@@ -50,7 +50,7 @@ class ImportedFile:
     def sentences(self) -> set[str]:
         """The sentences of its text. Empty for a chat's export, whose messages have versions of their own."""
         texts = select_events(self.events.values(), ChunkImported, ItemImported)
-        return {sentence for each in texts for sentence in split_quotable(each.text)}
+        return {sentence for imported in texts for sentence in split_quotable(imported.text)}
 
     @property
     def is_transcript(self) -> bool:
@@ -71,7 +71,7 @@ class ImportedFile:
 
     def find_past(self, moment: datetime) -> set[str]:
         """Return the IDs of the appointments that have ended by a moment."""
-        return {id for id, each in self.appointments.items() if each.busy.end <= moment}
+        return {id for id, appointment in self.appointments.items() if appointment.busy.end <= moment}
 
 
 class FileComparison(NamedTuple):
@@ -98,10 +98,11 @@ class FileComparison(NamedTuple):
 
 def group_by_file(stored: Sequence[StoredEvent]) -> dict[str, ImportedFile]:
     """Return the files whose `DocumentImported` is among these events, by SHA-256."""
-    files = {each.event.sha256: ImportedFile(each) for each in select(stored, DocumentImported)}
-    appointments = {str(each.id): each.event for each in select(stored, AppointmentImported)}
+    files = {document.event.sha256: ImportedFile(document) for document in select(stored, DocumentImported)}
+    appointments = {str(appointment.id): appointment.event for appointment in select(stored, AppointmentImported)}
     edited = collect_retracted_ids(stored)
-    items = defaultdict[str, dict[str, StoredEvent]](dict)
+
+    items: defaultdict[str, dict[str, StoredEvent]] = defaultdict(dict)
     for stored_event in stored:
         if isinstance(stored_event.event, Retracted):
             continue
@@ -112,9 +113,11 @@ def group_by_file(stored: Sequence[StoredEvent]) -> dict[str, ImportedFile]:
             items[item][str(stored_event.id)] = stored_event
         elif file:
             file.events[str(stored_event.id)] = stored_event
+
     for file in files.values():
         for item in file.document.event.items:
-            file.events |= {id: each for id, each in items[item].items() if id not in edited}
+            file.events |= {id: event for id, event in items[item].items() if id not in edited}
+
     for calendar in select_events(stored, CalendarCovered):
         if file := files.get(calendar.sha256 or ""):
             file.calendar = calendar
@@ -133,8 +136,10 @@ def normalize_file_name(name: str) -> str:
 
 
 def _find_likeness(newer: ImportedFile, earlier: ImportedFile) -> str:
+    """Return why `newer` looks like a version of the `earlier` note, as a sentence for the person, or ""."""
     if not newer.came_after(earlier):
         return ""
+
     repeated = sum(map(len, earlier.sentences & newer.sentences))
     length = sum(map(len, earlier.sentences))
     if normalize_file_name(newer.name) == normalize_file_name(earlier.name):
@@ -147,12 +152,13 @@ def _find_likeness(newer: ImportedFile, earlier: ImportedFile) -> str:
 
 
 def _split_item(appointment: AppointmentImported) -> tuple[str, str]:
-    """Return the UID and the recurrence ID."""
+    """Return an appointment's UID and recurrence ID."""
     uid, *rest = _RECURRENCE.split(appointment.revision.item.removeprefix("event:"))
     return uid, "".join(rest)
 
 
 def _hash_series(appointment: AppointmentImported) -> str:
+    """Return the hash of an appointment's UID, which all occurrences of a series share."""
     return hash_uid(_split_item(appointment)[0])
 
 
@@ -180,10 +186,10 @@ class CalendarPair:
         self._earlier_is_invitation = not (self._old.is_whole or old.cancelled)
 
         self._cancellations = CancellationIndex(map(Cancellation.decode, new.cancelled))
-        self._listed = {each.revision.item: id for id, each in newer.appointments.items()}
-        self._new_series = defaultdict[str, list[Busy]](list)
-        for each in newer.appointments.values():
-            self._new_series[_hash_series(each)].append(each.busy)
+        self._listed = {appointment.revision.item: id for id, appointment in newer.appointments.items()}
+        self._new_series: defaultdict[str, list[Busy]] = defaultdict(list)
+        for appointment in newer.appointments.values():
+            self._new_series[_hash_series(appointment)].append(appointment.busy)
 
     def compare(self, kept: Set[str]) -> FileComparison:
         """Sort the appointments that only the earlier file has into those that are gone and those that may be.
@@ -192,12 +198,13 @@ class CalendarPair:
             kept: The journal IDs that the person has kept although some file lacked them. A connected calendar leaves
                 these alone. An export then has to ask about everything, since it may be of another calendar.
         """
-        absent = {id: each for id, each in self._earlier.appointments.items() if self._is_absent(id, each)}
+        absent = {id: old for id, old in self._earlier.appointments.items() if self._is_absent(id, old)}
         if self._are_one_source:
-            absent = {id: each for id, each in absent.items() if id not in kept}
-        revised = {id for id, each in absent.items() if self._is_moved(id, each) or self._is_cancelled(id, each)}
+            absent = {id: old for id, old in absent.items() if id not in kept}
+        revised = {id for id, old in absent.items() if self._is_moved(id, old) or self._is_cancelled(id, old)}
         outdated = revised | self._find_missing(absent)
         replaceable = outdated | self._find_doubtful(absent)
+
         if self._is_newer_version() and (self._are_one_source or not kept):
             shown = self._add_text(outdated)
             evidence = "It is a newer version of the same calendar."
@@ -209,47 +216,57 @@ class CalendarPair:
         return FileComparison(self._add_text(replaceable), question if replaceable - shown else "", shown, evidence)
 
     def _find_missing(self, absent: dict[str, AppointmentImported]) -> set[str]:
-        """Find those that the newer file would list if it is of the same calendar."""
-        missing = {id for id, each in absent.items() if self._is_covered(each) or each.revision.item in self._listed}
+        """Return the IDs of the absent appointments that the newer file would list if it is of the same calendar."""
+        missing = {id for id, old in absent.items() if self._is_covered(old) or old.revision.item in self._listed}
         if self._new.states_period:
             return missing
+
         deleted = {_hash_series(absent[id]) for id in missing} - self._new_series.keys()
-        of_series = {id for id, each in absent.items() if _hash_series(each) in deleted or self._is_skipped(each)}
+        of_series = {id for id, old in absent.items() if _hash_series(old) in deleted or self._is_skipped(old)}
         return missing | (of_series - self._past)
 
     def _is_skipped(self, appointment: AppointmentImported) -> bool:
-        """The newer file has its series both before and after it."""
-        starts = [each.start for each in self._new_series.get(_hash_series(appointment), [])]
+        """Return whether the newer file has occurrences of an appointment's series both before and after it."""
+        starts = [busy.start for busy in self._new_series.get(_hash_series(appointment), [])]
         return bool(starts) and min(starts) < appointment.busy.start < max(starts)
 
     def _find_doubtful(self, absent: dict[str, AppointmentImported]) -> set[str]:
-        """Find those that the newer file may cover. An invitation speaks only for its own series."""
+        """Return the IDs of the absent appointments that the newer file may cover, if it states no period.
+
+        An invitation speaks only for its own series.
+        """
         if self._new.states_period:
             return set()
         if self._new.is_whole:
             return absent.keys() - self._past
-        return {id for id, each in absent.items() if _hash_series(each) in self._new_series} - self._past
+        return {id for id, old in absent.items() if _hash_series(old) in self._new_series} - self._past
 
     def _is_absent(self, id: str, appointment: AppointmentImported) -> bool:
-        """An event that cannot be read is still there. Without a UID, it is known by its title."""
+        """Return whether the newer file lacks an appointment of the earlier one.
+
+        An event that cannot be read is still there. Without a UID, it is known by its title.
+        """
         names = (_hash_series(appointment), hash_uid(appointment.busy.title))
         return id not in self._newer.appointments and not any(name in self._new.unreadable for name in names)
 
     def _is_covered(self, appointment: AppointmentImported) -> bool:
+        """Return whether an appointment overlaps the period of the newer file."""
         period = self._new.period
         return period is not None and period[0] < appointment.busy.end and appointment.busy.start < period[1]
 
     def _is_later(self, new: datetime | None = None, old: datetime | None = None) -> bool | None:
-        """Compare two stamps, or else those of the files. None if they leave it open."""
+        """Return whether the `new` stamp is after the `old`, or None if unknown. They default to those of the files."""
         if self._are_one_source and self._new.stamp == self._old.stamp:
             return self._newer.came_after(self._earlier)
         if self._are_one_source:
-            new = old = None
+            new = None
+            old = None
         new = new or self._new.stamp
         old = old or self._old.stamp
         return new > old if new and old and new != old else None
 
     def _is_newer_version(self) -> bool:
+        """Return whether the newer file is shown to be a later version of the same calendar."""
         if not (self._new.period and self._is_later()):
             return False
         if self._old.is_fetched:
@@ -257,12 +274,16 @@ class CalendarPair:
         return self._old.is_whole and self._is_same_calendar()
 
     def _is_same_calendar(self) -> bool:
-        """Two accounts share invitations, so most of the owner's own events must have kept their UID and title."""
+        """Return whether both files are of one calendar, going by its ID or else by their events.
+
+        Two accounts share invitations, so most of the owner's own events must have kept their UID and title.
+        """
         if self._new.is_identified or self._old.is_identified:
             return self._share_id
+
         own = set(self._old.own_series)
-        before = set[str]()
-        shared = set[str]()
+        before: set[str] = set()
+        shared: set[str] = set()
         for old in filter(self._is_covered, self._earlier.appointments.values()):
             if (series := _hash_series(old)) in own:
                 before.add(series)
@@ -271,12 +292,16 @@ class CalendarPair:
         return (self._share_id or self._are_untitled) and 2 * len(shared) > len(before)
 
     def _is_moved(self, id: str, appointment: AppointmentImported) -> bool:
-        """Some programs number their events from 1, so a UID alone does not identify one."""
+        """Return whether the newer file has a later version of an appointment.
+
+        Some programs number their events from 1, so a UID alone does not identify one.
+        """
         successor = self._listed.get(appointment.revision.item)
         if successor is None or not self._is_later(self._new_stamps.get(successor), self._old_stamps.get(id)):
             return False
         if self._share_id and self._new.is_identified:
             return True
+
         new = self._newer.appointments[successor].busy
         old = appointment.busy
         if self._are_whole:  # Each account has its own reply, and may have missed an update.
@@ -284,6 +309,7 @@ class CalendarPair:
         return new.title == old.title or new.start == old.start
 
     def _is_cancelled(self, id: str, appointment: AppointmentImported) -> bool:
+        """Return whether the newer file cancels an appointment, and does so after its last change."""
         if appointment.revision.item in self._listed:
             return False
         uid, recurrence = _split_item(appointment)
@@ -295,6 +321,7 @@ class CalendarPair:
         return False
 
     def _find_likeness(self) -> str:
+        """Return why the newer file may be a version of the earlier one, as a sentence for the person, or ""."""
         is_later = self._is_later()
         if self._old.is_fetched or not (self._newer.came_after(self._earlier) if is_later is None else is_later):
             return ""
@@ -305,11 +332,16 @@ class CalendarPair:
         return "Both may be exports of the same calendar." if self._share_id and self._are_whole else ""
 
     def _add_text(self, removed: set[str]) -> set[str]:
-        """The whole file goes once it has nothing else to tell. Until then, the text that names what is gone does."""
+        """Return the IDs of the `removed` appointments, and of the earlier file's events that go with them.
+
+        The whole file goes once it has nothing else to tell. Until then, the text that names what is gone does.
+        """
         earlier = self._earlier
         remaining = earlier.appointments.keys() - self._newer.appointments.keys() - removed - self._past
         if not remaining:
             return removed | earlier.events.keys()
+
         titles = {f"{earlier.appointments[id].busy.title}: " for id in removed}
-        texts = {id: each.event.text for id, each in earlier.events.items() if isinstance(each.event, ChunkImported)}
+        events = {id: stored.event for id, stored in earlier.events.items()}
+        texts = {id: event.text for id, event in events.items() if isinstance(event, ChunkImported)}
         return removed | {id for id, text in texts.items() if any(title in text for title in titles)}

@@ -58,20 +58,22 @@ class FileHistory:
     def __init__(self, reviewed: Set[str], zone: ZoneInfo) -> None:
         self._reviewed = reviewed
         self._zone = zone
-        self._rulings = dict[int, StoredEvent]()
+        self._rulings: dict[int, StoredEvent] = {}
         self.files: dict[str, ImportedFile] = {}
         self.answers: dict[tuple[str, str], bool | None] = {}
         self.add_rulings([])
 
     def add_rulings(self, stored: Sequence[StoredEvent]) -> None:
         """Take in all links of some files, or all retractions and corrections of some events."""
-        self._rulings |= {each.version: each for each in stored}
+        self._rulings |= {ruling.version: ruling for ruling in stored}
         rulings = [self._rulings[version] for version in sorted(self._rulings)]
-        linked = {(each.sha256, each.earlier): each.replaces for each in select_events(rulings, FilesLinked)}
+        linked = {(link.sha256, link.earlier): link.replaces for link in select_events(rulings, FilesLinked)}
         self.answers = linked | self.answers
+
         self.edits: list[Retracted] = []
         self.hidden: dict[str, str] = {}
-        self._confirmed, others = set[str](), list[StoredEvent]()
+        self._confirmed: set[str] = set()
+        others: list[StoredEvent] = []
         for stored_event in rulings:
             match event := stored_event.event:
                 case Retracted(item=str()) if event.sha256 not in self._reviewed:
@@ -86,6 +88,7 @@ class FileHistory:
                     self._confirmed.update(event.ids)
                 case _:
                     others.append(stored_event)
+
         self.gone = collect_retracted_ids(others)
 
     def add_files(self, stored: Sequence[StoredEvent]) -> None:
@@ -98,7 +101,8 @@ class FileHistory:
 
     def list_relatives(self, files: Set[str]) -> set[str]:
         """Return these files, those that are linked to them, and every confirmed version of those."""
-        return self.list_versions(set(files).union(*(pair for pair in self.answers if not files.isdisjoint(pair))))
+        linked = [pair for pair in self.answers if not files.isdisjoint(pair)]
+        return self.list_versions(set(files).union(*linked))
 
     def list_versions(self, files: Set[str]) -> set[str]:
         """Return these files with all that the person has confirmed or rejected as their versions."""
@@ -118,6 +122,7 @@ class FileHistory:
         old = self.files[earlier]
         if not new.calendar:
             return compare_notes(new, old)
+
         kept: set[str] = set()
         if self.answers.get((newer, earlier)) is None:
             for rejected in self.files.keys() & self._list_rejected(earlier):
@@ -130,6 +135,7 @@ class FileHistory:
             is_linked = (sha256, other) in self.answers or (other, sha256) in self.answers
             if is_linked or not self.files[sha256].may_replace(file) or self.find_replacer(other):
                 continue
+
             found = {pair: self.compare(*pair) for pair in ((sha256, other), (other, sha256))}
             # Links in both directions could remove both versions of an appointment.
             pair = max(found, key=lambda pair: (len(found[pair].shown), bool(found[pair].question)))
@@ -148,17 +154,21 @@ class FileHistory:
         for sha256, file in self.files.items():
             replacer = None if sha256 in reviewed else self.find_replacer(sha256)
             losses: dict[str, str] = {} if replacer else self._find_losses(sha256)
-            if replacer := replacer or losses.get(str(file.document.id)):
+            replacer = replacer or losses.get(str(file.document.id))
+            if replacer:
                 for id in file.ids - file.find_past(now):
                     lost.setdefault(id, replacer)
             else:
                 held |= (file.ids - losses.keys()) | self.find_survivors(file, self.files.values())
             lost.update(losses)
+
         retracted = set(lost).difference(held, self.hidden, self.gone)
-        present = set[str]().union(*(file.ids for file in self.files.values()))
-        return {id: lost[id] for id in sorted(retracted)}, (held & present & self.hidden.keys()) - self.gone
+        present = {id for file in self.files.values() for id in file.ids}
+        restored = (held & present & self.hidden.keys()) - self.gone
+        return {id: lost[id] for id in sorted(retracted)}, restored
 
     def _find_losses(self, sha256: str) -> dict[str, str]:
+        """Map the journal IDs that a file loses to newer ones to the file that takes each."""
         losses: dict[str, str] = {}
         for (newer, earlier), answer in self.answers.items():
             if earlier == sha256 and newer in self.files:
@@ -167,7 +177,7 @@ class FileHistory:
 
     def find_survivors(self, newer: ImportedFile, earlier: Iterable[ImportedFile]) -> set[str]:
         """Find the entries that outlive their `earlier` file: confirmed ones, and those that `newer` repeats."""
-        claims = {identify_claim(each.statement) for each in select_events(newer.events.values(), PreferenceStated)}
+        claims = {identify_claim(stated.statement) for stated in select_events(newer.events.values(), PreferenceStated)}
         survivors = set(self._confirmed)
         for file in earlier:
             for entry in select(file.events.values(), PreferenceStated):
@@ -209,6 +219,8 @@ class ReplacementStore:
     async def _transact(
         self, sha256: str, change: Callable[["_FileUpdate"], Awaitable[None]], transaction_id: str
     ) -> list[StoredEvent]:
+        """Apply `change` to a file while the person's stream is locked, and journal and return its events."""
+
         async def decide(run: EventQuery) -> list[NewEvent]:
             query = FileQueries(run, self.person)
             history = FileHistory({sha256}, self.zone)
@@ -232,37 +244,46 @@ class _FileUpdate:
     events: list[NewEvent] = field(default_factory=list)
 
     async def link(self) -> None:
+        """Link a newly imported file to its possible versions, and retract what is shown to be outdated."""
         history = self.history
         sha256 = self.sha256
         await _load_files(self.query, self.history, history.list_relatives({sha256}))
         if sha256 not in history.files:  # It was erased meanwhile.
             return
+
         edited = await _read_edited_items(self.query, history)
         await self._notify_projects(sha256, edited, collect_retracted_ids(edited))
         if replacer := history.find_replacer(sha256):  # This upload may have shared it with another project.
             await self._notify_projects(replacer, history.files[sha256].events.values(), history.hidden.keys())
+
         await self._load_similar_files()
         for link in await asyncio.to_thread(list, history.find_links(sha256)):
             self._record_link(link.sha256, link.earlier, None)
         await self._settle({sha256})
 
     async def answer(self, earlier: str, *, replaces: bool) -> None:
+        """Record whether this file `replaces` an earlier one, and retract or restore accordingly."""
         history = self.history
         newer = self.sha256
-        if edits := _group_edits(history, await _read_edited_items(self.query, history)).get((newer, earlier)):
+
+        edited = await _read_edited_items(self.query, history)
+        if edits := _group_edits(history, edited).get((newer, earlier)):
             await self._answer_edits(edits, replaces=replaces)
             if (newer, earlier) not in history.answers:
                 return
+
         history.add_rulings(await self.query.read_links({earlier}))
         await _load_files(self.query, self.history, history.list_relatives({newer, earlier}))
         _check_pair(history, newer, earlier)
         await self._load_similar_files()
+
         self._record_link(newer, earlier, replaces)
         if replaces and (earlier, newer) in history.answers:
             self._record_link(earlier, newer, False)
         await self._settle({newer, earlier})
 
     async def _load_similar_files(self) -> None:
+        """Add the files that may be versions of this one to the history: calendars, or similar transcripts or notes."""
         file = self.history.files[self.sha256]
         similar: set[str] = set()
         if file.calendar:
@@ -270,11 +291,13 @@ class _FileUpdate:
         elif file.is_transcript:
             similar = await self.query.find_holders(file.document.event.items, limit=_SIMILAR_TRANSCRIPTS)
         elif file.sentences:
-            samples = sorted(file.sentences, key=lambda each: (len(each), each))[-_SAMPLE_SENTENCES:]
+            samples = sorted(file.sentences, key=lambda sentence: (len(sentence), sentence))[-_SAMPLE_SENTENCES:]
             similar = await self.query.find_notes(self.sha256, normalize_file_name(file.name), samples)
+
         await _load_files(self.query, self.history, self.history.list_versions(similar))
 
     def _record_link(self, newer: str, earlier: str, replaces: bool | None) -> None:
+        """Add a link between two files with the person's answer (None if there is none), unless it is known."""
         answers = self.history.answers
         if (newer, earlier) not in answers or answers[newer, earlier] != replaces:
             answers[newer, earlier] = replaces
@@ -284,10 +307,11 @@ class _FileUpdate:
         """Retract what no current file holds any more, and restore what one holds again."""
         history = self.history
         replaced = history.files.keys() & {earlier for (_, earlier), answer in history.answers.items() if answer}
-        if items := {item for each in replaced for item in history.files[each].document.event.items}:
+        if items := {item for sha256 in replaced for item in history.files[sha256].document.event.items}:
             await _load_files(self.query, self.history, await self.query.find_holders(items))
+
         retracted, restored = await asyncio.to_thread(history.find_changes, reviewed, self.now)
-        stored = {id: each for file in history.files.values() for id, each in file.events.items()}
+        stored = {id: event for file in history.files.values() for id, event in file.events.items()}
         for replacer in sorted({self.sha256, *retracted.values()}):
             ids = tuple(id for id, file in retracted.items() if file == replacer)
             restores = tuple(sorted(restored)) if replacer == self.sha256 else ()
@@ -297,19 +321,21 @@ class _FileUpdate:
                 await self._notify_projects(replacer, changed, set(ids))
 
     async def _answer_edits(self, edits: list[StoredEvent], *, replaces: bool) -> None:
-        changed = {str(each.id): each for each in edits if (str(each.id) in self.history.hidden) != replaces}
+        """Retract the earlier versions of edited items if this file `replaces` them, and otherwise restore them."""
+        changed = {str(old.id): old for old in edits if (str(old.id) in self.history.hidden) != replaces}
         await self._notify_projects(self.sha256, changed.values(), changed.keys() if replaces else set())
-        for id, each in changed.items():
-            event = Retracted(sha256=self.sha256, item=get_item_id(each.event), ids=())
+        for id, old in changed.items():
+            event = Retracted(sha256=self.sha256, item=get_item_id(old.event), ids=())
             self._append(event.replace(ids=[id]) if replaces else event.replace(restores=[id]))
 
     async def _notify_projects(self, cause: str, events: Iterable[StoredEvent], hidden: Set[str]) -> None:
         """Take the shared copies of those `events` that are `hidden` out of their projects, and restore the others'."""
         texts = select(events, ChunkImported, ItemImported)
-        keys = {str(each.id): build_passage_key(self.person, each.event) for each in texts}
+        keys = {str(text.id): build_passage_key(self.person, text.event) for text in texts}
         shown = {key for id, key in keys.items() if id not in hidden}
+
         for is_undone, wanted in ((False, set(keys.values()) - shown), (True, shown)):
-            by_project = defaultdict[str, list[str]](list)
+            by_project: defaultdict[str, list[str]] = defaultdict(list)
             for passage in await self.query.find_shared_copies(wanted):
                 by_project[passage.stream].append(str(passage.id))
             for stream, ids in by_project.items():
@@ -317,13 +343,17 @@ class _FileUpdate:
                 self._append(event, stream)
 
     def _append(self, event: JournalEvent, stream: str | None = None) -> None:
-        """It needs no natural key, because it is derived from the locked stream."""
+        """Collect an event for a stream, by default the person's.
+
+        It needs no natural key, because it is derived from the locked stream.
+        """
         stream = stream or twin_address(self.person)
         key = f"{event.kind}:{uuid4().hex}"
         self.events.append(NewEvent(stream=stream, key=key, occurred_at=self.now, event=event))
 
 
 async def _load_files(query: FileQueries, history: FileHistory, files: set[str]) -> None:
+    """Add the files that the history lacks to it, with their links, retractions and corrections."""
     if missing := files.difference(history.files):
         stored = await query.read_files(missing)
         history.add_files(stored)
@@ -331,17 +361,26 @@ async def _load_files(query: FileQueries, history: FileHistory, files: set[str])
 
 
 async def _read_edited_items(query: FileQueries, history: FileHistory) -> list[StoredEvent]:
-    if items := await query.read_items({each.item for each in history.edits if each.item}):
+    """Return the events of the items that the reviewed files edit, and add their rulings to the history."""
+    if items := await query.read_items({edit.item for edit in history.edits if edit.item}):
         history.add_rulings(await query.read_rulings(items))
     return items
 
 
 def _group_edits(history: FileHistory, items: list[StoredEvent]) -> Edits:
-    """The same text under a new revision is no edit. Nor may the open version of a confidential message come back."""
+    """Group the outdated events of edited items by the newer and the earlier file.
+
+    The same text under a new revision is no edit. Nor may the open version of a confidential message come back.
+    """
     versions = select_events(items, ItemImported)
-    wordings = Counter(item for item, _ in {(each.revision.item, each.text) for each in versions})
-    ignored = {each.revision.item for each in versions if each.confidential or wordings[each.revision.item] == 1}
-    replacers = {id: each.sha256 for each in history.edits if each.item not in ignored for id in each.ids}
+    distinct = {(version.revision.item, version.text) for version in versions}
+    wordings = Counter(item for item, _ in distinct)
+    ignored = {item for item, count in wordings.items() if count == 1}
+    ignored |= {version.revision.item for version in versions if version.confidential}
+
+    real_edits = [edit for edit in history.edits if edit.item not in ignored]
+    replacers = {id: edit.sha256 for edit in real_edits for id in edit.ids}
+
     edits: Edits = defaultdict(list)
     for stored in items:
         newer = replacers.get(str(stored.id))
@@ -352,6 +391,7 @@ def _group_edits(history: FileHistory, items: list[StoredEvent]) -> Edits:
 
 
 def _check_pair(history: FileHistory, newer: str, earlier: str) -> None:
+    """Raise `RequestError` unless both files are imported, and are two calendars or two notes."""
     advice = "Use `newer` and `earlier` from the upload's review."
     if not {newer, earlier} <= history.files.keys():
         raise RequestError("This person has imported no such file.", 404, advice)

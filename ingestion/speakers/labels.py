@@ -201,6 +201,7 @@ def find_labels(text: str) -> list[SpeakerLabel]:
         is_taken = labels and line.start() < labels[-1].end  # A header can have two lines.
         if is_taken or not (label := read_label(text, line.start())):
             continue
+
         # Slack shows only the time above a sender's next message, so a short message can look like a name.
         is_stacked = label.layout is Layout.TIMED_HEADER and label.end > line.end()
         is_message = labels and labels[-1].stamp and not text[labels[-1].end : label.start].strip()
@@ -213,6 +214,7 @@ def read_label(text: str, start: int = 0) -> SpeakerLabel | None:
     """Read the label of the line that begins at character `start`, if it has one."""
     bullet = _LIST_MARK.match(text, start)
     may_have_time = _NUMBERS.search(text, start, start + _MAX_LABEL_CHARS)
+
     for layout, pattern in _LAYOUTS if may_have_time else _UNTIMED_LAYOUTS:
         match = pattern.match(text, bullet.end() if bullet else start)
         if not match or _is_prose(match, layout):
@@ -220,6 +222,7 @@ def read_label(text: str, start: int = 0) -> SpeakerLabel | None:
         is_header = text[match.end() : match.end() + 1] in "\r\n"
         if bullet and layout is Layout.OWN_LINE:
             return None
+
         name = _unwrap(match["name"])
         stamp = match.groupdict().get("stamp", "")
         is_direct = _DIRECT_RECIPIENT.match(match.groupdict().get("to") or "") is not None
@@ -234,6 +237,7 @@ def read_inline_name(text: str, start: int = 0) -> SpeakerLabel | None:
     label = read_label(text, start)
     if label is None or label.is_header:
         return None
+
     is_copied = text[start] == "[" and "," in label.stamp  # After WhatsApp's "[12/06, 10:15]", anything is a name.
     if not (is_copied or (_PLAIN_NAME.fullmatch(label.name) and is_written_like_name(label.name))):
         return None
@@ -241,7 +245,10 @@ def read_inline_name(text: str, start: int = 0) -> SpeakerLabel | None:
 
 
 def _is_prose(match: re.Match[str], layout: Layout) -> bool:
-    """Tell "Let us meet at 7:15" from "Ana Sousa 7:15" and "ana sousa  7:15"."""
+    """Return whether a line that matches a layout is ordinary text, and not a label.
+
+    Tell "Let us meet at 7:15" from "Ana Sousa 7:15" and "ana sousa  7:15".
+    """
     name = match["name"]
     if layout is Layout.ZOOM_CHAT:
         return match["stamp"].count(":") < 2

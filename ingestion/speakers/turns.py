@@ -83,18 +83,21 @@ def find_turns(text: str, own_names: Sequence[str] = ()) -> list[TextTurn]:
 
 def _select_speakers(text: str, labels: Sequence[SpeakerLabel]) -> list[SpeakerLabel]:
     """Select the labels that start a turn: those of each layout in which people talk to each other."""
-    by_layout = defaultdict[Layout, list[SpeakerLabel]](list)
+    by_layout: defaultdict[Layout, list[SpeakerLabel]] = defaultdict(list)
     for label in labels:
         by_layout[label.layout].append(label)
     if labels and labels[0].layout in _GENERATED:
         return by_layout[labels[0].layout]
+
     openings = _read_openings(text, labels)
     groups = [_keep_names(group) for group in by_layout.values() if _is_dialogue(group, openings)]
     if not groups:
         return []
+
     main = max(groups, key=lambda group: len(group) * (_WEAK_WEIGHT if group[0].layout in _WEAK else 1))
     if main[0].layout is Layout.AFTER_TIME:  # In a log, a label without a time was typed by the sender.
-        labels = [each for each in labels if each.layout is Layout.AFTER_TIME or each.start < main[0].start]
+        labels = [label for label in labels if label.layout is Layout.AFTER_TIME or label.start < main[0].start]
+
     others = (label for group in groups for label in group if label.layout not in _WEAK)
     selected = {*main, *(label for label in others if label.layout in _GENERATED or is_written_like_name(label.name))}
     names = {label.name for label in selected}
@@ -106,17 +109,18 @@ def _select_peers(text: str, labels: Sequence[SpeakerLabel], own_names: Sequence
     """Select the labels that are written like one under which the uploader speaks. Nobody labels their own notes."""
     known = {form.casefold() for name in own_names for form in (name, name.partition(" ")[0])}
     openings = _read_openings(text, labels)
-    by_style = defaultdict[tuple[Layout, str], list[SpeakerLabel]](list)
+    by_style: defaultdict[tuple[Layout, str], list[SpeakerLabel]] = defaultdict(list)
     for label in labels:
         if is_written_like_name(label.name) and not is_field_name(label.name) and openings[label.start]:
             markup = text[label.start : label.end].partition(label.name)[0]
             by_style[label.layout, markup].append(label)
+
     for (_, markup), peers in by_style.items():
-        own = [each for each in peers if each.name.casefold() in known]
-        speaks = any(openings[each.start].rstrip(" |\r").endswith(_SENTENCE_ENDS) for each in own)
-        others = [each for each in peers if each.name.casefold() not in known]
-        others = [each for each in others if FIRST_PERSON.search(openings[each.start])]
-        are_sections = "##" in markup and any(" " in each.name or _is_person(each.name) for each in others)
+        own = [peer for peer in peers if peer.name.casefold() in known]
+        speaks = any(openings[peer.start].rstrip(" |\r").endswith(_SENTENCE_ENDS) for peer in own)
+        others = [peer for peer in peers if peer.name.casefold() not in known]
+        others = [peer for peer in others if FIRST_PERSON.search(openings[peer.start])]
+        are_sections = "##" in markup and any(" " in peer.name or _is_person(peer.name) for peer in others)
         is_title = len(own) == 1 and own[0].is_header and not are_sections
         if speaks and others and not is_title:
             return peers
@@ -131,8 +135,10 @@ def _split_turns(text: str, labels: Sequence[SpeakerLabel], speakers: Sequence[S
         speakers: The labels that start a turn, in order.
     """
     boundaries = _Boundaries(text, labels, speakers)
-    first, *limits = *(label.start for label in speakers), len(text)
-    turns = [TextTurn(0, first)]
+    starts = [*(label.start for label in speakers), len(text)]
+    limits = starts[1:]
+
+    turns = [TextTurn(0, starts[0])]
     for label, limit in zip(speakers, limits, strict=True):
         end = min(boundaries.find(label, limit), default=limit)
         turns += [TextTurn(label.end, end, label), TextTurn(end, limit)]
@@ -154,10 +160,12 @@ class _Boundaries:
             if self._interrupts(speaker, line.end()):
                 yield line.start()
                 break
+
         if section := _SECTION_END.search(text, speaker.end, limit):
             yield section.start()
         if speaker.layout is Layout.ZOOM_CHAT:
             return
+
         if not speaker.is_header and (paragraph := _PARAGRAPH_END.search(text, speaker.end, limit)):
             yield paragraph.start()
         for run_in in _RUN_IN_LABEL.finditer(text, speaker.end, limit):  # PDFs and web pages lose line breaks.
@@ -170,12 +178,14 @@ class _Boundaries:
         label = self._labels.get(start)
         if speaker.layout in _GENERATED:
             return bool(stamp and _SECONDS.search(stamp["stamp"]))
+
         if _DATE_LINE.match(self._text, start) or stamp:
             return True
         if speaker.layout is Layout.LIST_ITEM and self._measure_indent(start) <= self._measure_indent(speaker.start):
             return True
         if self._is_complete(speaker, start):
             return True
+
         if label is None:
             return speaker.layout is Layout.BRACKETS and self._text[start] == self._text[speaker.start]
         if not label.name or self._is_known(label.name):
@@ -195,6 +205,7 @@ class _Boundaries:
         is_heading = follows_gap and label.is_header and len(label.name.split()) <= _MAX_HEADING_WORDS
         if not is_first_line and (is_heading or label.layout is Layout.BRACKETS):
             return True
+
         if label.layout is Layout.OWN_LINE:
             may_be_name = speaker.layout is Layout.OWN_LINE or is_written_like_name(label.name)
             return may_be_name and not is_first_line and (follows_gap or label.name.istitle())
@@ -207,10 +218,12 @@ class _Boundaries:
         return len(head) - len(head.lstrip())
 
     def _is_known(self, name: str) -> bool:
+        """Return whether a name is that of one of the text's speakers, or is recognisably a person's."""
         return name.casefold() in self._names or _is_person(name)
 
 
 def _is_person(name: str) -> bool:
+    """Return whether a label is a numbered speaker, or a name that starts with a title or a common given name."""
     return bool(NUMBERED_SPEAKER.fullmatch(name)) or (is_written_like_name(name) and is_person_name(name))
 
 
@@ -234,13 +247,15 @@ def _keep_names(labels: Sequence[SpeakerLabel]) -> list[SpeakerLabel]:
     layout = labels[0].layout
     if layout in _GENERATED:
         return list(labels)
+
     is_timed = all(label.stamp for label in labels)
-    names = set[str]()
+    names: set[str] = set()
     for name, count in Counter(label.name for label in labels).items():
         if layout in _WEAK:
             is_name = not _YEAR.search(name) and (_is_person(name) or (count > 1 and is_written_like_name(name)))
         else:
             is_name = is_timed or is_written_like_name(name) or (count > 1 and len(name.split()) < 4)
+
         is_readable = "?" not in name and (name.startswith("+") or not _DIGITS_AND_SIGNS.fullmatch(name))
         is_code = NUMBERED_SPEAKER.fullmatch(name) or (count > 1 and _is_initials(name))
         if is_name and is_readable and (is_code or not is_field_name(name)):
@@ -270,6 +285,7 @@ class _Evidence(NamedTuple):
 
 
 def _collect_evidence(names: Sequence[str], lines: Sequence[str]) -> _Evidence:
+    """Weigh the signs of a conversation in the labels' names and in the lines that they introduce."""
     people = set(filter(_is_person, set(names)))
     return _Evidence(
         people=people,
@@ -289,6 +305,7 @@ def _is_dialogue(labels: Sequence[SpeakerLabel], openings: dict[int, str]) -> bo
     named = [label for label in _keep_names(labels) if openings[label.start]]
     if len(named) < 2:
         return False
+
     evidence = _collect_evidence([label.name for label in named], [openings[label.start] for label in named])
     if len(evidence.people) > 1 and all(map(NUMBERED_SPEAKER.fullmatch, evidence.people)):
         return True
@@ -298,17 +315,19 @@ def _is_dialogue(labels: Sequence[SpeakerLabel], openings: dict[int, str]) -> bo
         return False
     if named[0].stamp:
         return _is_timed_dialogue(named, evidence)
+
     if evidence.are_people and len(evidence.people) > 1 and evidence.is_speech:
         return True
     if all(_is_initials(label.name) for label in named) and evidence.is_speech and evidence.is_addressed:
         return True
+
     # The prompts of a journal take turns too.
     may_be_people = bool(evidence.people) or evidence.has_full_name or evidence.is_addressed
     return may_be_people and evidence.take_turns and evidence.is_prose
 
 
 def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> bool:
-    """Judge a layout that lists and headings have too."""
+    """Return whether labels are speakers, in a layout that lists and headings have too."""
     if not evidence.take_turns:
         return False
     if len(labels) >= _MANY_TURNS and evidence.is_prose and (evidence.are_people or evidence.is_addressed):
@@ -318,7 +337,7 @@ def _is_listed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> 
 
 
 def _is_timed_dialogue(labels: Sequence[SpeakerLabel], evidence: _Evidence) -> bool:
-    """Judge a layout that timetables, diaries and lists of chapters have too."""
+    """Return whether timed labels are speakers, and not a timetable, a diary or a list of chapters."""
     if evidence.take_turns and evidence.is_prose:
         return True
     if len(labels) >= _MANY_TURNS and not (evidence.are_people or evidence.take_turns):
@@ -384,17 +403,19 @@ def _is_log(lines: list[str]) -> bool:
 
 
 def _may_be_full_name(name: str) -> bool:
+    """Return whether a label has several capitalised words and is no field, or is in a script without case."""
     has_no_case = name.lower() == name.upper()
     return has_no_case or (" " in name and name.istitle() and not is_field_name(name))
 
 
 def _has_framed_names(lines: list[str]) -> bool:
     """Return whether several people are named between the same signs, about as often as somebody says "I"."""
-    frames = defaultdict[tuple[str, str], dict[int, str]](dict)
+    frames: defaultdict[tuple[str, str], dict[int, str]] = defaultdict(dict)
     for number, line in enumerate(lines):
         for match in _SET_OFF_WORDS.finditer(re.sub(r"\d", "0", line)):
             if not match["name"][0].islower():
                 frames[match["before"], match["after"]][number] = match["name"]
+
     spoken = {number for number, line in enumerate(lines) if FIRST_PERSON.search(line)}
     has_question = any("?" in line for line in lines)
     for framed in frames.values():
@@ -402,6 +423,7 @@ def _has_framed_names(lines: list[str]) -> bool:
         people = set(filter(is_person_name, counts))
         if has_question:
             people.update(name for name in counts if counts[name] > 1 and _may_be_full_name(name))
+
         names = {number: name for number, name in framed.items() if name in people}
         speaking = [name for number, name in names.items() if number in spoken or number + 1 in spoken - names.keys()]
         is_frequent = len(names) * _MAX_LINES_PER_TURN >= len(lines) and 3 * len(speaking) >= len(spoken)

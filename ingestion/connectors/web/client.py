@@ -113,8 +113,10 @@ class WebClient:
     async def _request(
         self, method: str, address: WebAddress, extra_headers: Mapping[str, str], body: bytes | None = None
     ) -> AsyncGenerator[tuple[WebResponse, AsyncIterator[bytes]]]:
+        """Open a request, and yield its response without a body and the body's raw chunks. Raises `FetchError`."""
         headers = {"Host": address.origin.partition("://")[2], "User-Agent": self._config.user_agent, **extra_headers}
         timeouts = dict.fromkeys(("connect", "read", "write", "pool"), self._config.timeout_s)
+
         try:
             url = httpcore.URL(scheme=address.scheme, host=address.host, port=address.port, target=address.target)
             raw = [(name.encode(), value.encode("latin-1")) for name, value in headers.items()]
@@ -138,6 +140,7 @@ async def _read_body(chunks: AsyncIterator[bytes], encoding: str, limit: int) ->
     """Decompress at most `limit` bytes, and report whether there were more."""
     if encoding.strip().lower() not in ("", "identity", "gzip", "x-gzip"):
         raise ValueError("unexpected content encoding")
+
     decompressor = zlib.decompressobj(wbits=31) if "gzip" in encoding.lower() else None
     body = bytearray()
     received = 0
@@ -146,6 +149,7 @@ async def _read_body(chunks: AsyncIterator[bytes], encoding: str, limit: int) ->
         body += decompressor.decompress(chunk, limit + 1 - len(body)) if decompressor else chunk
         if len(body) > limit or received > limit + _MAX_COMPRESSION_OVERHEAD:
             return bytes(body[:limit]), True
+
     if decompressor and not decompressor.eof:
         raise ValueError("truncated body")
     return bytes(body), False
@@ -167,8 +171,10 @@ class _GuardedBackend(httpcore.AsyncNetworkBackend):
         local_address: str | None = None,
         socket_options: Iterable[Any] | None = None,
     ) -> httpcore.AsyncNetworkStream:
+        """Connect to the first of the host's allowed addresses that answers, trying up to four."""
+        addresses = await self._config.guard.resolve_allowed(host, port, self._config.resolve)
         last_error: Exception | None = None
-        for address in (await self._config.guard.resolve_allowed(host, port, self._config.resolve))[:4]:
+        for address in addresses[:4]:
             try:
                 return await self._inner.connect_tcp(address, port, timeout, local_address, socket_options)
             except (httpcore.ConnectError, httpcore.ConnectTimeout) as error:

@@ -66,7 +66,10 @@ class QueuedPage:
 
 @dataclass
 class _State:
-    """`known` holds each page's hash and validators across crawls; `seen` holds this crawl's page keys."""
+    """The progress of a crawl, which its cursor saves.
+
+    `known` holds each page's hash and validators across crawls; `seen` holds this crawl's page keys.
+    """
 
     known: dict[str, dict[str, Any]] = field(default_factory=dict[str, dict[str, Any]])
     queue: list[QueuedPage] = field(default_factory=list[QueuedPage])
@@ -75,17 +78,16 @@ class _State:
 
     @classmethod
     def from_cursor(cls, start: WebAddress, cursor: Mapping[str, Any]) -> "_State":
+        """Resume an unfinished crawl, or else queue the start page and all known pages for a new one."""
         state = cls(known=dict(cursor.get("pages", {})))
         if "crawl" in cursor:
-            pending = cursor["crawl"]["left"]
-            state.queue = [
-                QueuedPage(_parse_stored_address(address), depth, settled) for address, depth, settled in pending
-            ]
+            for address, depth, is_canonical in cursor["crawl"]["left"]:
+                state.queue.append(QueuedPage(_parse_stored_address(address), depth, is_canonical))
             state.seen = set(cursor["crawl"]["seen"])
             state.visited = cursor["crawl"]["asked"]
         else:
             state.add(start, 0)
-            for address, entry in sorted(state.known.items(), key=lambda each: each[1]["depth"]):
+            for address, entry in sorted(state.known.items(), key=lambda page: page[1]["depth"]):
                 state.add(_parse_stored_address(address), max(1, entry["depth"]))
         return state
 
@@ -100,6 +102,7 @@ class _State:
 
     @property
     def cursor(self) -> dict[str, Any]:
+        """The state as JSON: the known pages and, if the crawl is unfinished, what is left of it."""
         if not self.queue:
             return {"pages": self.known}
         pending = [[str(queued.address), queued.depth, queued.is_canonical] for queued in self.queue]
@@ -142,6 +145,7 @@ class Crawler:
         while state.queue and state.visited < self._limits.pages:
             if state.visited > before and self._is_batch_done:
                 return FetchResult(files=tuple(self._files), cursor=state.cursor, more=True)
+
             queued = state.queue.pop(0)
             try:
                 await self._visit(queued)
@@ -151,9 +155,11 @@ class Crawler:
                 state.queue.insert(0, queued)
                 return FetchResult(files=tuple(self._files), cursor=state.cursor, more=True)
             state.visited += 1
+
         for queued in state.queue:  # Forget pages beyond the limit.
             state.known.pop(str(queued.address), None)
         state.queue.clear()
+
         if not state.known:
             advice = "Pages that need scripts or are marked “noindex” are not read. Save them, and upload the files."
             raise RejectedInputError("no_text", f"No text was found at or below {self._start}.", advice)
@@ -161,13 +167,16 @@ class Crawler:
 
     @property
     def _is_batch_done(self) -> bool:
+        """Whether this batch has reached its limit of pages, bytes or time."""
         full = len(self._files) >= _BATCH_PAGES or sum(len(file.data) for file in self._files) >= _BATCH_BYTES
         return full or asyncio.get_running_loop().time() > self._deadline
 
     async def _visit(self, queued: QueuedPage) -> None:
+        """Fetch a page, store it if it has text that may be indexed, and queue its links."""
         page, links = await self._fetch_page(queued) or (None, PageLinks())
         if page is None or not self._is_page(page, queued):
             return
+
         known = self._state.known
         address = str(page.address)
         self._state.seen.add(_page_key(page.address))
@@ -176,10 +185,12 @@ class Crawler:
         if page.status == 304:  # Its links are known, but the sitemap may have changed.
             await self._enqueue_links(PageLinks(), queued)
             return
+
         if links.may_index and links.has_text and not self._defer_to_canonical(links.canonical, page.address, queued):
             self._store_page(page, queued.depth)
         else:
             known.pop(address, None)
+
         if not (links.may_index or links.may_follow):
             self._raise_if_start_page(
                 queued, RejectedInputError("robots", f"{address} disallows crawlers.", "Change its robots tag.")
@@ -187,11 +198,13 @@ class Crawler:
         await self._enqueue_links(links, queued)
 
     async def _enqueue_links(self, links: PageLinks, queued: QueuedPage) -> None:
+        """Queue a page's crawlable links within the limits and, for the start page, the pages of the sitemap."""
         if queued.depth >= self._limits.depth:
             return
         for address in links.links if links.may_follow else ():
             if self._is_crawlable(address) and len(self._state.seen) < 4 * self._limits.pages:
                 self._state.add(address, queued.depth + 1)
+
         if queued.depth == 0:
             named = await self._robots.list_sitemap_pages(
                 self._start, self._is_same_site, self._allow_extra_request, self._limits.pages
@@ -212,16 +225,19 @@ class Crawler:
                 return await self._check_site()
             except RejectedInputError as forbidden:  # Blocked by the SSRF guard.
                 return self._raise_if_start_page(queued, forbidden)
+
             robot = self._robots.robot
             header = page.headers.get("x-robots-tag", "")
             links = extract_links(page.body, page.charset, address, header, robot)
             if page.status not in REDIRECTS and links.refresh in (None, address):
                 return page, links
+
             redirect = links.refresh or WebAddress.parse(page.headers.get("location", ""), address)
             if redirect is None or not self._is_crawlable(redirect):
                 problem = f"{address} redirects to {redirect or 'nowhere'}, which is not a page below it."
                 advice = "If that address is yours, connect it instead."
                 return self._raise_if_start_page(queued, RejectedInputError("not_found", problem, advice))
+
             if (
                 _page_key(redirect) != _page_key(queued.address)
                 and _page_key(redirect) in self._state.seen
@@ -230,6 +246,7 @@ class Crawler:
                 self._state.known.pop(str(queued.address), None)
                 return None
             address = redirect
+
         return self._raise_if_start_page(
             queued, RejectedInputError("not_found", f"{queued.address} redirects too many times.", "Open it once.")
         )
@@ -242,8 +259,9 @@ class Crawler:
         except FetchError as cause:
             raise _SiteUnavailableError(None, "has stopped answering") from cause
 
-    async def _allow_extra_request(self, sitemap: WebAddress) -> bool:
-        return await self._allow_request(sitemap, QueuedPage(sitemap, 1))
+    async def _allow_extra_request(self, address: WebAddress) -> bool:
+        """Wait for the crawl delay, and return whether robots.txt allows a request outside the queue."""
+        return await self._allow_request(address, QueuedPage(address, 1))
 
     async def _allow_request(self, address: WebAddress, queued: QueuedPage) -> bool:
         """Return whether robots.txt allows a request, after waiting for the crawl delay."""
@@ -254,23 +272,27 @@ class Crawler:
                 raise  # The whole site is unavailable.
             self._raise_if_start_page(queued, error)
             return False
+
         if not rules.allows(address):
             self._state.known.pop(str(address), None)
             self._raise_if_start_page(
                 queued, RejectedInputError("robots", f"{address} disallows crawlers.", "Change robots.txt.")
             )
             return False
+
         delay = max(self._limits.delay_s, rules.delay_s)
         if rules.delay_s > BATCH_S / 4:
             raise RejectedInputError(
                 "robots", f"{address.host} wants {delay:g} seconds between two pages.", "That is too slow."
             )
+
         if not self._skip_delay:
             await self._pause(delay)
         self._skip_delay = False
         return True
 
     async def _request(self, address: WebAddress) -> WebResponse:
+        """Request a page, conditionally if an earlier crawl has saved its validators."""
         entry = self._state.known.get(str(address), {})
         names = {"etag": "If-None-Match", "modified": "If-Modified-Since"}
         conditions = {names[field]: entry[field] for field in names if field in entry}
@@ -282,6 +304,7 @@ class Crawler:
         status = page.status
         if status == 304 or (status == 200 and page.media_type in HTML_TYPES and not page.too_large):
             return True
+
         if status == 429 or (status == 503 and page.retry_after_s is not None):
             raise _SiteUnavailableError(page.retry_after_s)
         if status in (404, 410):
@@ -298,6 +321,7 @@ class Crawler:
             or _page_key(canonical) == _page_key(address)
         ):
             return False
+
         if _page_key(canonical) not in self._state.seen:
             self._state.seen.add(_page_key(canonical))
             self._state.queue.insert(0, QueuedPage(canonical, queued.depth, is_canonical=True))
@@ -306,6 +330,7 @@ class Crawler:
         return True
 
     def _store_page(self, page: WebResponse, depth: int) -> None:
+        """Remember a page's hash and validators, and add it to the batch if it has changed."""
         address = str(page.address)
         digest = hashlib.sha256(page.body).hexdigest()[:32]
         changed = self._state.known.get(address, {}).get("digest") != digest
@@ -320,6 +345,7 @@ class Crawler:
         return address.site == self._start.site and address.port in self._ports
 
     def _is_crawlable(self, address: WebAddress) -> bool:
+        """Return whether an address is on this site, below the start page, and no asset such as an image."""
         path = address.target.partition("?")[0].lower()
         return self._is_same_site(address) and is_below(address, self._start) and not path.endswith(_ASSET_SUFFIXES)
 
@@ -335,6 +361,7 @@ def _parse_stored_address(address: str) -> WebAddress:
 
 
 def _build_page_error(page: WebResponse) -> Exception:
+    """Return the error that tells why a response is not a usable page."""
     if page.status in (404, 410):
         return RejectedInputError("not_found", f"There is no page at {page.address}.", "Check the URL.")
     if 400 <= page.status < 500:

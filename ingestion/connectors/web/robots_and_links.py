@@ -36,8 +36,8 @@ _MAX_SITEMAP_URLS = 10_000
 
 def is_below(address: WebAddress, start: WebAddress) -> bool:
     """Return whether an address has the path of `start` or a deeper one, and its query. Hosts are not compared."""
-    (path, query) = _split_target(address)
-    (root, required) = _split_target(start)
+    path, query = _split_target(address)
+    root, required = _split_target(start)
     return path.startswith(root) and required == {pair for pair in query if pair[0] in dict(required)}
 
 
@@ -89,6 +89,7 @@ def extract_links(body: bytes, charset: str, address: WebAddress, header: str, r
 
 
 def _build_parser(target: "_LinkCollector", charset: str) -> "etree.HTMLParser[PageLinks]":
+    """Build a streaming HTML parser that reports to `target`. An unknown charset is ignored."""
     try:
         return etree.HTMLParser(target=target, encoding=charset or None, huge_tree=True)
     except LookupError:  # a charset that does not exist
@@ -96,17 +97,19 @@ def _build_parser(target: "_LinkCollector", charset: str) -> "etree.HTMLParser[P
 
 
 class _LinkCollector:
-    """An lxml parser target."""
+    """An lxml parser target that collects a page's links and directives in `result`."""
 
     def __init__(self, address: WebAddress, robot: str) -> None:
         self._base = address
         self._robot = robot.lower()
         self._seen: set[WebAddress] = set()
         self._remaining = _MAX_LINKS
-        self._has_base = self._is_hidden = False
+        self._has_base = False
+        self._is_hidden = False
         self.result = PageLinks()
 
     def start(self, tag: str, attributes: Mapping[str, str]) -> None:
+        """Take in an opening tag: a link, a canonical or base URL, a robots directive or a refresh."""
         self._is_hidden = tag in ("script", "style", "title", "noscript")
         if tag in ("a", "area", "frame"):
             self._add_link(attributes)
@@ -118,12 +121,15 @@ class _LinkCollector:
             if refresh := _REFRESH.match(attributes.get("content", "")):
                 self.result.refresh = WebAddress.parse(refresh[1], self._base)
         elif tag == "base" and not self._has_base and (href := attributes.get("href")):
-            self._has_base, self._base = True, WebAddress.parse(href, self._base) or self._base
+            self._has_base = True
+            self._base = WebAddress.parse(href, self._base) or self._base
 
     def end(self, _: str) -> None:
+        """Take in a closing tag, after which text is visible again."""
         self._is_hidden = False
 
     def data(self, text: str) -> None:
+        """Note whether the page has any visible text."""
         self.result.has_text |= bool(text.strip()) and not self._is_hidden
 
     def add_header(self, header: str) -> None:
@@ -141,6 +147,7 @@ class _LinkCollector:
         return self.result
 
     def _add_link(self, attributes: Mapping[str, str]) -> None:
+        """Record a link's address, unless it is repeated, marked as not to be followed, or beyond the limit."""
         href = attributes.get("href") or attributes.get("src")
         if not href or self._remaining == 0 or set(attributes.get("rel", "").lower().split()) & _NOFOLLOW_RELS:
             return
@@ -199,12 +206,14 @@ class RobotsCache:
                 self._rules[address.origin] = RobotsRules(Protego.parse(await self._fetch_text(address)), self.robot)
             except (IngestionError, RejectedInputError) as error:
                 self._rules[address.origin] = error
+
         cached = self._rules[address.origin]
         if not isinstance(cached, RobotsRules):
             raise cached
         return cached
 
     async def _fetch_text(self, address: WebAddress) -> str:
+        """Download an origin's robots.txt, or return "" if it has none. Raises `IngestionError` if its server fails."""
         url = WebAddress(address.scheme, address.host, address.port, "/robots.txt")
         page = await self._follow_redirects(url)
         if page is None or (400 <= page.status < 500 and page.status != 429) or page.status in REDIRECTS:
@@ -221,6 +230,7 @@ class RobotsCache:
                 page = await self._client.get(address, (), _MAX_ROBOTS_BYTES)
             except FetchError as cause:
                 raise retryable_error(f"{address.host} did not serve its robots.txt: {cause}") from cause
+
             redirect = WebAddress.parse(page.headers.get("location", ""), address)
             if page.status not in REDIRECTS or redirect is None:
                 return page
@@ -246,15 +256,17 @@ class RobotsCache:
             url = pending.pop(0)
             if url is None or not accept(url) or not await allow_request(url):
                 continue
-            index, listed = await self._fetch_sitemap(url)
+
+            is_index, listed = await self._fetch_sitemap(url)
             urls = [WebAddress.parse(location, url) for location in listed]
-            if index:
+            if is_index:
                 pending += urls[:_MAX_SITEMAPS]
             else:
-                accepted |= dict.fromkeys(each for each in urls if each and accept(each) and is_below(each, address))
+                accepted |= dict.fromkeys(page for page in urls if page and accept(page) and is_below(page, address))
         return list(accepted)[:limit]
 
     async def _fetch_sitemap(self, address: WebAddress) -> tuple[bool, list[str]]:
+        """Download a sitemap, and return whether it is an index, and its URLs. An unreadable one has none."""
         try:
             page = await self._client.get(address, (), _MAX_SITEMAP_BYTES)
         except (FetchError, RejectedInputError):
@@ -269,4 +281,4 @@ def parse_sitemap(body: bytes) -> tuple[bool, list[str]]:
     except (ParseError, DefusedXmlException, ValueError):
         return False, []
     locations = root.findall(".//{*}loc")[:_MAX_SITEMAP_URLS]
-    return root.tag.endswith("sitemapindex"), [each.text or "" for each in locations]
+    return root.tag.endswith("sitemapindex"), [location.text or "" for location in locations]

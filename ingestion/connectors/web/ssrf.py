@@ -22,8 +22,8 @@ _LABEL = re.compile(r"[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?")
 # Python's own `is_global` changes with its patch releases and calls multicast global, so the list is ours: the special
 # purpose registries of IANA, and Azure's wire server, which has a public address.
 _NOT_PUBLIC = tuple(
-    IPv4Network(each)
-    for each in (
+    IPv4Network(network)
+    for network in (
         "0.0.0.0/8",
         "10.0.0.0/8",
         "100.64.0.0/10",
@@ -44,7 +44,7 @@ _NOT_PUBLIC = tuple(
 )
 _PUBLIC_6 = IPv6Network("2000::/3")
 _NOT_PUBLIC_6 = tuple(  # of 2000::/3; Teredo and 6to4 tunnel to an IPv4 address that nobody needs today
-    IPv6Network(each) for each in ("2001::/23", "2001:db8::/32", "2002::/16", "3ffe::/16", "3fff::/20")
+    IPv6Network(network) for network in ("2001::/23", "2001:db8::/32", "2002::/16", "3ffe::/16", "3fff::/20")
 )
 _NAT64 = IPv6Network("64:ff9b::/96")
 _ISATAP = (0x00005EFE, 0x02005EFE)
@@ -63,7 +63,7 @@ class AddressGuard:
     @classmethod
     def from_networks(cls, networks: str) -> "AddressGuard":
         """Build a guard from a list such as "10.1.0.0/16,fd00::/8", raising `ValueError` if invalid."""
-        return cls(frozenset(ip_network(each.strip()) for each in networks.split(",") if each.strip()))
+        return cls(frozenset(ip_network(network.strip()) for network in networks.split(",") if network.strip()))
 
     def allows(self, address: str) -> bool:
         """Return whether an IP address literal may be connected to."""
@@ -71,6 +71,7 @@ class AddressGuard:
             ip = ip_address(address)
         except ValueError:
             return False
+
         if isinstance(ip, IPv6Address) and ip.scope_id is not None:
             return False
         if isinstance(ip, IPv6Address) and ip.ipv4_mapped is not None:
@@ -97,8 +98,10 @@ class AddressGuard:
 
 
 def _is_public(ip: Address) -> bool:
+    """Return whether an IP address is on the public internet, as any IPv4 address that it embeds must be too."""
     if isinstance(ip, IPv4Address):
         return not any(ip in network for network in _NOT_PUBLIC)
+
     inner = IPv4Address(int(ip) & 0xFFFFFFFF)
     if ip in _NAT64:
         return _is_public(inner)
@@ -138,11 +141,13 @@ class WebAddress:
             port = parts.port or _PORTS[parts.scheme]
         except ValueError:
             return None
+
         path = parts.path or "/"
         if "/." in path and not path.startswith("//"):
             path = urljoin(f"{parts.scheme}://host/", path)[len(parts.scheme) + len("://host") :]
         path = quote(path, safe="/%:@!$&'()*+,;=~")
         query = quote(parts.query, safe="/%:@!$&'()*+,;=~?")
+
         url = cls(parts.scheme, host, port, f"{path}?{query}" if query else path)
         return url if host and len(str(url)) <= max_length else None
 
