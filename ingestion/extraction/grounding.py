@@ -2,6 +2,8 @@
 
 An answer is wrong unless its quotes are in the texts, its types and dates are valid, and its references point to known
 entries. A claim from a quoted block or a markup comment is left out. Each statement passes the privacy filter.
+
+The docstrings of the response's models, `ExtractionResponse` and `Dismissal`, are part of the prompt.
 """
 
 from bisect import bisect_left, bisect_right
@@ -16,6 +18,7 @@ from pydantic import Field
 
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
+from ingestion.extraction.prompts import ENDS_BEFORE_START, QUOTE_NOT_FOUND, REASON_NOT_FOUND
 from ingestion.extraction.spans import blank_spans, overlaps
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
@@ -35,9 +38,6 @@ from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
 
 _MAX_EXPANSION_CHARS = 500
 _INSTANT = timedelta(microseconds=1)
-
-
-# --- The extractor's response. The models' docstrings are part of the prompt.
 
 
 class Dismissal(ExtractedClaim):
@@ -188,7 +188,7 @@ class GroundedBatch:
         numbered = [segment for number, segment in enumerate(self.segments, 1) if number == claim.more.n]
         matches = _find_segments(claim.quote, numbered) or _find_segments(claim.quote, self.segments)
         if not matches:
-            raise ValueError("no <text> has these words; copy them exactly, or leave it out if no <text> states it")
+            raise ValueError(QUOTE_NOT_FOUND)
 
         self.mixes_files |= len({match.parent.source.file for match in matches}) > 1
         for parent, start, end in matches:
@@ -204,7 +204,7 @@ class GroundedBatch:
         parent = evidence.parent
         matches = _find_segments(words, self.segments)
         if not matches:
-            raise ValueError("no <text> has the words of `because`; copy them exactly, or leave `because` out")
+            raise ValueError(REASON_NOT_FOUND)
 
         for reason in (match for match in matches if match.parent is parent):
             start, end = parent.expand_to_sentences(reason.start, reason.end)
@@ -230,7 +230,7 @@ class GroundedBatch:
         since = self._parse_moment(more.since)
         until = self._parse_moment(more.until, "24:00")
         if since and until and until <= since:
-            raise ValueError("`until` is before `since`")
+            raise ValueError(ENDS_BEFORE_START)
 
         statement = Statement(
             value=value,

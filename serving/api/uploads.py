@@ -10,7 +10,8 @@ from pydantic import ConfigDict, Field
 
 from actors.profile_editor import ProfileEditor
 from ingestion.extraction.grounding import ExtractionResponse
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, SYSTEM_PROMPT
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
+from ingestion.extraction.prompts import SYSTEM_PROMPT
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.listings import Listings
 from memory.journal.text_queue import TextAmount, TextQueue
