@@ -14,8 +14,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from actors.profile.validity import resolve_entries
+from ingestion.extraction.ability import check_ability
 from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
-from ingestion.extraction.job import build_extractor, check_ability, extract_in_isolation
+from ingestion.extraction.job import build_extractor, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, extract_batches
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.parser import parse_answer
