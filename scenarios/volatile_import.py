@@ -5,8 +5,10 @@ from datetime import datetime
 from functools import cache
 from hashlib import sha256
 
+from ingestion.events.appointments import build_appointment_events
 from ingestion.events.chunking import Wordpieces
-from ingestion.events.items import DocumentItems, build_appointment_events, build_fact_versions
+from ingestion.events.facts import build_fact_versions
+from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events
 from ingestion.events.statements import build_statement_events, collect_sources
 from ingestion.events.upload import UploadContext

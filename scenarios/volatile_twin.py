@@ -13,8 +13,8 @@ from actors.matching.job import build_matcher
 from actors.profile.memories import as_stored
 from actors.profile.recording import hide_successors
 from actors.twin import Twin
+from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.normalise import ChatTurnInput, build_message_event
 from ingestion.events.stored_texts import rebuild_texts
 from ingestion.extraction.job import build_extractor
 from memory.retrieval.mem0_store import plan_rows

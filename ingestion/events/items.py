@@ -1,30 +1,27 @@
-"""Attribute a document's items, facts and calendar events, and build their journal versions.
+"""Attribute a document's items, which are its messages, posts or pages, and build their journal versions.
 
 IDs and keys depend only on the source and content, never on the order of imports.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from datetime import UTC, datetime, timedelta
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from functools import cache, cached_property
 
 from ingestion.events.authorship import DocumentAuthorship, build_item_id, normalize_name
 from ingestion.events.chunking import Provenance, Wordpieces, attribute_passages, find_provenance, split_passages
-from ingestion.events.claims import ClaimHistory
+from ingestion.events.facts import build_fact_versions
 from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first
 from ingestion.events.statements import build_document_source
 from ingestion.events.upload import UploadContext, build_event, build_preference_event, shorten_key
-from ingestion.events.versions import ItemVersion, hash_parts
+from ingestion.events.versions import ItemVersion, hash_parts, list_item_ids
 from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_request
-from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, StructuredFact
-from parley.events.imports import NEVER, AppointmentImported, ItemImported, ReplyLinks, Revision
+from ingestion.parsers.base import Item, ParsedDocument
+from parley.events.imports import NEVER, ItemImported, ReplyLinks, Revision
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.profile.calendars import Busy
-from parley.profile.entries import DatedBy, Statement
+from parley.profile.entries import DatedBy
 from parley.profile.extraction import ExtractedStatement, SourceText
-from parley.profile.tastes import Preference
 from parley.records import Span
-from parley.text.temporal.written_dates import to_aware_datetime
 
 _NO_LINKS = ReplyLinks()
 
@@ -190,93 +187,8 @@ def add_origin(text: SourceText, source: str, title: str) -> SourceText:
     return text.replace(context=context, to_assistant=source == "assistant", is_tweet=source == "twitter")
 
 
-# --- structured facts
-
-
-def build_fact_versions(
-    document: ParsedDocument, upload: UploadContext, claims: ClaimHistory | None = None
-) -> Iterator[ItemVersion]:
-    """Yield a version for each structured fact, as corrected in `claims`. A later import of its field replaces it."""
-    if not (document.stated and DocumentAuthorship(document, upload).owns_fields):
-        return
-
-    data = document.text.encode()
-    whole = build_document_source(document, upload)
-    for fact in document.stated:
-        quote = data[fact.start : fact.end].decode()
-        name = f"stated:{document.source}:{fact.slot}"
-        since = to_aware_datetime(fact.since, upload.timezone) if fact.since else None
-        until = to_aware_datetime(fact.until, upload.timezone) if fact.until else None
-        stated_at = until or NEVER  # An export in which a job has ended is the later one.
-        revision = Revision(item=name, digest=_hash_fact(fact), stated_at=stated_at, read_at=upload.uploaded_at)
-
-        start = since or whole.written_at
-        statement = Statement(
-            value=fact.value,
-            quote=quote,
-            origin="offline",
-            stated_at=start,
-            valid_from=start,
-            valid_until=until,
-            dated_by="header" if since else whole.dated_by,
-        )
-
-        span = Span(document=upload.sha256, start=fact.start, end=fact.end)
-        place = f"{shorten_key(name, 200)}:{revision.digest}"
-        corrected = claims.apply_corrections(statement) if claims else statement
-        if corrected:
-            yield ItemVersion(revision, [build_preference_event(upload, corrected, span, place, revision)])
-
-
-def _hash_fact(fact: StructuredFact) -> str:
-    """Hash a fact's value and period. A rating is hashed without dates, since it is the same on any day."""
-    if isinstance(fact.value, Preference):
-        return hash_parts(fact.value.subject, fact.value.score)
-    return hash_parts(fact.value.model_dump_json(), fact.since, fact.until)
-
-
-# --- calendars
-
-
-def build_appointment_events(document: ParsedDocument, upload: UploadContext) -> list[NewEvent[AppointmentImported]]:
-    """Build an event for each busy or unknown time. Files that list the same appointment give it the same key."""
-    if document.calendar is None:
-        return []
-    events = (*document.events, *document.unknown_times)
-    return [_build_appointment(event, document.calendar.origin.id, upload) for event in events]
-
-
-def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContext) -> NewEvent[AppointmentImported]:
-    """Build the journal event for one occurrence of a calendar event, keyed by its ID and content."""
-    name = f"event:{event.uid}:{event.recurrence}"
-    moments = (event.start.astimezone(UTC), event.end.astimezone(UTC))
-    days = (event.start.date(), event.end.date())
-    # Hash in UTC, so that a file and the API give the same revision.
-    bounds = [bound.isoformat() for bound in (days if event.all_day else moments)]
-    digest = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
-    revision = Revision(item=name, digest=digest, stated_at=event.revised_at or NEVER, read_at=upload.uploaded_at)
-
-    busy = Busy(
-        start=event.start,
-        end=event.end,
-        title=event.title,
-        all_day=event.all_day,
-        unsure=event.unsure,
-        source_file=upload.name,
-        span=Span(document=upload.sha256, start=event.span[0], end=event.span[1]),
-    )
-    appointment = AppointmentImported(revision=revision, calendar=calendar, busy=busy, project=upload.project)
-    key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{digest}"
-    return build_event(upload.person, key, event.start, appointment)
-
-
 def list_replaceable_items(document: ParsedDocument, upload: UploadContext) -> list[str]:
     """Return the IDs of the items that go if a newer version of the file lacks them. A chat's messages do not."""
     if document.source in ("transcript", "meeting"):
         return sorted(set(map(build_item_id, document.items)))
     return [] if document.items else list_item_ids(build_fact_versions(document, upload))
-
-
-def list_item_ids(versions: Iterable[ItemVersion]) -> list[str]:
-    """Return the sorted, distinct item IDs of some versions."""
-    return sorted({version.revision.item for version in versions})

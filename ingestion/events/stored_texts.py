@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.items import add_origin
-from ingestion.events.normalise import build_shared_events, mark_private
+from ingestion.events.normalise import mark_private
+from ingestion.events.project_copies import build_shared_events
 from ingestion.events.replies import EarlierMessage, add_context
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.upload import UploadContext, build_preference_event

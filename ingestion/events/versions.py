@@ -158,3 +158,8 @@ def _find_active(stored: Sequence[StoredEvent]) -> dict[str, Revision]:
         if revision and not revision.arrived_late and event_id not in retracted_ids:
             active[event_id] = revision
     return active
+
+
+def list_item_ids(versions: Iterable[ItemVersion]) -> list[str]:
+    """Return the sorted, distinct item IDs of some versions."""
+    return sorted({version.revision.item for version in versions})

@@ -12,7 +12,7 @@ from datetime import datetime
 from uuid import uuid4
 from zoneinfo import ZoneInfo
 
-from ingestion.events.normalise import build_passage_key
+from ingestion.events.project_copies import build_passage_key
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
 from ingestion.replacements.files import (
     CalendarPair,

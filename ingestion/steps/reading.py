@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.items import build_fact_versions
+from ingestion.events.facts import build_fact_versions
 from ingestion.events.statements import read_offline
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.planning import ImportPlan

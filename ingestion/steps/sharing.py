@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.items import list_item_ids
-from ingestion.events.normalise import build_shared_events, mark_private
-from ingestion.events.versions import ItemVersion, find_private_items, find_settled
+from ingestion.events.normalise import mark_private
+from ingestion.events.project_copies import build_shared_events
+from ingestion.events.versions import ItemVersion, find_private_items, find_settled, list_item_ids
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.stores import IngestionStores
 from parley.events.base import ByteRange

@@ -9,11 +9,12 @@ from functools import partial
 from itertools import batched
 from zoneinfo import ZoneInfo
 
+from ingestion.events.appointments import build_appointment_events
 from ingestion.events.authorship import build_item_id
-from ingestion.events.items import build_appointment_events, build_fact_versions, list_item_ids
+from ingestion.events.facts import build_fact_versions
 from ingestion.events.normalise import mark_private
 from ingestion.events.statements import build_statement_events
-from ingestion.events.versions import ItemVersion, reconcile_versions
+from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
     Item,

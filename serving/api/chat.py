@@ -15,7 +15,7 @@ from actors.chat.tool_calls import parse_call
 from actors.chat.workspace import OWNER_TOOLS
 from actors.twin import Twin
 from actors.twin_chat import make_answer_channel
-from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.journal.listings import ChatSessionPreview, Listings
 from parley.chat import Answer, AnswerKind, PageLink, RecordedEntry
 from parley.clock import next_timestamp

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.chat import ChatTurnInput, build_message_event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.profile.extraction import Author
 from tests.e2e import stores

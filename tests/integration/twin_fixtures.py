@@ -12,7 +12,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
-from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.decisions import DecisionStore

@@ -11,7 +11,8 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.projection import build_project_facts
-from ingestion.events.normalise import ChatTurnInput, build_message_event, build_shared_events
+from ingestion.events.chat import ChatTurnInput, build_message_event
+from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file

@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.normalise import build_document_events
+from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
 from ingestion.extraction.offline.extractor import OfflineExtractor

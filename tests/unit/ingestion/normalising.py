@@ -1,6 +1,6 @@
 """Build the events of an uploaded file, and the input for those of a chat turn."""
 
-from ingestion.events.normalise import ChatTurnInput
+from ingestion.events.chat import ChatTurnInput
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from parley.journal import NewEvent

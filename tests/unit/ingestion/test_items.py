@@ -5,8 +5,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from ingestion.events.appointments import build_appointment_events
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
-from ingestion.events.items import DocumentItems, build_appointment_events
+from ingestion.events.items import DocumentItems
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument
 from parley.events.imports import ItemImported

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ingestion.events.normalise import build_message_event
+from ingestion.events.chat import build_message_event
 from ingestion.parsers.registry import parse_file
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated

@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from ingestion.events.chat import build_message_event
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_message_event
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.query import strip_names, to_first_person
 from parley.events.imports import ChunkImported, ItemImported

@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.normalise import build_document_events
+from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.parsers.registry import parse_file

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from actors.profile.fold import ProfileFold
-from ingestion.events.items import build_appointment_events
+from ingestion.events.appointments import build_appointment_events
 from ingestion.events.normalise import build_document_events
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.parsers.registry import parse_file

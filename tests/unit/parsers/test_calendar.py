@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.events.normalise import build_document_events, build_shared_events
+from ingestion.events.normalise import build_document_events
+from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
 from ingestion.parsers.calendars.limits import estimate_expansion_steps

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from actors.twin import Twin
-from ingestion.events.normalise import ChatTurnInput, build_message_event
+from ingestion.events.chat import ChatTurnInput, build_message_event
 from parley.journal import NewEvent
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText

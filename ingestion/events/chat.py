@@ -1,0 +1,71 @@
+"""Build the journal event for a message in a chat with a twin."""
+
+from typing import Literal
+
+from pydantic import AwareDatetime
+
+from ingestion.events.chunking import find_provenance
+from ingestion.events.upload import build_event
+from ingestion.extraction.privacy import is_amendment, is_private, opens_with_secrecy_request
+from parley.commands import find_named_secret
+from parley.events.chat import ButtonCall, MessageSent
+from parley.identity import make_chat_key
+from parley.journal import NewEvent
+from parley.profile.extraction import Author, SourceText
+from parley.records import Value
+
+
+class ChatTurnInput(Value):
+    """One message in a chat with a twin.
+
+    Attributes:
+        person: The twin's owner.
+        sender: UID of the message's author.
+        is_edit: It replaces an earlier version of itself.
+        is_follow_up: Its sender also wrote the message before it in its session, on the same day.
+        tool: Set if a button sent it.
+    """
+
+    person: Author
+    session_id: str
+    message_id: str
+    role: Literal["person", "guest"]
+    sender: str
+    turn: int
+    content: str
+    said_at: AwareDatetime
+    project: str | None = None
+    is_edit: bool = False
+    is_follow_up: bool = False
+    tool: ButtonCall | None = None
+
+
+def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
+    """Build the event for a chat message. Only what the twin's owner writes is interpreted.
+
+    Chatting about a project shares nothing with its members; only uploads do.
+    """
+    is_owner = turn.role == "person"
+    pasted = None
+    if is_owner:
+        source = SourceText(text=turn.content, written_at=turn.said_at)
+        pasted = find_provenance(source, turn.person, turn.said_at.date()).others
+
+    event = MessageSent(
+        project=turn.project,
+        session_id=turn.session_id,
+        message_id=turn.message_id,
+        turn=turn.turn,
+        role=turn.role,
+        sender=turn.sender,
+        content=turn.content,
+        pasted=tuple(pasted or ()),
+        needs_extraction=is_owner and not turn.tool,
+        private=is_private(turn.content),
+        requests_secrecy=is_owner and opens_with_secrecy_request(turn.content) and not find_named_secret(turn.content),
+        is_amendment=is_owner and is_amendment(turn.content),
+        is_edit=turn.is_edit,
+        is_follow_up=turn.is_follow_up,
+        tool=turn.tool,
+    )
+    return build_event(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)
