@@ -16,7 +16,8 @@ from caldav.elements import cdav, dav
 from pydantic import Field, SecretStr
 
 from ingestion.connectors.base import FetchResult, parse_config, retryable_error
-from ingestion.connectors.calendars import LiveCalendarConfig, build_snapshot, parse_url, send_request
+from ingestion.connectors.calendar_requests import parse_url, send_request
+from ingestion.connectors.calendars import LiveCalendarConfig, build_snapshot
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 from parley.ports import Clock

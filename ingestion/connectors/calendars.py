@@ -14,26 +14,16 @@ from ingestion.connectors.base import (
     ConnectorConfig,
     FetchedFile,
     FetchResult,
-    access_error,
     parse_config,
     retryable_error,
-    silence_loggers,
 )
-from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
-from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
+from ingestion.connectors.calendar_requests import parse_url, send_request
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.ics import LIVE_HEADER, IcsParser
 from ingestion.parsers.documents.text import decode_text
 from parley.ports import Clock
 from parley.profile.calendars import derive_live_id
 from parley.settings import CalendarSettings
-
-_TIMEOUT_S = 60.0
-silence_loggers("httpcore")
-
-_MAX_URL_LENGTH = 2000
-_MAX_REDIRECTS = 5
-_MAX_MB = 20
 
 
 class IcalConnector:
@@ -97,61 +87,3 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
         IcsParser().parse(name, data, ParseOptions(now=now))  # An unreadable calendar must not count as fresh.
         files = (FetchedFile(name=f"{kind}/{name}.ics", media_type="text/calendar", data=data),)
     return FetchResult(files=files, cursor={"digest": digest, "read_at": now.isoformat()})
-
-
-def parse_url(text: str, base: WebAddress | None = None) -> WebAddress:
-    """Parse a calendar's URL, or one that the server at `base` refers to. `webcal` means HTTPS.
-
-    Raises:
-        RejectedInputError: If it is invalid, or leads from HTTPS to HTTP.
-    """
-    address = WebAddress.parse(re.sub(r"(?i)^\s*webcals?://", "https://", text), base, _MAX_URL_LENGTH)
-    if address is None:
-        advice = "Start it with https:// or webcal://, and leave out user name and password."
-        raise RejectedInputError("bad_connection", "The calendar's URL is not valid.", advice)
-    if base and (base.scheme, address.scheme) == ("https", "http"):
-        advice = "Give the calendar's final https:// URL."
-        raise RejectedInputError("forbidden_address", "The calendar server refers to an unencrypted URL.", advice)
-    return address
-
-
-async def send_request(
-    settings: CalendarSettings, method: str, address: WebAddress, headers: Mapping[str, str], body: bytes | None = None
-) -> WebResponse:
-    """Send a request and follow redirects, with the SSRF guard at every step. Credentials stay with their origin.
-
-    Raises:
-        RejectedInputError: For a forbidden address, a refusal or an oversized response.
-        IngestionError: For a temporary failure.
-    """
-    config = WebClientConfig(AddressGuard.from_networks(settings.networks), resolve, "Parley", _TIMEOUT_S)
-    async with WebClient(config) as client:
-        for _ in range(_MAX_REDIRECTS + 1):
-            try:
-                response = await client.send(method, address, headers, body, _MAX_MB << 20)
-            except FetchError as error:
-                raise retryable_error(f"The calendar server did not answer: {error}") from None
-            except RejectedInputError as error:
-                advice = "The server's owner can allow it in PARLEY_CALENDARS__NETWORKS."
-                raise RejectedInputError(error.code, str(error), advice) from None
-
-            if response.status not in (301, 302, 303, 307, 308):
-                return _check_response(response)
-            address = parse_url(response.headers.get("location", ""), address)
-            if address.origin != response.address.origin:
-                headers = {name: value for name, value in headers.items() if name != "Authorization"}
-    raise retryable_error("The calendar server redirects too often")
-
-
-def _check_response(response: WebResponse) -> WebResponse:
-    """Return a successful response, or raise the error that fits its status or size."""
-    if response.status in (401, 403):
-        advice = "Check the URL, the password and your rights, and connect it again."
-        raise access_error("The calendar server denied access.", advice)
-    if response.status in (404, 405, 410):
-        raise RejectedInputError("not_found", "There is no calendar at this URL.", "Connect it with its current URL.")
-    if response.status >= 300:
-        raise retryable_error(f"The calendar server answered {response.status}", response.retry_after_s)
-    if response.too_large:
-        raise RejectedInputError("too_large", f"The calendar exceeds {_MAX_MB} MB.", "Archive its old events.")
-    return response

@@ -12,7 +12,7 @@ from typing import Any
 from ingestion.connectors.base import FetchedFile, FetchResult, access_error, parse_config, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
 from ingestion.connectors.web.crawl import CrawlLimits
-from ingestion.connectors.web.robots_and_links import REDIRECTS, RobotsCache
+from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
 from ingestion.connectors.website import USER_AGENT, WebsiteConfig
 from ingestion.parsers.base import RejectedInputError

@@ -11,7 +11,7 @@ from pydantic import Field
 from ingestion.connectors.base import ConnectorConfig, FetchResult, parse_config, run_with_timeout
 from ingestion.connectors.web.client import WebClient, WebClientConfig
 from ingestion.connectors.web.crawl import BATCH_S, Crawler, CrawlLimits
-from ingestion.connectors.web.robots_and_links import RobotsCache
+from ingestion.connectors.web.robots import RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings

@@ -5,7 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ingestion.connectors.caldav import CalDavConnector
-from ingestion.connectors.calendars import IcalConnector, build_snapshot, parse_url
+from ingestion.connectors.calendar_requests import parse_url
+from ingestion.connectors.calendars import IcalConnector, build_snapshot
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore

@@ -9,7 +9,8 @@ from typing import Any
 
 from ingestion.connectors.base import FetchedFile, FetchResult, access_error, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebResponse
-from ingestion.connectors.web.robots_and_links import REDIRECTS, PageLinks, RobotsCache, extract_links, is_below
+from ingestion.connectors.web.links import PageLinks, extract_links, is_below
+from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import WebAddress
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError

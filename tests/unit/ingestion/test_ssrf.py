@@ -2,7 +2,8 @@
 
 import pytest
 
-from ingestion.connectors.web.robots_and_links import extract_links, parse_sitemap
+from ingestion.connectors.web.links import extract_links
+from ingestion.connectors.web.robots import parse_sitemap
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress
 
 HERE = WebAddress.parse("http://ana.example/dir/page")
