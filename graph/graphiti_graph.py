@@ -33,7 +33,8 @@ from graphiti_core.nodes import EntityNode
 from graph import ontology, queries, rows
 from graph.ontology import Relation, validate_group
 from graph.rows import FactInterval, StoredFact, compute_end_times
-from graph.search import SearchQueries, search_entities, search_facts
+from graph.search import search_entities, search_facts
+from graph.search_queries import SearchQueries
 from parley.errors import RequestError, RetrievalError, translate_errors
 from parley.ports import NO_EVENT, Clock, Embedder
 from parley.records import Entity, Fact
