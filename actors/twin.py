@@ -50,6 +50,13 @@ from parley.text.quotation import name_or_default
 class Twin:
     """Speaks for one person. It owns their `memory`, and the `editor` of their profile.
 
+    It has four jobs, which follow in this order:
+
+    - It chats: `reply`.
+    - It advises its person: `recommend` and `suggest`.
+    - It informs planners: `brief` and `answer_inquiry`.
+    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `write_reply` and `cast_ballot`.
+
     Call `activate` first. Methods may run concurrently: each chat session has its own lock.
     """
 
@@ -57,17 +64,25 @@ class Twin:
         principal = replace(principal, name=name_or_default(principal.name, principal.uid))
         self.principal = principal
         self._dependencies = dependencies
+        self._stream = twin_address(principal.uid)
+
         self.memory = TwinMemory(principal, dependencies)
         self.editor = ProfileEditor(self.memory, dependencies)
-        self._stream, self._fold = twin_address(principal.uid), self.memory.fold
-        self._similarity = SimilarityService(dependencies.embedder)
-        self._conversation = TwinChat(principal, dependencies, self.memory)
-        load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
-        evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
-        self._adviser = Adviser(evaluator, dependencies.model)
-        self._evaluator = evaluator
-        self._conflicts = ConflictChecker(evaluator)
+        self._fold = self.memory.fold
+
+        self._chat = TwinChat(principal, dependencies, self.memory)
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
+
+        load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
+        self._evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
+        self._adviser = Adviser(self._evaluator, dependencies.model)
+        self._conflicts = ConflictChecker(self._evaluator)
+        self._similarity = SimilarityService(dependencies.embedder)
+
+    @property
+    def person(self) -> str:
+        """The ID of the person whom the twin represents."""
+        return self.principal.uid
 
     async def activate(self, owner: str) -> Self:
         """Load the twin's memory under a lease for the host `owner`."""
@@ -76,8 +91,6 @@ class Twin:
 
     async def ready(self) -> None:
         """Do nothing. A remote caller awaits this to know that the twin is active."""
-
-    # --- chat
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
         """Answer a journaled message, after its sender's earlier unanswered ones in its session.
@@ -89,49 +102,65 @@ class Twin:
         """
         await self.memory.refresh()
         key = make_chat_key(session_id, message_id, "twin")
+
         while key in self._fold.state.unanswered:
-            thread = session_id, self._fold.state.unanswered[key].narrow(MessageSent).event.sender
-            async with self._session_locks.setdefault(thread, asyncio.Lock()):
-                if key in self._fold.state.unanswered:
-                    waiting = select(self._fold.state.unanswered.values(), MessageSent)
-                    question = next(x for x in waiting if (x.event.session_id, x.event.sender) == thread)
-                    with bind_scope(transaction=question.transaction_id):
-                        answer = await self._answer(question)
-                    if question.event.message_id == message_id:
-                        return answer
-        if (stored := await self._dependencies.journal.find(self._stream, key)) is None:
+            sender = self._fold.state.unanswered[key].narrow(MessageSent).event.sender
+            async with self._session_locks.setdefault((session_id, sender), asyncio.Lock()):
+                if key not in self._fold.state.unanswered:  # Another call has answered it meanwhile.
+                    break
+                message = self._find_oldest_unanswered(session_id, sender)
+                with bind_scope(transaction=message.transaction_id):
+                    answer = await self._answer_and_commit(message)
+                if message.event.message_id == message_id:
+                    return answer
+
+        stored = await self._dependencies.journal.find(self._stream, key)
+        if stored is None:
             raise RetrievalError(f"no message {message_id} in session {session_id}")
         return stored.narrow(MessageAnswered).event.answer
 
-    async def _answer(self, question: StoredEvent[MessageSent]) -> Answer:
-        with collect_costs(costs := list[Cost]()):
-            answer, changes = await self._conversation.answer(question)
-        recorded = await self.memory.recorder.report(str(question.id))
+    def _find_oldest_unanswered(self, session_id: str, sender: str) -> StoredEvent[MessageSent]:
+        """Return the sender's first message in a session that has no answer yet. There must be one."""
+        unanswered = select(self._fold.state.unanswered.values(), MessageSent)
+        in_session = (message for message in unanswered if message.event.session_id == session_id)
+        return next(message for message in in_session if message.event.sender == sender)
+
+    async def _answer_and_commit(self, message: StoredEvent[MessageSent]) -> Answer:
+        """Answer one message, and journal the answer with its cost and with the changes that the message asks for."""
+        costs: list[Cost] = []
+        with collect_costs(costs):
+            answer, changes = await self._chat.answer(message)
+        recorded = await self.memory.recorder.report(str(message.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
-        new = build_answer_event(question, answer, self._dependencies.clock.now())
-        commit = self.editor.commit if changes else self.memory.commit
-        await commit([new, *changes], question.transaction_id)
-        self._fold.state.unanswered.pop(new.key, None)  # An import may have its answer before it.
+
+        answered = build_answer_event(message, answer, self._dependencies.clock.now())
+        if changes:
+            await self.editor.commit([answered, *changes], message.transaction_id)
+        else:
+            await self.memory.commit([answered], message.transaction_id)
+        self._fold.state.unanswered.pop(answered.key, None)  # In an imported journal, the answer may come first.
         return answer
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""
         await self.memory.catch_up()
         await self.memory.index_backlog()
-        return await self._conversation.examine(fact, self._fold)
+        return await self._chat.examine(fact, self._fold)
 
     async def examine_votes(self, proposal: RoomQuestion) -> list[float]:
-        """Return `replay_votes` for a room's first proposal. Nothing is journaled. Raises LlmError or VoteError."""
+        """Predict the person's own votes in a room, and return the agreement on each issue, from 0 to 1.
+
+        `proposal` is the room's question as it was first asked. Nothing is journaled. Raises LlmError or VoteError.
+        """
         async with self._enter_room(proposal) as policy:
             return await replay_votes(self._evaluator, policy.profile, proposal)
-
-    # --- recommendations
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank options for the person. A repeated request ID returns the stored result."""
         importing = await self.memory.has_waiting_text()
         profile = drop_credential_entries(await self.memory.profile())
         recommendation = await self._adviser.recommend(profile, request)
+
         new = NewEvent(
             stream=self._stream,
             key=recommendation.subject,
@@ -143,25 +172,27 @@ class Twin:
 
     async def suggest(self, request: RecommendationRequest, issues: Sequence[Issue] = ()) -> Suggestions:
         """Propose options for `recommend`. Without an LLM, `issues` say what the question asks for."""
-        return await self._adviser.suggest(drop_credential_entries(await self.memory.profile()), request, issues)
-
-    # --- briefs
+        profile = drop_credential_entries(await self.memory.profile())
+        return await self._adviser.suggest(profile, request, issues)
 
     async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
-        brief = await write_brief(await self._prepare_policy(project, topic), topic, period, self._similarity)
-        if brief.list_sources():
-            await self._log_briefing(project, brief.list_sources())
+        policy = await self._load_briefing_policy(project, topic)
+        brief = await write_brief(policy, topic, period, self._similarity)
+        if said := brief.list_sources():
+            await self._log_briefing(project, said)
         return brief
 
     async def answer_inquiry(self, project: str, question: str, asker: str | None) -> TwinAnswer:
         """Answer from what the person discloses, after journaling it. `asker` is None for a program."""
-        policy = await self._prepare_policy(project, question)
+        policy = await self._load_briefing_policy(project, question)
         answer, said = await answer_inquiry(policy, question, self._similarity, self._dependencies.model)
-        await self._log_briefing(project, said, question, (asker,) if asker else ())
+        audience = (asker,) if asker else ()
+        await self._log_briefing(project, said, question, audience)
         return answer
 
-    async def _prepare_policy(self, project: str, topic: str) -> DisclosurePolicy:
+    async def _load_briefing_policy(self, project: str, topic: str) -> DisclosurePolicy:
+        """Read the waiting messages, then return what the twin may say in a project, with its posts on a topic."""
         await self.memory.read_ahead_of_queue()
         policy = await self.editor.load_policy(project)
         policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
@@ -170,19 +201,15 @@ class Twin:
     async def _log_briefing(
         self, project: str, said: Sequence[Source], question: str = "", audience: tuple[str, ...] = ()
     ) -> None:
-        """A day's briefs share one line of the disclosure log, and so do the repetitions of a question."""
-        name = BRIEF_PREFIX + derive_id("brief", project, self._dependencies.clock.now().date(), question).hex[:16]
-        named = tuple(sorted(each.id for each in said))
-        await self._log_disclosure(
-            DisclosureRecord(project=project, room=name, audience=audience, named=named, question=question)
-        )
+        """Journal which entries and posts a brief, or the answer to a `question`, has disclosed.
 
-    # --- rooms; see `parley.ports.Participant`
-
-    @property
-    def person(self) -> str:
-        """The ID of the person whom the twin represents."""
-        return self.principal.uid
+        A day's briefs share one line of the disclosure log, and so do the repetitions of a question.
+        """
+        today = self._dependencies.clock.now().date()
+        name = BRIEF_PREFIX + derive_id("brief", project, today, question).hex[:16]
+        named = tuple(sorted(source.id for source in said))
+        record = DisclosureRecord(project=project, room=name, audience=audience, named=named, question=question)
+        await self._log_disclosure(record)
 
     async def write_position(self, proposal: RoomQuestion) -> Opening:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
@@ -207,26 +234,19 @@ class Twin:
         """Rate every candidate and the mediator's proposal, and check the `lines` of its text. Raises VoteError."""
         importing = await self.memory.has_waiting_text()
         async with self._enter_room(proposal) as policy:
-            ballot, explanations, checked = await self._cast(policy, proposal, lines)
+            ballot, explanations, checked = await self._rate_options(policy, proposal, lines)
             await self._save_explanations(proposal, policy, explanations)
-            await self._log_disclosure(self._build_record(proposal).replace(checked=checked))
-            cited = {each.evidence_id for each in ballot.objections}
+            await self._log_disclosure(self._build_disclosure(proposal).replace(checked=checked))
+
+            cited = {objection.evidence_id for objection in ballot.objections}
             quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
         return ballot.replace(importing=importing, quotes=quotes)
 
     async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
         async with self._enter_room(proposal) as policy:
-            return (await self._cast(policy, proposal)).ballot
-
-    async def _load_posts(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> None:
-        if self._dependencies.model:  # Offline, a twin speaks only from entries.
-            policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
-
-    async def _cast(self, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Cast:
-        if self._dependencies.model and not policy.is_guest:
-            policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
-        return await cast_ballot(self._evaluator, policy, proposal, lines)
+            cast = await self._rate_options(policy, proposal)
+        return cast.ballot
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
@@ -251,65 +271,18 @@ class Twin:
         explained = await self._load_explained(room)
         if explained is None or not set(hidden).isdisjoint(explained.messages):
             return {}
+
         for post in explained.posts:
             if await self._dependencies.journal.find(project_address(explained.project), make_withdrawal_key(post)):
                 return {}
         return explained.explanations
 
-    async def _load_explained(self, room: str) -> Explained | None:
-        await self.memory.catch_up()
-        stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
-        return stored[-1].event if stored and stored[-1].version > self._fold.state.forgotten_version else None
-
-    async def _save_explanations(
-        self, proposal: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
-    ) -> None:
-        event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
-        if explanations and self._dependencies.model:
-            event = event.replace(messages=[x.id for x in proposal.messages], posts=[x.id for x in policy.conversation])
-        stored = await self._load_explained(proposal.room)
-        is_new = event != stored if stored else bool(explanations)
-        if is_new and self._fold.state.forgotten_version <= policy.position:  # or they may quote it
-            key = f"explained:{proposal.room}:{self._fold.position}"
-            now = self._dependencies.clock.now()
-            new = NewEvent(stream=self._stream, key=key, occurred_at=now, event=event)
-            await self._dependencies.journal.append_batched(new, self.memory.fence)
-
-    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
-        async def log_sources(ids: Collection[str]) -> None:
-            """A later restriction finds the room through this record. One that came just before stops the twin."""
-            if not ids:
-                return
-            noted = [each.id for each in policy.list_entries("mediator") if each.id in ids]
-            record = self._build_record(proposal).replace(named=sorted(set(ids)), noted=noted)
-            record = record.replace(is_unsent=policy.mode != "speak_for_me")
-            await self._log_disclosure(record)
-            await self.memory.catch_up()
-            await self.memory.withdraw_restricted()
-            if not self._fold.state.told.covers(record):
-                raise VoteError("what it may say has just changed", retryable=True)
-
-        model = self._dependencies.model
-        return Speaker(policy, proposal, model, self._similarity if model else None, log_sources)
-
-    def _build_record(self, proposal: RoomQuestion) -> DisclosureRecord:
-        audience = {*proposal.participants, proposal.opened_by or self.person} - {self.person}
-        return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
-
-    async def _log_disclosure(self, record: DisclosureRecord) -> None:
-        """An equal record is written once, and again only after a withdrawal."""
-        since = self._fold.state.told.withdrawn_version if record.named else 0
-        new = NewEvent(
-            stream=self._stream,
-            key=f"disclosure:{derive_id('disclosure', record.model_dump_json(), since).hex}",
-            occurred_at=self._dependencies.clock.now(),
-            event=Disclosed(record=record),
-        )
-        await self._dependencies.journal.append_batched(new, self.memory.fence)
-
     @asynccontextmanager
     async def _enter_room(self, proposal: RoomQuestion) -> AsyncGenerator[DisclosurePolicy]:
-        """Yield the person's rules for a room, and turn any failure but the LLM's into a VoteError."""
+        """Catch up with the journal, and yield what the twin may use and say in a room.
+
+        Any ServerError but the LLM's becomes a VoteError, also if it is raised inside the block.
+        """
         try:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
                 self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
@@ -320,3 +293,91 @@ class Twin:
             raise
         except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error
+
+    async def _load_posts(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> None:
+        """Add to the policy the person's own posts that best match a room's question."""
+        if self._dependencies.model:  # Offline, a twin speaks only from entries.
+            policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
+
+    async def _rate_options(self, policy: DisclosurePolicy, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Cast:
+        """Fill in a ballot without journaling it. With an LLM, a member's twin first reads the project's messages."""
+        if self._dependencies.model and not policy.is_guest:
+            policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
+        return await cast_ballot(self._evaluator, policy, proposal, lines)
+
+    async def _load_explained(self, room: str) -> Explained | None:
+        """Return the latest explanations of a room's ballot, or None if there are none since the twin last forgot."""
+        await self.memory.catch_up()
+        stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
+        if stored and stored[-1].version > self._fold.state.forgotten_version:
+            return stored[-1].event
+        return None
+
+    async def _save_explanations(
+        self, proposal: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
+    ) -> None:
+        """Journal a ballot's explanations, unless they are unchanged or may quote what was forgotten meanwhile."""
+        event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
+        if explanations and self._dependencies.model:
+            event = event.replace(
+                messages=[message.id for message in proposal.messages],
+                posts=[post.id for post in policy.conversation],
+            )
+
+        previous = await self._load_explained(proposal.room)
+        is_new = event != previous if previous else bool(explanations)
+        may_quote_forgotten = self._fold.state.forgotten_version > policy.position
+        if not is_new or may_quote_forgotten:
+            return
+
+        key = f"explained:{proposal.room}:{self._fold.position}"
+        new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=event)
+        await self._dependencies.journal.append_batched(new, self.memory.fence)
+
+    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
+        """Build the writer of the twin's messages in a room. It journals its sources before it uses them."""
+        model = self._dependencies.model
+        similarity = self._similarity if model else None
+        return Speaker(policy, proposal, model, similarity, lambda ids: self._log_sources(policy, proposal, ids))
+
+    async def _log_sources(self, policy: DisclosurePolicy, proposal: RoomQuestion, ids: Collection[str]) -> None:
+        """Journal that the twin is about to speak in a room from the entries and posts with these IDs.
+
+        If the person restricts one of them later, the room is found through this record.
+
+        Raises:
+            VoteError: The person has restricted one of them since the policy was loaded.
+        """
+        if not ids:
+            return
+
+        record = self._build_disclosure(proposal).replace(
+            named=sorted(set(ids)),
+            noted=[entry.id for entry in policy.list_entries("mediator") if entry.id in ids],
+            is_unsent=policy.mode != "speak_for_me",
+        )
+        await self._log_disclosure(record)
+
+        await self.memory.catch_up()
+        await self.memory.withdraw_restricted()
+        if not self._fold.state.told.covers(record):
+            raise VoteError("what it may say has just changed", retryable=True)
+
+    def _build_disclosure(self, proposal: RoomQuestion) -> DisclosureRecord:
+        """Start a disclosure record for a room. Its audience is the other participants and whoever opened it."""
+        audience = {*proposal.participants, proposal.opened_by or self.person} - {self.person}
+        return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
+
+    async def _log_disclosure(self, record: DisclosureRecord) -> None:
+        """Append a record to the person's disclosure log.
+
+        An equal record is written once, and again only after a withdrawal.
+        """
+        since = self._fold.state.told.withdrawn_version if record.named else 0
+        new = NewEvent(
+            stream=self._stream,
+            key=f"disclosure:{derive_id('disclosure', record.model_dump_json(), since).hex}",
+            occurred_at=self._dependencies.clock.now(),
+            event=Disclosed(record=record),
+        )
+        await self._dependencies.journal.append_batched(new, self.memory.fence)

@@ -26,7 +26,7 @@ type Connect = Callable[[], TwinDependencies]
 
 
 class TwinActor:
-    """The process of one person's twin."""
+    """The Ray actor that holds one person's twin. Its host calls it through a `TwinInActor`."""
 
     def __init__(self) -> None:
         self._twin: Twin | None = None
@@ -35,13 +35,15 @@ class TwinActor:
     async def activate(self, principal: Principal, host: str, connect: Connect) -> Fence:
         """Restore the twin from the journal, and return its lease, which names `host`."""
         with bind_scope(twin=principal.uid), log_unexpected_errors("twin"):
-            self._twin = await Twin(principal, await asyncio.to_thread(connect)).activate(host)
+            dependencies = await asyncio.to_thread(connect)
+            self._twin = await Twin(principal, dependencies).activate(host)
         return self._twin.memory.fence
 
     async def ask(self, invocation: Invocation, traceparent: str) -> Any:
         """Call a method of the twin. Raises `Fenced` if this process has replaced the one that was activated."""
         if self._twin is None:
             raise Fenced("the twin's actor has restarted")
+
         with (
             bind_scope(twin=self._twin.principal.uid),
             log_unexpected_errors("twin"),
@@ -51,12 +53,15 @@ class TwinActor:
             return await invocation.run(self._twin)
 
     async def abandon(self, call: UUID) -> None:
-        """Have a call finish without the LLM."""
+        """Have a call finish without the LLM, because its caller no longer waits for it."""
         self._abandoned.add(call)
 
 
 class TwinInActor:
-    """A `HostedTwin` in a `TwinActor`. If that dies or hangs, methods raise `Fenced`, and a retry starts a new one."""
+    """A host's handle to a `TwinActor`. It implements `HostedTwin`.
+
+    If the actor dies or hangs, calls raise `Fenced`, and the caller's retry starts a new actor.
+    """
 
     def __init__(self, actor: RayActor[TwinActor], fence: Fence, leases: Leases) -> None:
         self._actor = actor
@@ -68,16 +73,18 @@ class TwinInActor:
         """Start the actor beside its host, and activate the twin. Ray ends the actor if the host dies."""
         options = place_on_this_node() | {"lifetime": "non_detached"}
         actor = RayActor(twin_address(principal.uid), TwinActor, (), options)
+
         try:
-            return cls(actor, await actor.call(TwinActor.activate, principal, host, connect), leases)
+            fence = await actor.call(TwinActor.activate, principal, host, connect)
         except Exception as error:
             await actor.kill()
             if isinstance(error, ActorUnavailable):
                 raise Fenced(f"the twin's actor did not start: {error}") from error
             raise
+        return cls(actor, fence, leases)
 
     async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
-        """Make the call in the actor."""
+        """Call a method of the twin in its actor. It stops waiting for the LLM once `caller_left` is set."""
         watcher = asyncio.create_task(self._abandon_after(caller_left, invocation.id))
         try:
             return await self._actor.call(TwinActor.ask, invocation, get_traceparent())
@@ -92,6 +99,7 @@ class TwinInActor:
         await self._leases.release(self._fence)
 
     async def _abandon_after(self, caller_left: asyncio.Event, call: UUID) -> None:
+        """Wait until the caller has left, then tell the actor to finish the call without the LLM."""
         await caller_left.wait()
         with suppress(ActorUnavailable):
             await self._actor.call(TwinActor.abandon, call)

@@ -1,9 +1,8 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import partial
 
 from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
@@ -23,6 +22,7 @@ from actors.chat.confirmation import (
     report_standing,
     warn_of_conflicts,
 )
+from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.offline.generator import needs_search
 from actors.chat.retraction import preview_events
@@ -72,8 +72,38 @@ def build_answer_event(message: StoredEvent[MessageSent], answer: Answer, now: d
     return NewEvent(stream=message.stream, key=key, occurred_at=max(now, message.occurred_at), event=event)
 
 
+@dataclass
+class _Exchange:
+    """A message and its answer so far. Each step of `TwinChat.answer` adds to it.
+
+    Attributes:
+        search: The search for the message, which also says what its sender may see.
+        found: The results of that search, and the session's earlier turns.
+        sink: Streams text to the sender.
+        fold: What the twin knows. After a command, it is a copy that already shows the command's effect.
+        recorded: What the message has changed in the profile.
+        events: What must be committed with the answer.
+    """
+
+    message: StoredEvent[MessageSent]
+    search: RetrievalRequest
+    found: Retrieved
+    toolbox: Toolbox
+    sink: TextSink
+    fold: ProfileFold
+    recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
+    answer: Answer = field(default_factory=lambda: Answer(text=""))
+    events: Sequence[NewEvent] = ()
+
+    async def say(self, part: Answer) -> None:
+        """Add a part to the answer, and stream its text."""
+        if part.text:
+            await self.sink(_choose_separator(self.answer.text) + part.text)
+        self.answer = _join_answers(self.answer, part)
+
+
 class TwinChat:
-    """Answers messages. The twin commits what it returns."""
+    """Answers the chat messages of the twin's owner and of guests. The twin commits what it returns."""
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies, memory: TwinMemory) -> None:
         self._principal = principal
@@ -89,235 +119,309 @@ class TwinChat:
         Returns:
             The answer, and the events that must be committed with it.
         """
-        event = message.event
-        fold = self._memory.fold
-        record = partial(self._memory.record_message, message)
-        channel = make_answer_channel(self._principal.uid, event.session_id, event.message_id)
-        sink = partial(self._dependencies.publish, channel)
+        is_owner = message.event.sender == self._principal.uid
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
+        exchange = await self._gather_evidence(message, is_owner=is_owner)
+
+        reply = await self._generate_reply(exchange)
+        exchange.answer = _convert_reply(reply, exchange.found)
+        exchange.recorded = await self._memory.record_message(message, states_nothing=reply.states_nothing)
+        stated = exchange.recorded.entries  # A command may take some of them back.
+
+        await self._run_button_tool(exchange)
+        command = _find_command(reply, message) if is_owner else None
+        if command:
+            await self._run_command(exchange, command)
+        elif exchange.recorded.unread and _only_asks_about_known(exchange):
+            _dismiss_unread(exchange)
+
+        if is_owner:
+            await self._report_changes(exchange, reply, has_command=command is not None)
+            await self._add_warnings(exchange, stated, was_importing=was_importing)
+        return exchange.answer, exchange.events
+
+    async def _gather_evidence(self, message: StoredEvent[MessageSent], *, is_owner: bool) -> _Exchange:
+        """Start an exchange with all that its answer may rest on. Offline, the owner's statement needs no search."""
+        sent = message.event
+        fold = self._memory.fold
         search = await self._plan_search(message)
-        is_owner = event.sender == self._principal.uid
-        if self._dependencies.model or event.tool or not is_owner or needs_search(event.content, fold.name):
+
+        fresh: list[Memory] = []
+        if self._dependencies.model or sent.tool or not is_owner or needs_search(sent.content, fold.name):
             fresh = await self._load_fresh(message)
             found = await self._retrieve(search, fresh)
         else:
-            fresh = list[Memory]()
             found = Retrieved(turns=await self._retrieval.load_turns(search))
-        turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
-        search_again = partial(self._search_again, search, fresh, fold)
-        search_log = partial(self._retrieval.search_decisions, search)
-        toolbox = Toolbox(self._dependencies, search_again, search_log)
-        build = partial(self._build_request, message, search, found, toolbox)
-        picked = find_picked(turns, message)
-        if event.tool:
-            reply = Reply(kind="profile")
-        elif picked:
-            reply = Reply(kind="command", command=picked[0], states_nothing=True)
-        else:
-            known = await record() if self._dependencies.model is None else ProfileUpdate()
-            reply = await self._dependencies.answerer.answer(build(known), sink)
-        recorded = await record(states_nothing=reply.states_nothing)
-        answer = _convert_reply(reply, found)
-        new_events = list[NewEvent]()
-        stated = recorded.entries
-        if event.tool:
-            tool = parse_call(event.tool.name, event.tool.arguments)
-            result = await toolbox.answer(tool, build(recorded))
-            answer = await _append(answer.replace(kind=result.kind), result, sink)
-        command = _find_command(reply, message) if is_owner else None
-        if command:
-            fresh = await self._load_fresh(message)
-            runner = CommandRunner(
-                command, build(recorded), message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
-            )
-            result, new_events = await (runner.apply_picked(picked[1]) if picked else runner.run())
-            answer = await _append(answer, result, sink)
-            fold, events = preview_events(fold, message, new_events)
-            recorded = _refresh_recorded(recorded, message, fold)
-            if command.question:
-                fresh += self._build_memories(events, fold.position + 1)
-                answer = _join_answers(
-                    answer, await self._ask(replace(search, text=command.question), fresh, fold, sink)
-                )
-        elif recorded.unread and _only_asks_about_known(event.content, recorded, fold):
-            new_events = plan_dismissal(
-                fold, [each.id for each in recorded.unread], str(message.id), message.occurred_at
-            )
-            recorded = recorded.replace(unread=())
-        if is_owner:
-            hidden = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
-            is_statement = reply.is_statement and not (command or hidden)
-            report = await self._report_changes(message, recorded, fold, is_statement=is_statement)
-            answer = await _append(answer, report, sink)
-            answer = await _append(answer, _report_precaution(hidden, fold, has_command=command is not None), sink)
-            if was_importing:
-                answer = await _append(answer, Answer(text=IMPORT_RUNNING, importing=True), sink)
-            standing = [entry for entry in stated if entry.value in (each.value for each in recorded.entries)]
-            answer = await _append(
-                answer, await warn_of_conflicts(self._principal.uid, standing, self._dependencies), sink
-            )
-            answer = await _append(answer, report_standing(recorded, fold.profile), sink)
-        return answer, new_events
+        found.turns = [turn for turn in found.turns if _precedes(turn, message)]
 
-    def _build_request(
-        self,
-        message: StoredEvent[MessageSent],
-        search: RetrievalRequest,
-        found: Retrieved,
-        toolbox: Toolbox,
-        recorded: ProfileUpdate,
-    ) -> AnswerRequest:
-        fold = self._memory.fold
-        request = build_request(search, found, fold, self._dependencies.clock.now())
-        request = replace(request, recorded=recorded.entries, tools=toolbox)
-        if not request.is_owner:
-            return request
-        can_undo = fold.state.undo_buffer is not None and fold.state.undo_buffer.next_message in (None, str(message.id))
-        return replace(request, command_text=_keep_own_words(message), can_undo=can_undo)
+        return _Exchange(message, search, found, self._build_toolbox(search, fresh), self._build_sink(sent), fold)
+
+    async def _generate_reply(self, exchange: _Exchange) -> Reply:
+        """Have the generator answer the message, or recognise its command.
+
+        A button's tool call and a pick from a list need no generator. Their replies are empty, for later steps to fill.
+        """
+        message = exchange.message
+        if message.event.tool:
+            return Reply(kind="profile")
+        if picked := find_picked(exchange.found.turns, message):
+            return Reply(kind="command", command=picked.command, states_nothing=True)
+
+        if self._dependencies.model is None:  # The offline reply depends on what was recorded.
+            exchange.recorded = await self._memory.record_message(message)
+        return await self._dependencies.answerer.answer(self._build_request(exchange), exchange.sink)
+
+    async def _run_button_tool(self, exchange: _Exchange) -> None:
+        """If a button sent the message, run the tool that it names and say the result."""
+        if call := exchange.message.event.tool:
+            tool = parse_call(call.name, call.arguments)
+            result = await exchange.toolbox.answer(tool, self._build_request(exchange))
+            exchange.answer = exchange.answer.replace(kind=result.kind)
+            await exchange.say(result)
+
+    async def _run_command(self, exchange: _Exchange, command: Command) -> None:
+        """Plan the events of a command such as "forget", say what they do, and answer any question beside it."""
+        message = exchange.message
+        fresh = await self._load_fresh(message)
+        runner = CommandRunner(
+            command=command,
+            request=self._build_request(exchange),
+            message=message,
+            recorded=exchange.recorded,
+            turns=exchange.found.turns,
+            fresh=fresh,
+            fold=exchange.fold,
+            dependencies=self._dependencies,
+            retrieval=self._retrieval,
+        )
+
+        if picked := find_picked(exchange.found.turns, message):
+            result = await runner.apply_picked(picked.keys)
+        else:
+            result = await runner.run()
+        exchange.events = result.events
+        await exchange.say(result.answer)
+
+        # Nothing is committed yet, so the rest of the answer reads a preview.
+        exchange.fold, previewed = preview_events(exchange.fold, message, result.events)
+        exchange.recorded = _refresh_recorded(exchange.recorded, message, exchange.fold)
+        if command.question:
+            fresh += self._build_memories(previewed, before=exchange.fold.position + 1)
+            await self._answer_after_command(exchange, command.question, fresh)
+
+    async def _answer_after_command(self, exchange: _Exchange, question: str, fresh: Sequence[Memory]) -> None:
+        """Answer a question that came with a command, from what the command left and without the earlier turns."""
+        search = replace(exchange.search, text=question)
+        found = await self._retrieve(search, fresh)
+        request = build_request(search, found, exchange.fold, self._dependencies.clock.now())
+
+        await exchange.sink(" ")
+        reply = await self._dependencies.answerer.answer(replace(request, history=()), exchange.sink)
+        exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
+
+    async def _report_changes(self, exchange: _Exchange, reply: Reply, *, has_command: bool) -> None:
+        """Tell the owner what their message changed in the profile, and what it made private as a precaution."""
+        reported = exchange.answer.evidence if has_command else ()
+        hidden = _find_newly_confidential(exchange, reported)
+        is_statement = reply.is_statement and not (has_command or hidden)
+        is_offline = self._dependencies.model is None
+
+        await exchange.say(_report_recorded(exchange, is_statement=is_statement, is_offline=is_offline))
+        await exchange.say(_report_precaution(hidden, exchange.fold, has_command=has_command))
+
+    async def _add_warnings(self, exchange: _Exchange, stated: Sequence[ProfileEntry], *, was_importing: bool) -> None:
+        """Warn of a running import, of rooms that the `stated` entries conflict with, and of limits that remain."""
+        if was_importing:
+            await exchange.say(Answer(text=IMPORT_RUNNING, importing=True))
+
+        kept_values = [entry.value for entry in exchange.recorded.entries]
+        kept = [entry for entry in stated if entry.value in kept_values]
+        conflicts = await warn_of_conflicts(self._principal.uid, kept, self._dependencies)
+        await exchange.say(conflicts)
+
+        await exchange.say(report_standing(exchange.recorded, exchange.fold.profile))
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
-        """Ask a golden question as the owner, without storing anything.
+        """Ask about a known fact as the owner, and report whether it was retrieved and used. Nothing is stored.
 
         Search results do not count as an answer. Raises LlmUnavailable if the LLM gave none.
         """
-        search = RetrievalRequest(
-            fact.question, new_transaction(), "", self._principal.uid, wide=self._dependencies.model is not None
-        )
+        wide = self._dependencies.model is not None
+        search = RetrievalRequest(fact.question, new_transaction(), "", self._principal.uid, wide=wide)
         found = await self._retrieval.gather(search)
         request = build_request(search, found, fold, self._dependencies.clock.now())
+
         reply = await self._dependencies.answerer.answer(request, discard_text)
         if reply.kind == "unanswered":
             raise LlmUnavailable("The LLM did not answer, or its budget is spent, so nothing was measured.")
-        passages = [x.quote for x in found.evidence if fact.from_form or x.source != "preference"][:_RECALL_DEPTH]
+
+        passages = [evidence.quote for evidence in found.evidence if fact.from_form or evidence.source != "preference"]
+        said = [reply.text, *(evidence.quote for evidence in reply.evidence)]
         is_answer = reply.kind in ("generated", "profile") and bool(reply.evidence)
+        cites_own_words = any(evidence.whose == "own" for evidence in reply.evidence)
         return GoldenFactResult(
             fact=fact,
-            recalled=any(map(fact.matches, passages)),
-            answered=is_answer and any(map(fact.matches, [reply.text, *(each.quote for each in reply.evidence)])),
+            recalled=any(map(fact.matches, passages[:_RECALL_DEPTH])),
+            answered=is_answer and any(map(fact.matches, said)),
             answer=reply.text,
-            abstained=not (is_answer and any(each.whose == "own" for each in reply.evidence)),
+            abstained=not (is_answer and cites_own_words),
         )
 
-    async def _ask(
-        self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, sink: TextSink
-    ) -> Answer:
-        """Answer a question that came with a command, from what the command left."""
-        found = await self._retrieve(search, fresh)
-        request = replace(build_request(search, found, fold, self._dependencies.clock.now()), history=())
-        await sink(" ")
-        return _convert_reply(await self._dependencies.answerer.answer(request, sink), found)
-
-    async def _search_again(
-        self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, query: str
-    ) -> AnswerRequest:
-        search = replace(search, text=query)
-        return build_request(search, await self._retrieve(search, fresh), fold, self._dependencies.clock.now())
-
     async def _plan_search(self, message: StoredEvent[MessageSent]) -> RetrievalRequest:
-        event = message.event
-        people = self._dependencies.people
-        sender = event.sender
+        """Build the search for a message. A guest's is confined to the projects that they share with the owner."""
+        sent = message.event
         projects = None
-        if sender != self._principal.uid:
-            ours = await people.get_memberships(self._principal.uid)
-            theirs = await people.get_memberships(sender)
-            projects = frozenset(ours & (theirs | parse_planner_projects(sender)))
-        wide = self._dependencies.model is not None
-        return RetrievalRequest(event.content, event.session_id, str(message.id), sender, projects, wide)
+        if sent.sender != self._principal.uid:
+            ours = await self._dependencies.people.get_memberships(self._principal.uid)
+            theirs = await self._dependencies.people.get_memberships(sent.sender)
+            projects = frozenset(ours & (theirs | parse_planner_projects(sent.sender)))
 
-    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        found = await self._retrieval.gather(search)
-        found.add(map(cite_memory, filter(search.allows, fresh[-_MAX_FRESH:])))
-        return found
+        wide = self._dependencies.model is not None
+        return RetrievalRequest(sent.content, sent.session_id, str(message.id), sent.sender, projects, wide)
 
     async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
         """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""
         await self._memory.index_backlog()
-        return self._build_memories(self._memory.unprojected, message.version)
+        return self._build_memories(self._memory.unprojected, before=message.version)
 
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
-        messages = [each for each in select(events, MessageSent, Forgotten) if each.version < before]
-        return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, messages)]
+        earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
+        return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, earlier)]
 
-    async def _report_changes(
-        self, message: StoredEvent[MessageSent], recorded: ProfileUpdate, fold: ProfileFold, *, is_statement: bool
-    ) -> Answer:
-        sentences = list(describe_changes(recorded, fold))
-        links = list[PageLink]()
-        if recorded.is_waiting:
-            sentences.append(MESSAGE_WAITS)
-            links.append(LIMITS_LINK)
-        if recorded.unread:
-            if is_statement and not sentences:  # It may have been a request, such as for secrecy.
-                sentences.append(NO_ENTRY_CHANGED)
-            sentences.append(describe_unread(recorded.unread))
-            links.append(PROFILE_LINK)
-        if is_statement and not sentences:
-            is_offline = self._dependencies.model is None
-            sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
-            links.append(LIMITS_LINK)
-        if message.event.is_edit:
-            sentences.append(_EDITED)
-        named = [*recorded.entries, *recorded.ended, *recorded.protected, *list_usual(recorded, fold.profile)]
-        return Answer(
-            text=" ".join(sentences),
-            evidence=cite_entries(named),
-            recorded=list_changes(recorded, fold.profile),
-            links=tuple(links),
-        )
+    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
+        """Search the stores, and add those of the latest `fresh` memories that the sender may see."""
+        found = await self._retrieval.gather(search)
+        found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
+        return found
+
+    def _build_toolbox(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
+        """Build the tools for one message. They search with the rights of its sender."""
+
+        async def search_again(query: str) -> AnswerRequest:
+            new_search = replace(search, text=query)
+            found = await self._retrieve(new_search, fresh)
+            return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
+
+        async def search_decisions(query: str, at: datetime) -> list[FoundDecision]:
+            return await self._retrieval.search_decisions(search, query, at)
+
+        return Toolbox(self._dependencies, search_again, search_decisions)
+
+    def _build_sink(self, sent: MessageSent) -> TextSink:
+        """Return a function that publishes pieces of an answer on the message's channel."""
+        channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
+        return lambda text: self._dependencies.publish(channel, text)
+
+    def _build_request(self, exchange: _Exchange) -> AnswerRequest:
+        """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""
+        request = build_request(exchange.search, exchange.found, exchange.fold, self._dependencies.clock.now())
+        request = replace(request, recorded=exchange.recorded.entries, tools=exchange.toolbox)
+        if not request.is_owner:
+            return request
+
+        undo_buffer = exchange.fold.state.undo_buffer
+        can_undo = undo_buffer is not None and undo_buffer.next_message in (None, str(exchange.message.id))
+        return replace(request, command_text=_keep_own_words(exchange.message), can_undo=can_undo)
 
 
 def _find_command(reply: Reply, message: StoredEvent[MessageSent]) -> Command | None:
     """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
-    if not (words := _keep_own_words(message)):
+    words = _keep_own_words(message)
+    if not words:
         return None
     if reply.command is None and (message.event.private or reply.kind == "unanswered"):
         return find_named_secret(words)
     return reply.command
 
 
-def _only_asks_about_known(message: str, recorded: ProfileUpdate, fold: ProfileFold) -> bool:
-    """A request such as "Remind me what I'm allergic to" states no limit, if a known one has all but its first word."""
-    topic = collect_stems(" ".join(word for word in split_words(message)[1:] if "'" not in word))
-    if keep_statements(message) or not topic:
+def _only_asks_about_known(exchange: _Exchange) -> bool:
+    """Return whether the message only asks about a known limit, as "Remind me what I'm allergic to" does.
+
+    That is so if it has no statement, and a limit or an earlier unread sentence has all its words but the first.
+    """
+    text = exchange.message.event.content
+    topic = collect_stems(" ".join(word for word in split_words(text)[1:] if "'" not in word))
+    if keep_statements(text) or not topic:
         return False
-    known = [describe_entry(entry, fold.profile) for entry in fold.profile.limits]
-    known += [each.quote for each in fold.profile.unread if each not in recorded.unread]
-    return any(topic <= collect_stems(text) for text in known)
+
+    profile = exchange.fold.profile
+    known = [describe_entry(entry, profile) for entry in profile.limits]
+    known += [sentence.quote for sentence in profile.unread if sentence not in exchange.recorded.unread]
+    return any(topic <= collect_stems(limit) for limit in known)
+
+
+def _dismiss_unread(exchange: _Exchange) -> None:
+    """Plan the events that take the message's sentences off the person's list of unread text."""
+    message = exchange.message
+    ids = [sentence.id for sentence in exchange.recorded.unread]
+    exchange.events = plan_dismissal(exchange.fold, ids, str(message.id), message.occurred_at)
+    exchange.recorded = exchange.recorded.replace(unread=())
 
 
 def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) -> bool:
-    """Messages are answered in order, so every answer belongs to an earlier message."""
+    """Return whether a turn belongs to the conversation before a message.
+
+    Messages are answered in order, so every answer belongs to an earlier message.
+    """
     return turn.event.role == "twin" or turn.version < message.version
 
 
 def _keep_own_words(message: StoredEvent[MessageSent]) -> str:
-    """Leave out pasted text, and a button's label, which may repeat what others wrote."""
+    """Return what the sender typed, without pasted text or a button's label, which may repeat what others wrote."""
     parts = split_by_author(message.event.content, 0, message.event.pasted)
     return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
-def _find_newly_confidential(
-    message: StoredEvent[MessageSent],
-    turns: Sequence[StoredEvent[ChatTurn]],
-    fold: ProfileFold,
-    reported: Sequence[Evidence],
-) -> list[ProfileEntry]:
-    """Return the previous message's entries if the privacy filter has made them confidential because of this one."""
-    if not message.event.requests_secrecy:
+def _find_newly_confidential(exchange: _Exchange, reported: Sequence[Evidence]) -> list[ProfileEntry]:
+    """Return the previous message's entries if the privacy filter has made them confidential because of this one.
+
+    Those that the answer has already `reported` are left out.
+    """
+    if not exchange.message.event.requests_secrecy:
         return []
-    previous = [turn.occurred_at for turn in turns if turn.event.role == "person"][-1:]
-    known = {each.id for each in reported}
-    return [
-        entry
-        for entry in fold.profile.current
-        if entry.confidential and entry.stated_at in previous and entry.id not in known
-    ]
+
+    sent_times = [turn.occurred_at for turn in exchange.found.turns if turn.event.role == "person"]
+    previous_entries = [entry for entry in exchange.fold.profile.current if entry.stated_at in sent_times[-1:]]
+    reported_ids = {evidence.id for evidence in reported}
+    return [entry for entry in previous_entries if entry.confidential and entry.id not in reported_ids]
+
+
+def _report_recorded(exchange: _Exchange, *, is_statement: bool, is_offline: bool) -> Answer:
+    """Say what was recorded from the message and what could not be read, or that a statement changed nothing."""
+    recorded = exchange.recorded
+    sentences = list(describe_changes(recorded, exchange.fold))
+    links: list[PageLink] = []
+
+    if recorded.is_waiting:
+        sentences.append(MESSAGE_WAITS)
+        links.append(LIMITS_LINK)
+    if recorded.unread:
+        if is_statement and not sentences:  # It may have been a request, such as for secrecy.
+            sentences.append(NO_ENTRY_CHANGED)
+        sentences.append(describe_unread(recorded.unread))
+        links.append(PROFILE_LINK)
+    if is_statement and not sentences:
+        sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
+        links.append(LIMITS_LINK)
+    if exchange.message.event.is_edit:
+        sentences.append(_EDITED)
+
+    profile = exchange.fold.profile
+    named = [*recorded.entries, *recorded.ended, *recorded.protected, *list_usual(recorded, profile)]
+    return Answer(
+        text=" ".join(sentences),
+        evidence=cite_entries(named),
+        recorded=list_changes(recorded, profile),
+        links=tuple(links),
+    )
 
 
 def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has_command: bool) -> Answer:
-    """The privacy filter cannot tell what a request is about, so its effect is not worded as what was asked for."""
+    """Say which entries were made private as a precaution. The text is empty if none was.
+
+    The privacy filter cannot tell what a request is about, so its effect is not worded as what was asked for.
+    """
     if not hidden:
         return Answer(text="")
     text = describe_confidential(hidden, fold, _PRECAUTION)
@@ -326,20 +430,24 @@ def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has
 
 def _refresh_recorded(recorded: ProfileUpdate, message: StoredEvent[MessageSent], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
-    ids = {each.id for each in (*recorded.entries, *recorded.unread)}
+    ids = {statement.id for statement in (*recorded.entries, *recorded.unread)}
     ids |= {str(derive_event_id(message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
+
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
     return recorded.replace(
         entries=entries,
-        unread=[each for each in fold.profile.unread if each.id in ids],
+        unread=[sentence for sentence in fold.profile.unread if sentence.id in ids],
         ended=[entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at],
         protected=[entry for entry in recorded.protected if entries and entry.id in fold.statements],
     )
 
 
 def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
-    """An LLM also reads the session's earlier answers, and so whatever they may repeat."""
+    """Turn a generator's reply into an answer that also names the sources that were read or unavailable.
+
+    An LLM sees the session's earlier answers, so whatever was read for those counts as read for this one.
+    """
     earlier = [id for turn in select(found.turns, MessageAnswered) for id in turn.event.answer.read]
     return Answer(
         text=reply.text,
@@ -353,23 +461,23 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
 
 
 def _choose_separator(text: str) -> str:
-    """What follows a list starts a new line. What follows a question starts a paragraph, so that it is not buried."""
+    """Return the white space between an answer's text so far and its next part.
+
+    What follows a list starts a new line. What follows a question starts a paragraph, so that it is not buried.
+    """
     if text.endswith("?"):
         return "\n\n"
-    return "\n" if "\n" in text else " " if text else ""
-
-
-async def _append(answer: Answer, part: Answer, sink: TextSink) -> Answer:
-    if part.text:
-        await sink(_choose_separator(answer.text) + part.text)
-    return _join_answers(answer, part)
+    if "\n" in text:
+        return "\n"
+    return " " if text else ""
 
 
 def _join_answers(first: Answer, second: Answer) -> Answer:
+    """Merge two parts of an answer, with their citations and links. The result has the kind of the first."""
     return Answer(
         text=(first.text + _choose_separator(first.text) + second.text).strip(),
         kind=first.kind,
-        evidence=tuple({each.id: each for each in (*first.evidence, *second.evidence)}.values()),
+        evidence=tuple({evidence.id: evidence for evidence in (*first.evidence, *second.evidence)}.values()),
         missing_sources=tuple(dict.fromkeys(first.missing_sources + second.missing_sources)),
         read=first.read + second.read,
         recorded=first.recorded + second.recorded,

@@ -42,6 +42,9 @@ _SNAPSHOT_SCHEMA = "profile-15"  # Change it when the fold changes, so that olde
 class TwinMemory:
     """Follows one person's journal, and is the only writer of their Mem0 and graph projections.
 
+    Events take two paths. `catch_up` folds them into the profile at once. `observe` later writes them to Mem0 and
+    the graph, and until then they wait in `unprojected`. Besides, `read_messages` turns new text into entries.
+
     Methods may run concurrently. Once another instance has claimed the lease, every write raises `Fenced`.
     """
 
@@ -49,29 +52,37 @@ class TwinMemory:
         self.principal = principal
         self._dependencies = dependencies
         self._stream = twin_address(principal.uid)
+        self._fence: Fence | None = None
+
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         self.recorder = Recorder(principal, dependencies, self.fold)
-        self._extraction_lock = asyncio.Lock()
         self.retrieval = Retrieval(principal, dependencies)
-        self._read_lock = asyncio.Lock()
-        self._projection_lock = asyncio.Lock()
-        self.unprojected: list[StoredEvent] = []  # read, but not yet projected
-        self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
+
+        self.unprojected: list[StoredEvent] = []  # folded, but not yet projected
+        self._projected_to = 0  # the last journal version in Mem0 and the graph
+        self._snapshot_position = 0  # the last journal version in the stored snapshot
+        self._skipped_to = 0  # Events up to this version came in a snapshot, so `unprojected` may lack them.
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
+
+        self._read_lock = asyncio.Lock()
+        self._extraction_lock = asyncio.Lock()
         self._withdrawal_lock = asyncio.Lock()
-        self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
-        self._fence: Fence | None = None
+        self._projection_lock = asyncio.Lock()
+        self._backlog_lock = asyncio.Lock()
 
     async def activate(self, owner: str) -> None:
         """Claim the lease for the host `owner`, restore the last snapshot and read the newer events."""
-        epoch, self._position = await self._dependencies.leases.claim(self._stream, owner)
+        epoch, self._projected_to = await self._dependencies.leases.claim(self._stream, owner)
         self._fence = Fence(address=self._stream, epoch=epoch)
+
         if stored := await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA):
             snapshot, events = stored
             self.fold.restore(Snapshot.model_validate_json(snapshot), events)
-            self._snapshot_position = self._skipped_to = self.fold.position
+            self._snapshot_position = self.fold.position
+            self._skipped_to = self.fold.position
+
         await self.catch_up()
-        await self._save_snapshot()
+        await self._save_snapshot_if_due()
 
     @property
     def fence(self) -> Fence:
@@ -80,97 +91,134 @@ class TwinMemory:
             raise SyncError(f"{self._stream} was not activated")
         return self._fence
 
-    async def _save_snapshot(self) -> None:
+    async def _save_snapshot_if_due(self) -> None:
         """Save a snapshot if enough events have been read since the last one."""
         if self.fold.position - self._snapshot_position >= _SNAPSHOT_INTERVAL:
-            self._snapshot_position, (snapshot, ids) = self.fold.position, self.fold.take_snapshot()
+            snapshot, ids = self.fold.take_snapshot()
+            self._snapshot_position = self.fold.position
             await self._dependencies.snapshots.save(self.fence, _SNAPSHOT_SCHEMA, snapshot.model_dump_json(), list(ids))
 
-    # --- journal
-
     async def catch_up(self) -> None:
-        """Reload the person's name, time zone and projects' titles, and fold the unread journal events."""
+        """Bring the profile up to date with the journal, the person's details and the titles of their projects."""
+        await self._reload_person()
+        await self._fold_new_events()
+        await self._reload_project_titles()
+
+    async def _reload_person(self) -> None:
+        """Adopt any change to the person's name, aliases or time zone."""
         principal = self.principal
-        journal = self._dependencies.journal
         person = await self._dependencies.people.get_person(principal.uid)
         name = name_or_default(person.name, principal.uid)  # The twin would repeat a sentence that poses as a name.
+
         if (name, person.aliases, person.timezone) != (principal.name, principal.aliases, principal.timezone):
             principal.name = name
             principal.aliases = person.aliases
             principal.timezone = person.timezone
             self.fold.rename(name, person.timezone)
+
+    async def _fold_new_events(self) -> None:
+        """Read the journal to its end, and fold the events into the profile."""
+        journal = self._dependencies.journal
         async with self._read_lock:
             while True:
                 events = await journal.read(self._stream, after=self.fold.position, limit=_BATCH_SIZE)
                 self._apply_events(events)
                 if len(events) < _BATCH_SIZE:
                     break
-        if projects := self.fold.state.scoped_to:
-            titles = {x.id: x.title for x in await self._dependencies.people.list_person_projects(self.principal.uid)}
-            self.fold.name_projects({id: titles.get(id, "a project that you are not in") for id in projects})
+
+    async def _reload_project_titles(self) -> None:
+        """Give the fold the current titles of the projects to which entries are scoped."""
+        if scoped_to := self.fold.state.scoped_to:
+            projects = await self._dependencies.people.list_person_projects(self.principal.uid)
+            titles = {project.id: project.title for project in projects}
+            self.fold.name_projects({id: titles.get(id, "a project that you are not in") for id in scoped_to})
 
     async def refresh(self) -> None:
-        """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""
+        """Catch up, and journal what follows from the new events: secrets, retractions and withdrawals from rooms.
+
+        It never waits for an LLM. Offline, it also reads the waiting messages.
+        """
         await self.catch_up()
         await self._record_secrets()
         if self._dependencies.model is None:
-            await self._try_reading(self.fold.state.unextracted)
+            await self._extract_or_queue(self.fold.state.unextracted)
         await self._retract_unposted()
         await self.withdraw_restricted()
 
     async def commit(self, events: Sequence[NewEvent], transaction: str) -> None:
         """Append events, fold them, and take back from rooms whatever they restrict."""
-        await self._apply_written(await self._dependencies.journal.append(events, transaction, fence=self.fence))
+        written = await self._dependencies.journal.append(events, transaction, fence=self.fence)
+        await self._apply_written(written)
         await self.withdraw_restricted()
 
     async def _apply_written(self, written: Sequence[StoredEvent]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""
         async with self._read_lock:
-            if [each.version for each in written] == [self.fold.position + 1]:  # nobody wrote in between
+            if [stored.version for stored in written] == [self.fold.position + 1]:  # nobody wrote in between
                 self._apply_events(written)
                 return
         await self.catch_up()
 
     def _apply_events(self, events: Sequence[StoredEvent]) -> None:
+        """Fold events into the profile, and keep those that the projections lack in `unprojected`."""
         self.fold.read(events)
-        self.unprojected += [stored for stored in events if stored.version > self._position]
+        self.unprojected += [stored for stored in events if stored.version > self._projected_to]
 
     async def _record_secrets(self) -> None:
+        """Append a `Confided` event for each request for secrecy that has none yet."""
         for key, transaction in list(self.fold.state.unconfided.items()):
             new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
-            await self._apply_written(await self._dependencies.journal.append([new], transaction, fence=self.fence))
+            written = await self._dependencies.journal.append([new], transaction, fence=self.fence)
+            await self._apply_written(written)
 
     async def _retract_unposted(self) -> None:
+        """Retract what was recorded from posts that have since been withdrawn."""
         if self.fold.state.unposted:
-            await self._apply_written(await self.recorder.retract_unposted(self.fence))
+            written = await self.recorder.retract_unposted(self.fence)
+            await self._apply_written(written)
 
     async def withdraw_restricted(self) -> None:
         """Take back from each room what the person has forgotten or restricted since the twin used it there."""
         told = self.fold.state.told
         async with self._withdrawal_lock:
             version = self.fold.position
-            if version > told.checked_version and (projects := list(filter(told.list_unchecked, told.sources))):
+            has_new_events = version > told.checked_version
+            projects = [project for project in told.sources if told.list_unchecked(project)] if has_new_events else []
+            if projects:
                 withheld = fingerprint_restricted(self.fold)
                 for project in projects:
-                    await self._withdraw(project, withheld)
+                    await self._withdraw_from_project(project, withheld)
                 told.withheld = withheld
             told.checked_version = version
 
-    async def _withdraw(self, project: str, withheld: frozenset[str]) -> None:
-        """Posts that were checked before are read again only if a further sentence is `withheld`."""
+    async def _withdraw_from_project(self, project: str, withheld: frozenset[str]) -> None:
+        """Take back from one project's rooms the entries and posts that the twin may no longer use there.
+
+        Args:
+            withheld: The fingerprints of the sentences that the person has forgotten or restricted.
+        """
+        posts = await self.retrieval.shared.load_posts(project, self._list_posts_to_check(project, withheld))
+        restricted = find_restricted(self.fold, project, posts, withheld)
+        if not restricted.allowed:
+            return
+
         journal = self._dependencies.journal
+        disclosures = await journal.read_disclosures(self._stream, list(restricted.allowed))
+        events = build_withdrawal_events(self.fold, restricted, disclosures, self._dependencies.clock.now())
+        events = [new for new in events if await journal.head(new.stream)]  # A room may be deleted.
+        await journal.append(events, new_transaction(), fence=self.fence)
+        await self.catch_up()
+
+    def _list_posts_to_check(self, project: str, withheld: frozenset[str]) -> list[str]:
+        """List the IDs of the posts that the twin has used in a project and that may hold a `withheld` sentence.
+
+        Posts that were checked before are listed again only if a further sentence has been withheld since.
+        """
+        if not withheld:
+            return []
         told = self.fold.state.told
         since = told.checked_version if withheld <= told.withheld else 0
-        ids = [id for id, each in told.sources[project].items() if withheld and each.post and each.version > since]
-        lost = find_restricted(self.fold, project, await self.retrieval.shared.load_posts(project, ids), withheld)
-        if lost.allowed:
-            disclosures = await journal.read_disclosures(self._stream, list(lost.allowed))
-            events = build_withdrawal_events(self.fold, lost, disclosures, self._dependencies.clock.now())
-            events = [each for each in events if await journal.head(each.stream)]  # A room may be deleted.
-            await journal.append(events, new_transaction(), fence=self.fence)
-            await self.catch_up()
-
-    # --- waiting text
+        return [id for id, source in told.sources[project].items() if source.post and source.version > since]
 
     async def has_waiting_text(self) -> bool:
         """Try to read the waiting messages, and return whether any text is left, so the profile may lack a limit."""
@@ -181,7 +229,7 @@ class TwinMemory:
     async def read_messages(self, event_ids: Sequence[str]) -> None:
         """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError."""
         await self.catch_up()
-        await self._read(event_ids)
+        await self._extract(event_ids)
 
     async def set_messages_aside(self, event_ids: Sequence[str]) -> None:
         """Stop waiting for messages that cannot be read, and put them on the person's list of unread text."""
@@ -191,36 +239,52 @@ class TwinMemory:
             await self.catch_up()
 
     async def record_message(self, message: StoredEvent[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
-        """Return what a chat message changed in the profile. A guest never waits for the owner's extractions."""
+        """Record what a chat message states, and return what that changed in the profile.
+
+        A guest's message changes nothing, and never waits for the owner's extractions.
+
+        Args:
+            states_nothing: The LLM that answered the message found nothing in it to extract.
+        """
         if message.event.role == "guest":
             return ProfileUpdate()
+
         if states_nothing:
-            await self._try_reading([str(message.id)], states_nothing=True)
+            await self._extract_or_queue([str(message.id)], states_nothing=True)
         elif self.fold.state.unextracted:
             await self.read_ahead_of_queue()
         return await self.recorder.report(str(message.id))
 
     async def read_ahead_of_queue(self) -> None:
-        """Catch up for work that needs the LLM anyway, and would have to be repeated once the queue has drained."""
+        """Catch up, and try to read the waiting messages now instead of leaving them to the background queue.
+
+        This is for work that needs the LLM anyway, and would have to be repeated once the queue has drained.
+        """
         await self.catch_up()
-        await self._try_reading(self.fold.state.unextracted)
+        await self._extract_or_queue(self.fold.state.unextracted)
         await self._retract_unposted()
 
-    async def _try_reading(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
-        """Leave to the queue what cannot be read now, so that no message can block the twin."""
+    async def _extract_or_queue(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Extract entries from messages now or, if that fails, queue them, so that no message can block the twin.
+
+        Only the outage of a store is raised.
+        """
         try:
-            await self._read(event_ids, states_nothing=states_nothing)
+            await self._extract(event_ids, states_nothing=states_nothing)
         except Exception as error:
             if is_outage(error) and not isinstance(error, LlmError):
                 raise
             log.warning("a message is left to the queue", extra={"error": type(error).__name__})
             await self._dependencies.queue_messages(self.principal.uid, event_ids)
 
-    async def _read(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
-        """Extract messages in order, so that each can supersede the one before."""
+    async def _extract(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Extract entries from the unread ones of these messages, in order, so that each can supersede the last."""
         while self.recorder.list_unread(event_ids):
-            acquiring = self._extraction_lock.acquire()  # Its holder may have more time for the LLM than this caller.
-            await (wait_for_llm(acquiring) if self._dependencies.model else acquiring)
+            if self._dependencies.model:  # The lock's holder may have more time for the LLM than this caller.
+                await wait_for_llm(self._extraction_lock.acquire())
+            else:
+                await self._extraction_lock.acquire()
+
             try:
                 if unread := self.recorder.list_unread(event_ids):
                     with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
@@ -228,8 +292,6 @@ class TwinMemory:
                     await self._apply_written(written)
             finally:
                 self._extraction_lock.release()
-
-    # --- projections
 
     async def observe(self, batch: Sequence[StoredEvent]) -> int:
         """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.
@@ -244,29 +306,43 @@ class TwinMemory:
             SyncError: A store is unavailable, or the journal does not have the batch yet. Retry later.
         """
         await self.refresh()
-        in_chat = {str(each.id) for each in self.fold.state.unanswered.values()}  # They are read when answered.
-        if waiting := [id for id in self.fold.state.unextracted if id not in in_chat]:
-            await self._dependencies.queue_messages(self.principal.uid, waiting)
+        await self._queue_waiting_messages()
         if batch and batch[-1].version > self.fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
+
         async with self._projection_lock:
-            await self._load_backlog()
-            if not self.unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
-                await self._dependencies.leases.advance(self.fence, self._position, self._position)
-            if len(self.unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
-                await self._save_snapshot()
-            while self.unprojected:
-                await self._project(self.unprojected[:_BATCH_SIZE])
+            await self._project_pending_events()
             await self._update_profile_memories()
-            await self._save_snapshot()
+            await self._save_snapshot_if_due()
+
         if self._dependencies.model and self.fold.state.value_summary.is_due:
             await self._dependencies.schedule_values(self.principal.uid)
-        return self._position
+        return self._projected_to
+
+    async def _queue_waiting_messages(self) -> None:
+        """Queue the unread messages for extraction, except chat messages, which are read when they are answered."""
+        unanswered = {str(message.id) for message in self.fold.state.unanswered.values()}
+        waiting = [id for id in self.fold.state.unextracted if id not in unanswered]
+        if waiting:
+            await self._dependencies.queue_messages(self.principal.uid, waiting)
+
+    async def _project_pending_events(self) -> None:
+        """Write all unprojected events to Mem0 and the graph, in batches. The caller holds the projection lock."""
+        await self._load_backlog()
+        if not self.unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
+            await self._dependencies.leases.advance(self.fence, self._projected_to, self._projected_to)
+        if len(self.unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
+            await self._save_snapshot_if_due()
+
+        while self.unprojected:
+            await self._project(self.unprojected[:_BATCH_SIZE])
 
     async def _project(self, events: list[StoredEvent]) -> None:
         """Write events to both projections, then acknowledge them. This is idempotent."""
-        events = [*await load_restored(events, self._dependencies.journal), *events]
+        restored = await load_restored(events, self._dependencies.journal)
+        events = [*restored, *events]
         retracted_ids = list_retracted_ids(events)
+
         try:
             memories = await write_projections(self.principal, self._dependencies, events)
             if retracted_ids:
@@ -275,16 +351,17 @@ class TwinMemory:
         except RetrievalError as error:
             raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
         await self.retrieval.update_index(memories, retracted_ids)
+
         reached = events[-1].version
-        await self._dependencies.leases.advance(self.fence, self._position, reached)
-        self._position = reached
+        await self._dependencies.leases.advance(self.fence, self._projected_to, reached)
+        self._projected_to = reached
         self.unprojected = [stored for stored in self.unprojected if stored.version > reached]
 
     async def repair_projections(self) -> bool:
         """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
         async with self._projection_lock:
             return await repair_projections(
-                self.principal.uid, self.principal.name, self._dependencies, self.fence, self._position
+                self.principal.uid, self.principal.name, self._dependencies, self.fence, self._projected_to
             )
 
     async def _update_profile_memories(self) -> None:
@@ -293,22 +370,24 @@ class TwinMemory:
         style = describe_style(self.fold.writing.count_style(), self.principal.name)
         if style:
             await self._replace_memory(make_style_memory_id(uid), style)
+
         if self.fold.state.value_summary.has_begun:
-            await self._replace_memory(
-                make_value_summary_id(uid), describe_value_summary(self.fold.profile.value_summary)
-            )
+            summary = describe_value_summary(self.fold.profile.value_summary)
+            await self._replace_memory(make_value_summary_id(uid), summary)
 
     async def _replace_memory(self, journal_id: str, text: str) -> None:
-        """An empty text only removes the memory."""
+        """Replace a memory's text in Mem0 and in the index, unless it is unchanged. An empty text removes it."""
         memory = build_profile_memory(journal_id, text, self._dependencies.clock.now())
         if text == self._profile_texts.get(journal_id) or self.retrieval.is_indexed(memory):
             return
+
         memories = [memory] if text else []
         try:
             await self._dependencies.memory_store.forget(self.principal.uid, [memory.journal_id])
             await self._dependencies.memory_store.write(self.principal.uid, memories)
         except RetrievalError as error:
             raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
+
         await self.retrieval.update_index([], [memory.journal_id])
         await self.retrieval.update_index(memories, [])
         self._profile_texts[journal_id] = text
@@ -316,12 +395,13 @@ class TwinMemory:
     async def _load_backlog(self) -> None:
         """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
         async with self._backlog_lock:
-            skipped = list[StoredEvent]()
-            after = self._position
+            skipped: list[StoredEvent] = []
+            after = self._projected_to
             while after < self._skipped_to:
                 limit = min(_BATCH_SIZE, self._skipped_to - after)
                 skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
                 after += limit
+
             self.unprojected[:0] = skipped
             self._skipped_to = 0
 
@@ -330,8 +410,6 @@ class TwinMemory:
         await self._load_backlog()
         with suppress(RetrievalError):  # The search that follows reports it.
             await self.retrieval.index_backlog(self.unprojected)
-
-    # --- queries
 
     async def voice(self) -> StyleTally:
         """Return up-to-date statistics of the person's writing style."""
@@ -353,7 +431,8 @@ class TwinMemory:
     async def list_current_entries(self, without: Collection[str]) -> Sequence[ProfileEntry]:
         """Return the entries that would hold if those with the IDs `without` had never been stated."""
         await self.catch_up()
-        return (self.fold.build_profile_without(without) if without else self.fold.profile).current
+        profile = self.fold.build_profile_without(without) if without else self.fold.profile
+        return profile.current
 
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""
@@ -369,12 +448,14 @@ class TwinMemory:
     async def remove_forgotten(self, evidence: Sequence[Evidence]) -> list[Evidence]:
         """Remove what is forgotten from quotes of the journal, which keeps a file's text and withdrawn values."""
         await self.catch_up()
+        value_ids = {statement.id for statement in self.fold.profile.value_summary}
+
         kept = []
-        values = {each.id for each in self.fold.profile.value_summary}
-        for each in evidence:
-            if each.source == "profile" and each.id not in values:
+        for cited in evidence:
+            if cited.source == "profile" and cited.id not in value_ids:
                 continue
-            quote = remove_withheld(each.quote, self.fold.state.silenced)
-            if quote.strip() and each.id.partition(":")[0] not in self.fold.state.forgotten:
-                kept.append(each.replace(quote=quote))
+            event_id = cited.id.partition(":")[0]
+            quote = remove_withheld(cited.quote, self.fold.state.silenced)
+            if quote.strip() and event_id not in self.fold.state.forgotten:
+                kept.append(cited.replace(quote=quote))
         return kept

@@ -90,6 +90,13 @@ class CommandResult(NamedTuple):
     events: Sequence[NewEvent] = ()
 
 
+class PickedTargets(NamedTuple):
+    """The command for which a list was offered, and the keys of the targets that the owner picked from it."""
+
+    command: Command
+    keys: list[str]
+
+
 class _Source(NamedTuple):
     """One of the owner's texts. A derived one, such as a summary, is never kept in part."""
 
@@ -132,13 +139,16 @@ class CommandRunner:
             return await self._undo()
         if self.command.action == "choose":
             return await self._choose()
+
         try:
-            sources, similar = await self._load_sources(), await self._find_similar()
+            sources = await self._load_sources()
+            similar = await self._find_similar()
         except RetrievalError:
             if self.command.action == "forget":  # Forgetting only a part would be worse than forgetting nothing.
                 return self._decline(_UNAVAILABLE)
             sources = []
             similar = {}
+
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, similar)
         selection = Selection()
         if candidates:
@@ -146,6 +156,7 @@ class CommandRunner:
                 selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
             except LlmError as error:
                 return self._decline(Answer(text=f"I have not done that. {describe_failure(error)}"))
+
         answer, events = await self._apply(selection, candidates, sources)
         events = [*events, *self._settle_unread(selection)]
         if self._has_unrecorded_rest():
@@ -156,12 +167,14 @@ class CommandRunner:
         """Apply the command to exactly the targets that the owner has picked from a list."""
         if self.command.action == "choose":
             return await self._choose(keys)
+
         try:
             sources = await self._load_sources()
         except RetrievalError:
             return CommandResult(_UNAVAILABLE)
+
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, {})
-        targets = [each for each in candidates if each.key in keys]
+        targets = [target for target in candidates if target.key in keys]
         if not targets:
             return CommandResult(Answer(text=_NOT_FOUND[self.command.action]))
         return await self._carry_out(targets, candidates, sources)
@@ -169,6 +182,10 @@ class CommandRunner:
     async def _apply(
         self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[_Source]
     ) -> CommandResult:
+        """Carry out the command if its targets are certain, or else offer a list to pick from.
+
+        A request to keep "that" private or unused, with no target, applies to the owner's last words.
+        """
         action = self.command.action
         targets = selection.targets
         if targets and selection.certain and action != "share":  # Only a pick lifts a secret.
@@ -180,6 +197,7 @@ class CommandRunner:
     async def _carry_out(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
     ) -> CommandResult:
+        """Build the answer and the events that forget, hide, share or switch off the targets."""
         entries = _list_entries(targets)
         match self.command.action:
             case "forget":
@@ -201,8 +219,11 @@ class CommandRunner:
         return bool(collect_stems(keep_statements(self._rest)))
 
     def _settle_unread(self, selection: Selection) -> list[NewEvent]:
-        """A command such as "Do not use my allergy" states no limit. A secret that names nothing known may."""
-        ids = [each.id for each in self.recorded.unread if self._is_command(each)]
+        """Build the events that dismiss the command's own sentence from the list of unread text, or hide it there.
+
+        A command such as "Do not use my allergy" states no limit. A secret that names nothing known may state one.
+        """
+        ids = [sentence.id for sentence in self.recorded.unread if self._is_command(sentence)]
         key = f"{self.message.id}:unread"
         at = self.message.occurred_at
         if not ids or self.command.action == "forget":  # That request goes with all that was recorded from it.
@@ -211,15 +232,16 @@ class CommandRunner:
             return build_correction(self.fold, ids, "private", key, at)
         return plan_dismissal(self.fold, ids, key, at)
 
-    # Candidates
-
     async def _load_sources(self) -> list[_Source]:
         """Load the owner's texts that a command to forget may cut. Of this message, that is the part before it."""
         if self.command.action != "forget":
             return []
-        stored = (await self.retrieval.load_namespace()).known
-        memories = [*(stored | {memory.id: memory for memory in self.fresh}).values()]
+
+        namespace = await self.retrieval.load_namespace()
+        by_id = namespace.known | {memory.id: memory for memory in self.fresh}
+        memories = list(by_id.values())
         excluded = {*self.fold.state.forgotten, *self.fold.statements, str(self.message.id)}
+
         current = Evidence(
             id=str(self.message.id),
             source="chat",
@@ -240,11 +262,13 @@ class CommandRunner:
     def _list_candidates(
         self, entries: Sequence[ProfileEntry], sources: Sequence[_Source], similar: dict[str, float]
     ) -> list[CommandTarget]:
+        """List the entries and sentences that the command could apply to, the likeliest first."""
         recent = self._find_recent()
         forgets = self.command.action == "forget"
-        later = set[str]()
+        later: set[str] = set()
         if forgets:
             later = {entry.id for entry in self.recorded.entries if not contains_words(self._lead_in, entry.quote)}
+
         sentences = {key: text for source in sources for key, text in source.sentences.items()}
         targets = [
             CommandTarget(entry.id, self._name_entry(entry), _locate_entry(entry, sources, sentences.keys()), entry)
@@ -258,10 +282,11 @@ class CommandRunner:
                 if key not in self.fold.state.silenced
             ]
         elif self.command.action == "keep_private":
-            unread = (each for each in self.fold.profile.unread if each not in self.recorded.unread)
-            targets += [CommandTarget(each.id, each.quote, frozenset([each.id])) for each in unread]
+            unread = (sentence for sentence in self.fold.profile.unread if sentence not in self.recorded.unread)
+            targets += [CommandTarget(sentence.id, sentence.quote, frozenset([sentence.id])) for sentence in unread]
 
         def rank(target: CommandTarget) -> tuple[bool, float]:
+            """Return a sort key: whether "that" may mean the target, then its closeness to the topic."""
             cosine = max((similar.get(key, 0.0) for key in target.sentences), default=0.0)
             return target.recent and not self.command.topic, measure_overlap(self.command.topic, target.text) + cosine
 
@@ -269,14 +294,17 @@ class CommandRunner:
         return sorted(marked, key=rank, reverse=True)
 
     def _name_entry(self, entry: ProfileEntry) -> str:
-        """Whoever shares an entry must first see the words that the group would get."""
+        """Describe an entry for a list of targets, with its wording if it is to be shared.
+
+        Whoever shares an entry must first see the words that the group would get.
+        """
         name = describe_entry(entry, self.fold.profile)
         return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
         """List what is closest to the topic first, without questions, ended entries and what would not change."""
         likeliest = []
-        hidden = {each.id for each in self.fold.profile.unread if each.confidential}
+        hidden = {sentence.id for sentence in self.fold.profile.unread if sentence.confidential}
         for target in candidates:
             if target.entry is None:
                 is_pointless = target.key in hidden or is_question_sentence(target.text)
@@ -287,38 +315,44 @@ class CommandRunner:
             if not is_pointless:
                 likeliest.append(target)
         likeliest = likeliest[:_MAX_COMPARED]
+
         if not self.command.topic:
             return likeliest
-        texts = [f"{each.text}. {each.entry.quote}" if each.entry else each.text for each in likeliest]
+        texts = [f"{target.text}. {target.entry.quote}" if target.entry else target.text for target in likeliest]
         try:
             [cosines] = await SimilarityService(self.dependencies.embedder).compare([self.command.topic], texts)
         except RetrievalError:
             return likeliest
-        return [target for _, target in sorted(zip(cosines, likeliest, strict=True), key=lambda pair: -pair[0])]
+        ranked = sorted(zip(cosines, likeliest, strict=True), key=lambda pair: -pair[0])
+        return [target for _, target in ranked]
 
     def _find_recent(self) -> set[str]:
         """Return the keys that "that" may mean: what was stated just now, or used in the last answer."""
         if split_words(self._lead_in) or (self.recorded.entries and self.command.action != "forget"):
             return {*_split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
+
         answer = _get_last_answer(self.turns)
         if answer is None or len(self.turns) < 2:
             return set()
         previous = self.turns[-2]
         if str(previous.id) in self.fold.state.forgotten:
             return set()
+
         if answer.evidence and not answer.recorded:
-            return {key for each in answer.evidence for key in (each.id, *_split_sentences(each.quote))}
+            return {key for cited in answer.evidence for key in (cited.id, *_split_sentences(cited.quote))}
         stated = (entry.id for entry in self.fold.profile.entries if entry.stated_at == previous.occurred_at)
         return {*_split_sentences(previous.event.content), *stated}
 
     @property
     def _lead_in(self) -> str:
+        """What the owner typed before the command, in the same message."""
         return self.request.command_text.partition(self.command.quote)[0]
 
-    # Actions
-
     def _decline(self, answer: Answer) -> CommandResult:
-        """Change no target. The request may repeat one, so it is itself forgotten, or at least kept out of rooms."""
+        """Return an answer without changing any target.
+
+        The request may repeat a target, so it is itself forgotten, or at least kept out of rooms.
+        """
         if self.command.action == "forget":
             return CommandResult(answer, self._retract(Forgotten()))
         if self.command.action == "keep_private":  # The secret may be in these words, or in the previous message's.
@@ -328,10 +362,12 @@ class CommandRunner:
         return CommandResult(answer, self._withhold_messages())
 
     def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
+        """Build an answer that offers up to eight numbered targets to pick from, or says that none was found."""
         action = self.command.action
         named = dict(islice(_name_targets(targets).items(), _MAX_PICKABLE))
         if not named:
             return Answer(text=_NOT_FOUND[action])
+
         names = [name if action == "share" else shorten(name, _MAX_LINE_CHARS) for name in named]
         lines = [f"{number}. {name}" for number, name in enumerate(names, 1)]
         keys = [target.key for target in named.values()]
@@ -348,14 +384,17 @@ class CommandRunner:
         entries = list({entry.id: entry for entry in (*_list_entries(targets), *self._restated)}.values())
         unread = self._cite_unread([target.key for target in targets])
         events = [*self._correct(entries, "private"), *self._withhold_messages()]
-        for each in unread:
-            key = f"{self.message.id}:{each.id}"
-            events += build_correction(self.fold, [each.id], "private", key, self.message.occurred_at)
-        text = describe_confidential(entries, preview_events(self.fold, self.message, events)[0], unread=unread)
+        for sentence in unread:
+            key = f"{self.message.id}:{sentence.id}"
+            events += build_correction(self.fold, [sentence.id], "private", key, self.message.occurred_at)
+
+        preview, _ = preview_events(self.fold, self.message, events)
+        text = describe_confidential(entries, preview, unread=unread)
         return CommandResult(Answer(text=text, evidence=(*cite_entries(entries), *unread)), events)
 
     def _cite_unread(self, keys: Sequence[str]) -> list[Evidence]:
-        return [cite_unread(each) for each in self.fold.profile.unread if each.id in keys]
+        """Cite the unread sentences whose IDs are among the keys."""
+        return [cite_unread(sentence) for sentence in self.fold.profile.unread if sentence.id in keys]
 
     @property
     def _restated(self) -> list[ProfileEntry]:
@@ -367,15 +406,18 @@ class CommandRunner:
         return contains_words(self.command.quote, list(split_quotable(sentence.quote))[-1])
 
     def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[NewEvent]:
-        key = self.message.id
-        at = self.message.occurred_at
-        events = list[NewEvent]()
+        """Build the events that apply one correction to each of the entries."""
+        events: list[NewEvent] = []
         for number, entry in enumerate(entries):
-            events += plan_correction(self.fold, entry.id, change, f"{key}:{number}", at)
+            key = f"{self.message.id}:{number}"
+            events += plan_correction(self.fold, entry.id, change, key, self.message.occurred_at)
         return events
 
     def _withhold_last_words(self) -> CommandResult:
-        """A message counts in rooms even if it gave no entry."""
+        """Keep out of rooms what the owner wrote just before the command, in this message or the previous one.
+
+        A message counts in rooms even if it gave no entry.
+        """
         if split_words(self._lead_in):
             return CommandResult(Answer(text=_WITHHELD), self._withhold_messages())
         if len(self.turns) < 2:
@@ -392,16 +434,23 @@ class CommandRunner:
     ) -> CommandResult:
         """Forget the targets' sentences everywhere. Other entries of those sentences are kept without their quote."""
         claims = {identify_claim(target.entry) for target in targets if target.entry}
-        repeated = (each for each in candidates if each.entry and identify_claim(each.entry) in claims)
+        repeated = (target for target in candidates if target.entry and identify_claim(target.entry) in claims)
         sentences = {key for target in (*targets, *repeated) for key in target.sentences}
-        entries = [each.entry for each in candidates if each.entry and each.sentences & sentences]
+        entries = [target.entry for target in candidates if target.entry and target.sentences & sentences]
         spared = [entry for entry in entries if identify_claim(entry) not in claims and self._still_matters(entry)]
         copies = [await self._copy_with_origin(entry) for entry in spared]
+
         affected = [source for source in sources if source.sentences.keys() & sentences]
-        files = {each.source_file for each in (*entries, *(source.evidence for source in affected)) if each.source_file}
-        event_ids, left = _cut_sentences([each for each in sources if each.event_id != str(self.message.id)], sentences)
+        origins = [*entries, *(source.evidence for source in affected)]
+        files = {origin.source_file for origin in origins if origin.source_file}
+        in_files: set[str] = set()
+        for source in affected:
+            if source.evidence.source_file:
+                in_files |= source.sentences.keys() & sentences
+
+        earlier = [source for source in sources if source.event_id != str(self.message.id)]
+        event_ids, left = _cut_sentences(earlier, sentences)
         ids = (*(entry.id for entry in entries), *self._find_unread(sentences), *event_ids)
-        in_files = {key for each in affected if each.evidence.source_file for key in each.sentences.keys() & sentences}
         retraction = Forgotten(
             ids=ids,
             remainders=tuple(left),
@@ -410,48 +459,58 @@ class CommandRunner:
             restorable=ids,
             copies=tuple(str(copy.id) for copy in copies),
         )
-        parts = (
-            f"I've forgotten this: {_list_targets(targets)}.",
-            files and f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.",
-            spared and f"I still know: {describe_entries(spared, self.fold.profile)}.",
-            (ids or files) and CAN_BE_UNDONE,
-        )
-        text = " ".join(part for part in parts if isinstance(part, str))
+
+        parts = [f"I've forgotten this: {_describe_targets(targets)}."]
+        if files:
+            parts.append(f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.")
+        if spared:
+            parts.append(f"I still know: {describe_entries(spared, self.fold.profile)}.")
+        if ids or files:
+            parts.append(CAN_BE_UNDONE)
+
         kept = (ProfileEntry(**dict(copy.event.statement), id=str(copy.id)) for copy in copies)
-        answer = Answer(text=text, evidence=cite_entries(kept))
+        answer = Answer(text=" ".join(parts), evidence=cite_entries(kept))
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
 
     def _find_unread(self, sentences: Set[str]) -> list[str]:
         """Return the IDs of the unread sentences, also dismissed ones, that quote any with these fingerprints."""
-        unread = {id: each for id, each in self.fold.statements.items() if each.is_unread}
-        return [id for id, each in unread.items() if not sentences.isdisjoint(_split_sentences(each.quote))]
+        unread = {id: statement for id, statement in self.fold.statements.items() if statement.is_unread}
+        return [id for id, statement in unread.items() if not sentences.isdisjoint(_split_sentences(statement.quote))]
 
     async def _choose(self, keys: Sequence[str] = ()) -> CommandResult:
         """Record which option of the session's latest advice was picked or, without `keys`, is meant."""
         for turn in reversed(select_events(self.turns, MessageAnswered)):
-            if (offered := turn.answer.pick_list) and offered.action == "choose":
+            offered = turn.answer.pick_list
+            if offered and offered.action == "choose":
                 break
         else:
             return CommandResult(Answer(text="I have recommended nothing here yet. Ask me for advice first."))
+
         if not keys:
-            options = [CommandTarget(*each, frozenset()) for each in zip(offered.keys, offered.lines, strict=True)]
+            lines = zip(offered.keys, offered.lines, strict=True)
+            options = [CommandTarget(key, line, frozenset()) for key, line in lines]
             with suppress(LlmError):
                 selection = await self.dependencies.answerer.select_targets(self.request, self.command, options)
-                keys = [each.key for each in selection.targets if selection.certain]
+                keys = [target.key for target in selection.targets if selection.certain]
+
         if len(keys) != 1:
             text = "\n".join(["Which one do you take?", *offered.lines])
             return CommandResult(Answer(text=text, evidence=turn.answer.evidence, pick_list=offered))
-        return CommandResult(await (await self.dependencies.open_workspace()).choose(self.request.asker, keys[0]))
+
+        workspace = await self.dependencies.open_workspace()
+        return CommandResult(await workspace.choose(self.request.asker, keys[0]))
 
     async def _undo(self) -> CommandResult:
+        """Bring back what the previous message made the twin forget, or say that it is too late."""
         buffer = self.fold.state.undo_buffer
         stored = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
         if stored is None or not isinstance(stored.event, Forgotten):
             return CommandResult(Answer(text=_TOO_LATE))
+
         undone = stored.event
         undo = Forgotten(
             ids=(str(stored.id), *undone.copies),
-            remainders=tuple(each for each in undone.remainders if each.said_at == stored.occurred_at),
+            remainders=tuple(remainder for remainder in undone.remainders if remainder.said_at == stored.occurred_at),
             projects=undone.projects,
             undoes=str(stored.id),
             restores=undone.restorable,
@@ -464,18 +523,22 @@ class CommandRunner:
         """Add this message to a retraction, and keep whatever it says besides the command and the forgotten claims."""
         rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
         left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
+
         tainted = self._restated
-        copies = [
-            self._copy_entry(entry)
-            for entry in tainted
-            if not (
-                contains_words(self.command.quote, entry.quote) or entry.is_ending or identify_claim(entry) in claims
-            )
+        copies: list[NewEvent[PreferenceStated]] = []
+        for entry in tainted:
+            is_in_command = contains_words(self.command.quote, entry.quote)
+            if not (is_in_command or entry.is_ending or identify_claim(entry) in claims):
+                copies.append(self._copy_entry(entry))
+
+        unread = [sentence for sentence in self.recorded.unread if not contains_words(self._rest, sentence.quote)]
+        copies += [
+            self._copy_unread(sentence, rest)
+            for sentence in unread
+            if rest and not self._is_command(sentence) and sentence.id not in retraction.ids
         ]
-        unread = [each for each in self.recorded.unread if not contains_words(self._rest, each.quote)]
-        kept = [each for each in unread if rest and not self._is_command(each) and each.id not in retraction.ids]
-        copies += [self._copy_unread(each, rest) for each in kept]
-        ids = [*retraction.ids, *(each.id for each in (*tainted, *unread)), *list_exchange_ids(self.message)]
+
+        ids = [*retraction.ids, *(statement.id for statement in (*tainted, *unread)), *list_exchange_ids(self.message)]
         complete = retraction.replace(
             ids=tuple(dict.fromkeys(ids)),
             remainders=(*retraction.remainders, *left),
@@ -489,7 +552,8 @@ class CommandRunner:
         return self.request.command_text.replace(self.command.quote, "\n").replace(self.command.question, "")
 
     def _still_matters(self, entry: ProfileEntry) -> bool:
-        was_current = any(entry.id == each.id for each in self.recorded.ended)
+        """Return whether an entry is worth keeping: it holds, held until this message, or ends another."""
+        was_current = any(entry.id == ended.id for ended in self.recorded.ended)
         return entry.is_ending or was_current or not is_outdated(entry, self.fold.profile)
 
     def _copy_entry(self, entry: ProfileEntry, original: PreferenceStated | None = None) -> NewEvent[PreferenceStated]:
@@ -502,6 +566,7 @@ class CommandRunner:
             event = PreferenceStated(
                 statement=statement, project=original.project, revision=original.revision, copy_of=entry.id
             )
+
         key = make_copy_key(self.message, entry.id)
         return NewEvent(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
 
@@ -512,7 +577,10 @@ class CommandRunner:
         return NewEvent(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
 
     async def _copy_with_origin(self, entry: ProfileEntry) -> NewEvent[PreferenceStated]:
-        """A copy from a file stays tied to its original. A copy from a message outlives it."""
+        """Build the event that states an entry again without its words.
+
+        A copy from a file stays tied to its original. A copy from a message outlives it.
+        """
         stored = await self.dependencies.journal.find_by_id(entry.id) if entry.source_file else None
         if stored and isinstance(stored.event, PreferenceStated):
             return self._copy_entry(entry, stored.event)
@@ -524,39 +592,45 @@ def make_copy_key(message: StoredEvent[MessageSent], entry_id: str) -> str:
     return f"spared:{message.id}:{entry_id}"
 
 
-def find_picked(
-    turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]
-) -> tuple[Command, list[str]] | None:
+def find_picked(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]) -> PickedTargets | None:
     """Return the command and its targets' keys, if the message has nothing but numbers from the last answer's list."""
     answer = _get_last_answer(turns)
     if answer is None or answer.pick_list is None or turns[-1].version > message.version:  # sent before the list
         return None
+
     keys = {str(number): key for number, key in enumerate(answer.pick_list.keys, 1)}
     numbers = [word for word in split_words(message.event.content) if word != "and"]
     if not numbers or not keys.keys() >= set(numbers):
         return None
-    return Command(action=answer.pick_list.action, quote=message.event.content), [keys[each] for each in numbers]
+
+    command = Command(action=answer.pick_list.action, quote=message.event.content)
+    return PickedTargets(command, [keys[number] for number in numbers])
 
 
 def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:
+    """Return the twin's answer if it is the last of the turns, or else None."""
     answered = select_events(turns[-1:], MessageAnswered)
     return answered[0].answer if answered else None
 
 
 def _split_sentences(text: str) -> dict[str, str]:
+    """Return a text's sentences by their fingerprints, leaving out those without words."""
     return {
         fingerprint_sentence(sentence): sentence.strip() for sentence in split_quotable(text) if split_words(sentence)
     }
 
 
 def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Source]:
-    ordered = sorted(memories, key=lambda memory: memory.metadata.get("part") or 0)
-    return [
-        _Source(evidence, memory.metadata["domain"] in ("summary", "choice"), _split_sentences(memory.text))
-        for memory in ordered
-        if memory.metadata["journal_id"] not in excluded and memory.metadata["source"] != "profile"
-        if may_answer_for_owner(evidence := cite_memory(memory))
-    ]
+    """Split the memories that speak for the owner into sentences, except those from `excluded` journal IDs."""
+    sources = []
+    for memory in sorted(memories, key=lambda memory: memory.metadata.get("part") or 0):
+        if memory.metadata["journal_id"] in excluded or memory.metadata["source"] == "profile":
+            continue
+        evidence = cite_memory(memory)
+        if may_answer_for_owner(evidence):
+            is_derived = memory.metadata["domain"] in ("summary", "choice")
+            sources.append(_Source(evidence, is_derived, _split_sentences(memory.text)))
+    return sources
 
 
 def _locate_entry(entry: ProfileEntry, sources: Sequence[_Source], sentences: Set[str]) -> frozenset[str]:
@@ -564,7 +638,9 @@ def _locate_entry(entry: ProfileEntry, sources: Sequence[_Source], sentences: Se
     parts = _split_sentences(entry.quote)
     if parts and parts.keys() <= sentences:
         return frozenset(parts)
-    around = (item for source in sources if is_source(source.evidence, entry) for item in source.sentences.items())
+
+    origins = [source for source in sources if is_source(source.evidence, entry)]
+    around = [(key, text) for source in origins for key, text in source.sentences.items()]
     whole = [key for key, text in around if any(contains_words(text, part) for part in parts.values())]
     return frozenset([*parts, *whole] or [entry.id])
 
@@ -574,17 +650,19 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
     events: dict[str, list[_Source]] = defaultdict(list)
     for source in sources:
         events[source.event_id].append(source)
-    event_ids = list[str]()
-    left = list[Remainder]()
+
+    event_ids: list[str] = []
+    left: list[Remainder] = []
     for event_id, parts in events.items():
         if all(sentences.isdisjoint(part.sentences) for part in parts):
             continue
-        rests = [
-            (text, part.evidence.valid_from)
-            for part in parts
-            if (text := " ".join(text for key, text in part.sentences.items() if key not in sentences))
-            if not part.is_derived
-        ]
+
+        rests = []
+        for part in parts:
+            rest = " ".join(text for key, text in part.sentences.items() if key not in sentences)
+            if rest and not part.is_derived:
+                rests.append((rest, part.evidence.valid_from))
+
         if not (rests and parts[0].evidence.source_file):
             event_ids.append(event_id)
             left += [Remainder(text=text, said_at=at) for text, at in rests if at]
@@ -592,6 +670,7 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
 
 
 def _list_entries(targets: Iterable[CommandTarget]) -> list[ProfileEntry]:
+    """Return the profile entries among the targets."""
     return [target.entry for target in targets if target.entry]
 
 
@@ -607,7 +686,8 @@ def _name_targets(targets: Sequence[CommandTarget]) -> dict[str, CommandTarget]:
     return named
 
 
-def _list_targets(targets: Sequence[CommandTarget]) -> str:
+def _describe_targets(targets: Sequence[CommandTarget]) -> str:
+    """Name the first four targets in one phrase, and say how many more there are."""
     names = list(_name_targets(targets))
     more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
     return "; ".join(names[:_MAX_LISTED]) + more
