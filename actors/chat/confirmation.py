@@ -71,6 +71,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield f"{cause}, so it holds until you remove it from your profile: {protected}."
     if any(entry.value.is_soft_limit for entry in recorded.entries):
         yield _NOT_STRICT
+
     hard = [entry for entry in recorded.entries if entry.value.is_hard and entry.superseded_at is None]
     muted = _find_muted(hard, fold)
     promises: dict[str, list[ProfileEntry]] = {}
@@ -80,6 +81,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
     for promise, entries in promises.items():
         is_all = len(entries) == len(recorded.entries) and not (recorded.ended or usual or recorded.protected)
         yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
+
     if muted:
         yield _VETOES_NOTHING
     elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
@@ -114,7 +116,7 @@ def describe_failure(error: LlmError) -> str:
 
 def describe_unread(sentences: Sequence[UnreadSentence]) -> str:
     """Quote the sentences that may state a limit, and say what to do about them."""
-    quotes = " ".join(f"“{' '.join(each.quote.split())}”" for each in sentences)
+    quotes = " ".join(f"“{' '.join(sentence.quote.split())}”" for sentence in sentences)
     return (
         f"This may be a limit of yours, but without an LLM I cannot read it: {quotes} "
         "Please enter it or dismiss it in your profile. Until then, results about food or a place are provisional."
@@ -129,7 +131,7 @@ def describe_confidential(
 ) -> str:
     """Name the entries and sentences that have become confidential, and say whether limits still count."""
     descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
-    descriptions += [quote_text(each.quote) for each in unread]
+    descriptions += [quote_text(sentence.quote) for sentence in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
@@ -146,7 +148,10 @@ def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
 
 
 def _choose_promise(entry: ProfileEntry) -> str:
-    """Code cannot check a condition, or a text that names nothing to exclude, so neither is promised to veto."""
+    """Return the opening of the sentence that tells the person what a hard limit will do.
+
+    Code cannot check a condition, or a text that names nothing to exclude, so neither is promised to veto.
+    """
     value = entry.value
     if value.type == "conditional" or (value.type == "limit" and not value.excludes):
         return "I'll ask you when I can't tell whether an option conflicts with"
@@ -166,7 +171,8 @@ def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
     descriptions = []
     for entry in entries:
         is_private = entry.private and entry.audience != "group"
-        descriptions.append(describe_entry(entry, profile) + " (private)" * is_private)
+        description = describe_entry(entry, profile)
+        descriptions.append(f"{description} (private)" if is_private else description)
     return "; ".join(dict.fromkeys(descriptions))
 
 
@@ -192,6 +198,7 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
         is_freed = any(_frees_time(new, old, profile.timezone) for new in recorded.entries)
         if is_freed and old not in (*recorded.protected, *list_usual(recorded, profile)):
             standing.append(old)
+
     if not standing:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())
     text = f"This still stands until you end it in your profile: {describe_entries(standing, profile)}."
@@ -199,23 +206,28 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
 
 
 def _frees_time(new: ProfileEntry, old: ProfileEntry, timezone: str) -> bool:
-    """Only repeating times are compared: a single free date is an exception, and ends nothing."""
+    """Return whether a new entry frees a time that an older one blocks, within eight weeks.
+
+    Only repeating times are compared: a single free date is an exception, and ends nothing.
+    """
     free = new.value
     busy = old.value
     if not (isinstance(free, Availability) and isinstance(busy, Availability)) or old.stated_at == new.stated_at:
         return False
     if free.state != ("unavailable" if new.is_ending else "available") or busy.state != "unavailable" or busy.routine:
         return False
+
     window = Interval(start=new.valid_from, end=new.valid_from + _COMPARED_PERIOD)
     blocked = _list_times(busy, window, timezone)
     for time in _list_times(free, window, timezone):
-        if any(time.start < each.end and each.start < time.end for each in blocked):
+        if any(time.start < block.end and block.start < time.end for block in blocked):
             return True
     return False
 
 
 def _list_times(value: Availability, window: Interval, timezone: str) -> list[Interval]:
-    times = list[Interval]()
+    """List the occurrences of an availability's repeating times within a window."""
+    times: list[Interval] = []
     for recurrence in value.recurrences:
         times += expand(recurrence, window, ZoneInfo(value.timezone or timezone)) or ()
     return times

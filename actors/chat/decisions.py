@@ -57,24 +57,29 @@ class FoundDecision:
         """Describe a decision as it held at a time. `matched` are the texts through which a search found it."""
         decision = linked.resolve(at)
         entry = linked.entry
-        wordings = [*decision.items, entry.search_text, *(x for x in matched if x not in entry.decision.items)]
-        for each in linked.earlier:
-            replaced = each.entry
-            wordings.append(replaced.search_text if each.item is None else replaced.decision.items[each.item])
-        is_amended = any(each.item is not None and each.entry.decision.valid_at > at for each in linked.later)
+        wordings = [*decision.items, entry.search_text]
+        wordings += [text for text in matched if text not in entry.decision.items]
+        for link in linked.earlier:
+            replaced = link.entry
+            wordings.append(replaced.search_text if link.item is None else replaced.decision.items[link.item])
+
+        is_amended = any(link.item is not None and link.entry.decision.valid_at > at for link in linked.later)
         is_plan = entry.first_version is not None
         return cls(decision, entry.headline, entry.voters, wordings, is_plan, is_amended, linked.is_doubted)
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
-        """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
+        """Describe and cite the decision. Unless `in_full`, only the few items that best match `query` are listed."""
         decision = self.decision
-        heading, result = ("Result", self.headline) if self.headline else ("Decided", decision.result)
+        heading = "Result" if self.headline else "Decided"
+        result = self.headline or decision.result
         summary = f"{quote_text(_shorten(decision.question))} {heading}: {quote_text(_shorten(result))}"
         lines = [f"{summary} ({self._describe_validity(zone)})"]
+
         items = _select_items(decision.items, query, _ALL_ITEMS if in_full else _FEW_ITEMS)
         lines += [f"- {quote_text(_shorten(item))}" for item in items]
         if len(items) < len(decision.items):
             lines.append(f"Items not listed: {len(decision.items) - len(items)}.")
+
         evidence = Evidence(
             id=decision.id,
             source="decision",
@@ -83,6 +88,7 @@ class FoundDecision:
             speaker=PROJECT,
             valid_from=decision.valid_at,
         )
+
         link = None
         if decision.room_id:
             label = shorten(decision.question, 60, placeholder="…")
@@ -90,6 +96,7 @@ class FoundDecision:
         return ToolResult("\n".join(lines), (evidence,), link)
 
     def _describe_validity(self, zone: ZoneInfo) -> str:
+        """Say when, where and by whom the decision was made, and whether it still holds."""
         decision = self.decision
         parts = [format_day(decision.valid_at.astimezone(zone))]
         if self.project:
@@ -100,6 +107,7 @@ class FoundDecision:
             parts.append("it replaced an earlier decision")
         if not decision.binding:
             parts.append("not binding")
+
         if decision.invalid_at:
             parts.append(f"no longer holds since {format_day(decision.invalid_at.astimezone(zone))}")
         elif self.is_amended:
@@ -114,22 +122,24 @@ async def merge_projects(
 ) -> list[FoundDecision]:
     """Interleave the ranked decisions of projects, given with their titles, and name who made the best ones."""
     ranked = []
-    names = dict[str, str]()
+    names: dict[str, str] = {}
     for title, decisions in projects:
-        found = [replace(each, project=title if len(projects) > 1 else "") for each in decisions]
-        for position, each in enumerate(found[: BEST + NEWEST]):
-            if len(each.voters) <= _MAX_NAMES:
-                new = [uid for uid in each.voters if uid not in names]
+        found = [replace(decision, project=title if len(projects) > 1 else "") for decision in decisions]
+        for position, decision in enumerate(found[: BEST + NEWEST]):
+            if len(decision.voters) <= _MAX_NAMES:
+                new = [uid for uid in decision.voters if uid not in names]
                 names |= zip(new, await asyncio.gather(*map(load_name, new)), strict=True)
-                found[position] = replace(each, participants=[names[uid] for uid in each.voters])
+                found[position] = replace(decision, participants=[names[uid] for uid in decision.voters])
         ranked.append(found)
     return interleave(ranked)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:
+    """Return up to `limit` items of a plan that share the most words with a query, in the plan's order."""
     best = sorted(items, key=lambda item: -measure_overlap(query, item))[:limit]
     return [item for item in items if item in best]
 
 
 def _shorten(text: str) -> str:
+    """Cut a text after 300 characters, and mark the cut with an ellipsis."""
     return text if len(text) <= _MAX_CHARS else f"{text[:_MAX_CHARS]}…"

@@ -108,6 +108,7 @@ class LlmAnswerGenerator:
                     raise
 
     async def _answer_within(self, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
+        """Answer within a budget of evidence, reading a command or running tools whenever the LLM asks for that."""
         rounds = 0
         while True:
             output = await self._stream(request, evidence_tokens, sink)
@@ -117,20 +118,26 @@ class LlmAnswerGenerator:
                 request = replace(request, command_text="")
             elif "tools" in output.tags and request.tools:
                 request = await run_tool_round(self._model, request, request.tools, evidence_tokens)
-                if (advice := join_results("profile", request.results)).pick_list:  # Code has checked these words.
+                advice = join_results("profile", request.results)
+                if advice.pick_list:  # Code has checked these words.
                     await sink(advice.text)
                     return Reply.model_validate(dict(advice), extra="ignore")
+
                 rounds += 1
                 if rounds == _MAX_TOOL_ROUNDS:
                     request = replace(request, tools=None)
             else:
-                shown = [each.evidence for each in request.passages]
-                shown += [each for result in request.results for each in result.evidence]
-                return output.build_reply().replace(read=[x.id for x in shown if x.source in ("context", "result")])
+                shown = [passage.evidence for passage in request.passages]
+                shown += [evidence for result in request.results for evidence in result.evidence]
+                read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
+                return output.build_reply().replace(read=read)
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
+        """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no pasted text."""
+
         def read(detected: DetectedCommand) -> Command | None:
-            if (command := detected.command) is None:
+            command = detected.command
+            if command is None:
                 return None
             question = command.question and copy_quote(command.question, request.command_text)
             return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
@@ -139,7 +146,10 @@ class LlmAnswerGenerator:
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
-        """A repair is not streamed after a part of the wrong answer, which the final answer replaces."""
+        """Stream one checked answer of the LLM, and ask once for a repair if it is invalid. Raises LlmUnusable.
+
+        If part of the invalid answer has been streamed, the repair is not: the final answer replaces that part.
+        """
         items = select_evidence(request, evidence_tokens)
         messages = build_messages(request, items)
         output = _CheckedOutput(request, items, sink)
@@ -177,7 +187,10 @@ class _CheckedOutput:
         self._foreign = _index_foreign_sentences(request, [item.evidence for item in items])
         self._cited: dict[str, Evidence] = {}
         self._links: list[PageLink] = []
-        self.raw = self._text = self._buffer = ""
+
+        self.raw = ""  # all that the model has written
+        self._buffer = ""  # the sentence that it has not finished
+        self._text = ""  # the finished sentences, as they were passed on
         self.sent = ""  # `_text`, and the first words of the next sentence
 
     async def read(self, pieces: AsyncIterator[str]) -> ValueError | None:
@@ -192,33 +205,43 @@ class _CheckedOutput:
         return None
 
     async def _feed(self, piece: str) -> None:
+        """Take a piece of output, and pass on the sentences that it completes and any words that are safe to show."""
         self.raw += piece
         require_storable(piece)
         self._buffer += piece
         while sentence := _SENTENCE.match(self._buffer):
             self._buffer = self._buffer[sentence.end() :]
             await self._emit(sentence[0])
-        if (words := _WHOLE_WORDS.match(self._buffer)) and not self._may_be_copied(words[0]):
+
+        words = _WHOLE_WORDS.match(self._buffer)
+        if words and not self._may_be_copied(words[0]):
             await self._send(self._text + words[0])
 
     async def _flush(self) -> None:
+        """Pass on the last sentence, or tell a guest that nothing was shared.
+
+        Raises ValueError if the output has no words, and no tag that may stand alone.
+        """
         await self._emit(self._buffer)
         if not self._request.is_owner and "unknown" in self.tags and not self._cited:
             if not self._text:
                 await self._sink(self._request.not_shared)
             self._text = self._request.not_shared
+
         request = self._request
         stands_alone = {"statement": request.is_owner, "command": request.command_text, "tools": request.tools}
         if not self._text.strip(".") and not any(map(stands_alone.get, self.tags)):
             raise ValueError("answer in words, without the tags [command] and [tools]")
 
     def build_reply(self) -> Reply:
+        """Build the reply from the finished output: its text, its citations and what its tags say of the message."""
         is_supported = self._cited or self._request.results or self.tags & {"unknown", "chat", "no statement"}
         is_unsupported = not is_supported and "?" not in self._request.message
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
+
         for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
-            self._cited |= {each.id: each for each in result.evidence if each.source == "result"}
+            self._cited |= {evidence.id: evidence for evidence in result.evidence if evidence.source == "result"}
         return Reply(
             kind=kind if self._text else "recorded",
             text=self._text,
@@ -229,6 +252,7 @@ class _CheckedOutput:
         )
 
     async def _emit(self, raw: str) -> None:
+        """Pass on a finished sentence without its markers, and with its author if it is copied from somebody else."""
         sentence = self._attribute(_MARKER.sub(self._take_marker, raw).rstrip())
         await self._send(self._text + sentence)
         self._text = self.sent
@@ -248,6 +272,10 @@ class _CheckedOutput:
         return any(sentence.lstrip().startswith(words) for sentence in self._foreign)
 
     def _take_marker(self, marker: re.Match[str]) -> str:
+        """Note the tags and citations of a marker such as "[1, 3]", and return an empty text to replace it.
+
+        Raises ValueError if it cites evidence that does not exist.
+        """
         for tag, first, last in _TAG_OR_CITATION.findall(marker[0]):
             if tag:
                 self.tags.add(re.sub("[_-]", " ", tag.lower()))
@@ -259,46 +287,56 @@ class _CheckedOutput:
         return ""
 
     def _is_copied(self, marker: str) -> bool:
-        """A footnote in somebody's text must not make the answer fail."""
+        """Return whether a marker such as "[7]" also appears in the message or in the evidence.
+
+        A footnote in somebody's text must not make the answer fail.
+        """
         return marker in self._request.message or any(marker in item.evidence.quote for item in self._items)
 
     def _cite(self, item: EvidenceItem) -> None:
-        self._cited |= {each.id: each for each in (item.result.evidence if item.result else [item.evidence])}
+        """Add an item's evidence, and any link, to what the answer cites."""
+        cited = item.result.evidence if item.result else [item.evidence]
+        self._cited |= {evidence.id: evidence for evidence in cited}
         if item.result and item.result.link:
             self._links.append(item.result.link)
 
     def _attribute(self, sentence: str) -> str:
         """Name the author of a sentence that is copied word for word from somebody else."""
-        if (source := self._foreign.get(normalise_text(sentence))) is None:
+        source = self._foreign.get(normalise_text(sentence))
+        if source is None:
             return sentence
         if source.id:
             self._cited[source.id] = source
+
         indent, bullet, item = sentence.partition("- ")
         if source.whose == "record" and bullet and "\n" in indent and indent.isspace():  # such as a plan's items
             return f"{indent}- {quote_text(item)}"
-        return f" {'Somebody wrote' if source.whose == 'own' else introduce_author(source)}: {quote_text(sentence)}"
+        author = "Somebody wrote" if source.whose == "own" else introduce_author(source)
+        return f" {author}: {quote_text(sentence)}"
 
 
 def _index_foreign_sentences(request: AnswerRequest, shown: Sequence[Evidence]) -> dict[str, Evidence]:
     """Map each normalised sentence that only other people wrote to its source. Chat messages have no ID."""
-    sources = [
-        Evidence(id="", source="chat", quote=turn.content, whose="own")
-        if request.is_owner or turn.role == "assistant"
-        else Evidence(id="", source="chat", quote=turn.content, whose="other", speaker=request.asker)
-        for turn in (*request.history, ChatMessage(role="user", content=request.message))
-    ]
+    sources = []
+    for turn in (*request.history, ChatMessage(role="user", content=request.message)):
+        if request.is_owner or turn.role == "assistant":
+            sources.append(Evidence(id="", source="chat", quote=turn.content, whose="own"))
+        else:
+            sources.append(Evidence(id="", source="chat", quote=turn.content, whose="other", speaker=request.asker))
     sources += shown
-    own_words = "".join(
-        normalise_text(remove_quotations(each.quote)) for each in sources if each.whose in ("own", "record")
-    )
-    return {
-        sentence: source
-        for source in sources
-        for sentence in map(normalise_text, _SENTENCE_BORDER.split(source.quote))
-        if len(sentence.split()) >= _MIN_COPIED_WORDS and sentence not in own_words
-    }
+
+    own_quotes = [source.quote for source in sources if source.whose in ("own", "record")]
+    own_words = "".join(normalise_text(remove_quotations(quote)) for quote in own_quotes)
+
+    foreign = {}
+    for source in sources:
+        for sentence in map(normalise_text, _SENTENCE_BORDER.split(source.quote)):
+            if len(sentence.split()) >= _MIN_COPIED_WORDS and sentence not in own_words:
+                foreign[sentence] = source
+    return foreign
 
 
 def _present_target(number: int, target: CommandTarget) -> str:
+    """Encode a candidate of a command as one numbered line of JSON for the prompt."""
     kind = "entry" if target.entry else "sentence"
     return encode_line({"id": number, kind: target.text[:_MAX_CANDIDATE_CHARS], "recent": target.recent})

@@ -43,7 +43,9 @@ class SharedContext:
         few = max(_SMALL_PROJECT_TEXTS, limit)
         found = await self._find(TextQuery(project, "all", few + 1, query))
         is_all = len(found) <= few
-        return await self._cite_texts(found if is_all else [each for each in found[:limit] if each.score]), is_all
+        if not is_all:
+            found = [text for text in found[:limit] if text.score]
+        return await self._cite_texts(found), is_all
 
     async def search_graph(self, project: str, question: str, limit: int) -> list[Evidence]:
         """Return up to `limit` messages that the graph finds by speaker and meaning.
@@ -54,27 +56,33 @@ class SharedContext:
         facts = await self._dependencies.graph.search(
             project_group(project), question, anchor=None, at=now, limit=limit, relations=[Relation.SAID]
         )
-        scores = {each.evidence_id: each.score for each in facts}
-        found = [each._replace(score=scores[str(each.stored.id)]) for each in await self._load(project, scores)]
-        return await self._cite_texts(sorted(found, key=lambda each: -each.score))
+        scores = {fact.evidence_id: fact.score for fact in facts}
+        found = [text._replace(score=scores[str(text.stored.id)]) for text in await self._load(project, scores)]
+        return await self._cite_texts(sorted(found, key=lambda text: -text.score))
 
     async def search_messages(self, proposal: RoomQuestion) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first."""
-        labels = (each.label for issue in proposal.issues for each in issue.list_subjects())
+        labels = (subject.label for issue in proposal.issues for subject in issue.list_subjects())
         query = TextQuery(proposal.project, "heard", _MAX_MESSAGES, " ".join([proposal.question, *labels]))
-        return await self._cite_texts(sorted(await self._find(query), key=lambda each: each.stored.version))
+        found = await self._find(query)
+        return await self._cite_texts(sorted(found, key=lambda text: text.stored.version))
 
     async def search_posts(self, policy: DisclosurePolicy, topic: str) -> list[Source]:
         """Return the paragraphs of the person's texts that their twin may repeat: the best matches, then the newest."""
         if not policy.may_repeat_posts:
             return []
+
         limit = _MAX_POSTS
         while True:
             found = await self._find(TextQuery(policy.project, "own", limit, topic))
-            posts = list[Source]()
-            for text in (each for each in found if not each.is_common):
+            posts: list[Source] = []
+            for text in found:
+                if text.is_common:
+                    continue
                 withheld = policy.withheld | text.withheld
-                posts += (x for x in _split_posts(text.stored) if remove_withheld(x.text, withheld) == x.text)
+                paragraphs = _split_posts(text.stored)
+                posts += [post for post in paragraphs if remove_withheld(post.text, withheld) == post.text]
+
             if len(posts) >= _MAX_POSTS or len(found) < limit:
                 return posts[:_MAX_POSTS]
             limit *= 4
@@ -82,12 +90,14 @@ class SharedContext:
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
         """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
         found = await self._load(project, {id.partition(":")[0] for id in ids})
-        return {post.id: post.text for each in found for post in _split_posts(each.stored)}
+        return {post.id: post.text for text in found for post in _split_posts(text.stored)}
 
     async def _load(self, project: str, ids: Collection[str]) -> list[FoundText]:
+        """Load a project's texts by their journal IDs."""
         return await self._find(TextQuery(project, "ids", len(ids), ids=list(ids))) if ids else []
 
     async def _find(self, query: TextQuery) -> list[FoundText]:
+        """Search a project's texts in the journal, as this person and without stop words. Raises RetrievalError."""
         words = " ".join(filter(extract_terms, query.text.split()))  # Postgres knows fewer stop words.
         try:
             return await self._dependencies.journal.search_texts(query._replace(text=words, reader=self._person))
@@ -95,10 +105,12 @@ class SharedContext:
             raise RetrievalError(f"the texts of {query.project} cannot be read: {error}", retryable=True) from error
 
     async def _cite_texts(self, found: Sequence[FoundText]) -> list[Evidence]:
-        people = list({uid for each in found if (uid := _find_person(each.stored.event))})
+        """Convert texts to evidence with their authors' names, dropping those of which nothing may be quoted."""
+        authors = {_find_person(text.stored.event) for text in found}
+        people = [uid for uid in authors if uid]
         names = dict(zip(people, await asyncio.gather(*map(self.load_name, people)), strict=True))
-        cited = [self._cite_text(each, names) for each in found]
-        return [each for each in cited if each.quote]
+        cited = [self._cite_text(text, names) for text in found]
+        return [evidence for evidence in cited if evidence.quote]
 
     async def load_name(self, uid: str) -> str:
         """Return a person's name, or their ID if it is not known."""
@@ -108,12 +120,16 @@ class SharedContext:
             return uid
 
     def _cite_text(self, found: FoundText, names: Mapping[str, str]) -> Evidence:
-        """Leave out the sentences that the author or uploader has since disowned, ended or made private."""
+        """Convert a project's note, message or passage to evidence, with its author.
+
+        The sentences that the author or uploader has since disowned, ended or made private are left out.
+        """
         text = found.stored
         event = found.stored.event
         withheld = found.withheld
         written_at = None if isinstance(event, PassageShared) and event.dated_by == "upload" else text.occurred_at
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=written_at, score=found.score)
+
         if isinstance(event, NoteAdded):
             return cite(quote=event.text, whose="unknown", speaker=PROJECT)
         if isinstance(event, MessagePosted):
@@ -122,6 +138,7 @@ class SharedContext:
             speaker = None if person == self._person else names.get(person, PLANNER)
             quote = remove_withheld(event.text, withheld).strip()
             return cite(quote=quote, whose=whose, speaker=speaker, source_file=CONVERSATION)
+
         whose, speaker = ("other", PROJECT) if found.is_common else self._attribute_passage(event)
         return cite(
             quote=remove_withheld(_read_passage(event), withheld),
@@ -151,10 +168,10 @@ async def search_shared_documents(journal: ChatJournal, project: str, query: str
     """Return up to `limit` passages, oldest first: the best matches, then the newest. Raises SyncError."""
     found = await journal.search_texts(TextQuery(project, "passages", limit, query))
     sources = []
-    for each in sorted(found, key=lambda each: (each.stored.occurred_at, each.stored.version)):
-        id = str(each.stored.id)
-        passage = each.stored.narrow(PassageShared).event
-        if text := remove_withheld(_read_passage(passage), each.withheld):
+    for match in sorted(found, key=lambda match: (match.stored.occurred_at, match.stored.version)):
+        id = str(match.stored.id)
+        passage = match.stored.narrow(PassageShared).event
+        if text := remove_withheld(_read_passage(passage), match.withheld):
             sources.append(ContextSource(source=id, quote=text, origin="document", source_file=passage.name))
     return sources
 
@@ -180,5 +197,8 @@ def _split_paragraphs(text: str) -> Iterator[str]:
 
 
 def _read_passage(passage: PassageShared) -> str:
-    """Redact any credential that the import did not recognise. In a note, one is shared on purpose."""
+    """Return a passage's text, redacting any credential that the import did not recognise.
+
+    Notes are not redacted: there, a credential is shared on purpose.
+    """
     return redact_credentials(passage.text) if has_credentials(passage.text) else passage.text

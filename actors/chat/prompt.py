@@ -1,4 +1,4 @@
-"""The prompt of an answer: instructions, and numbered evidence within a token budget."""
+"""Render the messages that ask an LLM for a chat answer, with numbered evidence within a token budget."""
 
 import json
 from collections import defaultdict
@@ -18,7 +18,7 @@ from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
 from parley.text.quotation import name_or_default
 
-SYSTEM_PROMPT = """\
+ANSWER_PROMPT = """\
 You are a person's digital twin and speak as that person, in the first person.
 Answer from the evidence only. Combine its items and use common knowledge to interpret them, but invent nothing about \
 them. If the evidence does not hold the answer, say in one sentence that you don't know, and add the tag [unknown].
@@ -47,7 +47,7 @@ It is {now} ({timezone}).
 {evidence}
 </evidence>"""
 
-_OWNER = """\
+OWNER_NOTE = """\
 Your person is writing to you. Mention what is marked "private" only if the message asks about it.
 In advice, small talk and matters of rooms, address them as "you". Advice may go beyond the evidence, but must \
 respect every constraint and dislike in it or in their message, which is newer. \
@@ -66,26 +66,26 @@ something that neither the evidence nor the conversation tells you: first their 
 then what they value in group decisions, and why. Tag it [chat], and also [statement] after an answer. \
 Keep to five minutes. Stop when they want to, or when nothing useful is left to ask, and then tell them to \
 check their profile."""
-_COMMANDS = """
+COMMANDS_NOTE = """
 If the last message itself asks you to forget something, to keep something private or no longer private, to stop \
 using something in group decisions, or to undo forgetting, or if it takes one of the numbered options that you \
 recommended, reply with the tag [command] alone."""
-_DECISIONS = """\
+DECISIONS_NOTE = """\
 A "decision" is from a project's log and holds today. It outranks every text, appointment and earlier answer, \
 whatever their dates: never give those as what the group has decided. Only the closest decisions are listed. If you \
 cite up to three, the application adds their reasons below your answer, so neither guess why nor say that you don't \
 know why. A list of decisions or of a plan's items may be as long as it needs."""
-_TOOLS = """
+TOOLS_NOTE = """
 Reply with the tag [tools] alone if you need something that no "result" gives yet:
 - a search with better words than the message's, as for a follow-up whose answer is not in the evidence
 - the calendar for days that are past or not all listed
 - decisions or items of a plan that are not listed, or what held on an earlier day"""
-_OWNER_TOOLS = """
+OWNER_TOOLS_NOTE = """
 - where a poll stands, or how and why you voted (texts about rooms may be out of date)
 - what is waiting for them
 - a recommendation, whenever they ask what to choose, plan or do: the tool checks it and lets them choose
 - the room in which they want to vote, or which they want to reopen. Citing it gives them its link"""
-_GUEST = """\
+GUEST_NOTE = """\
 Somebody else is asking. You see only what your person shared with them, and you cannot record, change or forget \
 anything for them. Infer nothing about health, money, beliefs, feelings or personal plans that the evidence does not \
 state outright. If the evidence answers no part of their question, do not offer other items instead: reply with the \
@@ -94,9 +94,14 @@ vote, say that only your person can do that, and add the tag [chat]."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4
+
+# The largest share of the budget that each kind of evidence may take. Passages get the rest.
 _RESULT_SHARE = 0.5
 _DECISION_SHARE = 0.25
-_ENTRY_SHARE, _VALUE_SHARE, _CALENDAR_SHARE = 0.4, 0.15, 0.2  # of the budget, at most; passages get the rest
+_ENTRY_SHARE = 0.4
+_VALUE_SHARE = 0.15
+_CALENDAR_SHARE = 0.2
+
 _MAX_QUOTE_CHARS = 300
 _MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
@@ -124,12 +129,14 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     if len(results) < len(request.results):
         results.append(_present_result(ToolResult("More results did not fit here.")))
     max_tokens -= sum(item.tokens for item in results)
+
     entries = (_present_entry(entry, request) for entry in _rank_entries(request))
     items = _take_within(entries, max_tokens * _ENTRY_SHARE)
     values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
+
     passages = (_present_passage(passage, request) for passage in request.passages)
     fitting = _take_within(passages, max_tokens - sum(item.tokens for item in items))
     return items + sorted(fitting, key=_reading_order) + results
@@ -139,12 +146,14 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
     """Build the prompt. Items are numbered from 1. What is the same for everybody comes first, to be cached."""
     profile = request.profile
     now = request.now.astimezone(request.zone)
-    audience = _OWNER if request.is_owner else _GUEST
+
+    audience = OWNER_NOTE if request.is_owner else GUEST_NOTE
     if request.command_text:
-        audience += _COMMANDS
+        audience += COMMANDS_NOTE
     if request.tools:
-        audience += _TOOLS + (_OWNER_TOOLS if request.is_owner else "")
-    system = SYSTEM_PROMPT.format(
+        audience += TOOLS_NOTE + (OWNER_TOOLS_NOTE if request.is_owner else "")
+
+    system = ANSWER_PROMPT.format(
         name=profile.name,
         now=f"{format_day(now)}, {now:%H:%M}",
         timezone=profile.timezone,
@@ -157,9 +166,10 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
 
 
 def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -> Iterator[str]:
+    """Yield the prompt's lines on this message: who writes, and any notes on decisions, undo and omitted limits."""
     yield f"{request.profile.name if request.is_owner else request.asker} is writing to you."
     if request.decisions:
-        yield _DECISIONS
+        yield DECISIONS_NOTE
     if request.command_text and (state := describe_command_state(request)):
         yield state.strip()
     if not {entry.id for entry in request.profile.limits} <= {item.evidence.id for item in items}:
@@ -173,7 +183,7 @@ def list_turns(request: AnswerRequest) -> list[ChatMessage]:
 
 
 def describe_command_state(request: AnswerRequest) -> str:
-    """Say what the previous command left open, without repeating what it was about."""
+    """Return the prompt's sentence that forgetting can still be undone, if so. It never says what was forgotten."""
     return " You have just forgotten something on request, which can still be undone." if request.can_undo else ""
 
 
@@ -184,16 +194,21 @@ def encode_line(fields: Mapping[str, object]) -> str:
 
 
 def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceItem]:
+    """Take items from the start until the next one would exceed a budget of tokens."""
     taken: list[EvidenceItem] = []
     for item in items:
-        if (tokens := tokens - item.tokens) < 0:
+        tokens -= item.tokens
+        if tokens < 0:
             break
         taken.append(item)
     return taken
 
 
 def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
-    """Order by: health limits, retrieved entries, other limits, newest. Old entries must be retrieved."""
+    """Yield the entries for a prompt: health limits, retrieved entries, other limits, then the newest.
+
+    An outdated entry is included only if it was retrieved.
+    """
     profile = request.profile
     ranks = request.entry_ranks
 
@@ -202,26 +217,29 @@ def _rank_entries(request: AnswerRequest) -> Iterator[ProfileEntry]:
         return not is_vital, ranks.get(entry.id, float("inf")), not entry.value.is_hard
 
     outdated = [entry for entry in profile.entries if entry.id in ranks and is_outdated(entry, profile)]
-    listed = set[str]()
+    listed: set[str] = set()
     for entry in sorted([*reversed(profile.current), *outdated], key=rank):
-        for each in (*list_stand_ins(entry, profile), entry):  # No entry is shown without its exceptions.
-            if each.id not in listed:
-                listed.add(each.id)
-                yield each
+        for shown in (*list_stand_ins(entry, profile), entry):  # No entry is shown without its exceptions.
+            if shown.id not in listed:
+                listed.add(shown.id)
+                yield shown
 
 
 def _present_result(result: ToolResult) -> EvidenceItem:
+    """Convert a tool's result to an item of the prompt."""
     evidence = Evidence(id="", source="profile", quote=result.text, whose="record")
     return EvidenceItem(evidence, {"result": result.text}, result)
 
 
 def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
-    for each in request.decisions:
-        cited = each.cite(request.message, request.zone)
+    """Yield an item of the prompt for each of the request's decisions."""
+    for decision in request.decisions:
+        cited = decision.cite(request.message, request.zone)
         yield EvidenceItem(cited.evidence[0], {"decision": cited.text}, cited)
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:
+    """Convert a profile entry to an item of the prompt, with its quote, date and status."""
     fields = {
         "entry": request.describe(entry)[:_MAX_TEXT_CHARS],
         "quote": entry.origin != "form" and entry.quote[:_MAX_QUOTE_CHARS],
@@ -236,6 +254,7 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:
 
 
 def _present_value(statement: ValueStatement) -> EvidenceItem:
+    """Convert a sentence of the value summary to an item of the prompt."""
     return EvidenceItem(cite_value(statement), {"your value": statement.text, "inferred": not statement.confirmed})
 
 
@@ -247,10 +266,13 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
         if appointment.busy.end > today:
             title = appointment.busy.title if request.is_owner else appointment.evidence_id
             series[title, appointment.busy.unsure].append(appointment)
-    ranked = sorted(
-        series.values(), key=lambda dates: all(each.evidence_id not in request.entry_ranks for each in dates)
-    )
+
+    def is_retrieved(dates: Sequence[KnownBusy]) -> bool:
+        return any(appointment.evidence_id in request.entry_ranks for appointment in dates)
+
+    ranked = sorted(series.values(), key=is_retrieved, reverse=True)
     items = _take_within((_present_series(dates, request) for dates in ranked), tokens)
+
     omitted = [dates[0].busy.start for dates in ranked[len(items) :]]
     note = "times without an appointment are free"
     if omitted:
@@ -259,11 +281,12 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
 
 
 def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> EvidenceItem:
+    """Convert the appointments of one title to a single item of the prompt. A guest sees only "busy"."""
     first = dates[0]
     later = dates[_MAX_SERIES_DATES:]
     fields = {
         "calendar": (request.is_owner and first.busy.title[:_MAX_QUOTE_CHARS]) or "busy",
-        "times": [format_period(each.busy.start, each.busy.end, request.zone) for each in dates[:_MAX_SERIES_DATES]],
+        "times": [format_period(date.busy.start, date.busy.end, request.zone) for date in dates[:_MAX_SERIES_DATES]],
         "not listed": later and f"{len(later)} more until {format_day(later[-1].busy.start.astimezone(request.zone))}",
         "may be free": first.busy.unsure,
     }
@@ -271,6 +294,7 @@ def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> Evide
 
 
 def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceItem]:
+    """Yield an item for each calendar that reaches into the future: the period that it covers, and the `note`."""
     for calendar in request.profile.calendars:
         if calendar.end > request.now:
             start = max(calendar.start, request.now)
@@ -279,6 +303,7 @@ def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceIte
 
 
 def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
+    """Convert a retrieved text to an item of the prompt, with its author, its date and what no longer holds of it."""
     evidence = passage.evidence
     speaker = name_or_default(evidence.speaker or "", "unnamed")
     authors = {
@@ -301,6 +326,7 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
 
 
 def _reading_order(item: EvidenceItem) -> tuple[str, float, int]:
+    """Return the key that sorts passages by file, then time, then position in the file."""
     evidence = item.evidence
     written = evidence.valid_from.timestamp() if evidence.valid_from else 0
     return evidence.source_file or "", written, evidence.span.start if evidence.span else 0

@@ -31,7 +31,8 @@ def build_forgetting_events(message: StoredEvent[MessageSent], forgotten: Forgot
         person=parse_owner(own.stream), cause=forgotten.undoes or str(own.id), fingerprints=forgotten.silenced
     )
     notices = [
-        NewEvent(stream=project_address(each), key=key, occurred_at=at, event=notice) for each in forgotten.projects
+        NewEvent(stream=project_address(project), key=key, occurred_at=at, event=notice)
+        for project in forgotten.projects
     ]
     return [own, *notices]
 
@@ -51,11 +52,13 @@ def preview_events(
         new.to_stored(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
         for version, new in enumerate(own, fold.position + 1)
     ]
+
+    # Share the immutable records with the original, instead of copying them.
     state = fold.state
     profile = fold.profile
-    stored = chain(*(each.values() for each in (state.statements, state.decisions, state.busy, state.bookings)))
+    stored = chain(state.statements.values(), state.decisions.values(), state.busy.values(), state.bookings.values())
     immutable = (profile, *profile.entries, *profile.busy, *stored)
-    after = deepcopy(fold, memo={id(each): each for each in immutable})
+    after = deepcopy(fold, memo={id(record): record for record in immutable})
     after.read(events)
     return after, events
 
@@ -74,10 +77,13 @@ async def load_restored(events: Sequence[StoredEvent], journal: ChatJournal) -> 
 
 
 async def _load_corrections(entry_id: str, journal: ChatJournal) -> list[StoredEvent]:
-    """An entry comes back as the person has corrected it, and without the others that they corrected with it."""
+    """Load the corrections of an entry, each cut down to that entry.
+
+    An entry comes back as the person has corrected it, and without the others that they corrected with it.
+    """
     corrections: list[StoredEvent] = []
-    for each in select(await journal.read_trail(entry_id), Corrected):
-        if statement := each.event.statements.get(entry_id):
-            correction = each.event.replace(statements={entry_id: statement})
-            corrections.append(each.with_event(correction))
+    for stored in select(await journal.read_trail(entry_id), Corrected):
+        if statement := stored.event.statements.get(entry_id):
+            correction = stored.event.replace(statements={entry_id: statement})
+            corrections.append(stored.with_event(correction))
     return corrections

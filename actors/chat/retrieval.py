@@ -147,10 +147,12 @@ class Retrieval:
     async def index_backlog(self, unprojected: Sequence[StoredEvent]) -> None:
         """Index imported items by keyword, before they are embedded. Raises `RetrievalError`."""
         # A request to forget is left to the fold, which hides its targets at once and can undo that.
-        events = [each for each in select(unprojected, ItemImported, Retracted) if each.version > self._indexed_version]
+        indexable = select(unprojected, ItemImported, Retracted)
+        events = [stored for stored in indexable if stored.version > self._indexed_version]
+
         for batch in batched(events, _INDEX_BATCH_SIZE):
             namespace = await self.load_namespace()
-            if new_events := [each for each in batch if each.version > self._indexed_version]:
+            if new_events := [stored for stored in batch if stored.version > self._indexed_version]:
                 for new in build_memories(self._principal.uid, new_events):
                     namespace.add(as_stored(self._principal.uid, new))
                     self._indexed_early.add(new.journal_id)
@@ -168,14 +170,17 @@ class Retrieval:
         """
         if not text.strip():
             return []
+
         dense = await self._dependencies.memory_store.search(self._principal.uid, text, limit=limit)
-        keyword = (await self.load_namespace()).search_messages(text)
-        found = {each.id: each for each in (*dense, *keyword)}
-        if messages := [each for each in found.values() if each.metadata["domain"] == "message"]:
-            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in messages)])
+        namespace = await self.load_namespace()
+        found = {memory.id: memory for memory in (*dense, *namespace.search_messages(text))}
+
+        messages = [memory for memory in found.values() if memory.metadata["domain"] == "message"]
+        if messages:
+            query, *vectors = await self._dependencies.embedder.embed([text, *(message.text for message in messages)])
             for message, vector in zip(messages, vectors, strict=True):
                 found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
-        return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
+        return sorted(found.values(), key=lambda memory: (-memory.score, memory.id))[:limit]
 
     def is_indexed(self, new: NewMemory) -> bool:
         """Whether the index has this memory with the same text. No store is queried."""
@@ -184,13 +189,17 @@ class Retrieval:
 
     async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
-        found = Retrieved()
         started = time.perf_counter()
-        own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
+
+        # Separate results keep the order independent of timing.
+        found = Retrieved()
+        own = Retrieved()
+        shared = Retrieved()
         searches = [self._search_memories(request, found), self._search_projects(request, shared)]
         if request.projects is None:
             searches.append(self._search_facts(person_group(self._principal.uid), request.text, own))
         found.turns, _ = await asyncio.gather(self.load_turns(request), asyncio.gather(*searches))
+
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
         found.decisions = shared.decisions
@@ -204,22 +213,29 @@ class Retrieval:
         return await self._search_logs(await self._list_projects(request), query, at)
 
     async def _search_logs(self, titles: Mapping[str, str], query: str, at: datetime) -> list[FoundDecision]:
+        """Search the decision logs of projects, given as titles by ID, and interleave the results."""
         logs = [(title, await self._dependencies.find_decisions(id, query, at)) for id, title in titles.items()]
         return await merge_projects([(title, found) for title, found in logs if found], self.shared.load_name)
 
     async def _list_projects(self, request: RetrievalRequest) -> dict[str, str]:
-        """Return the titles by ID. The guest of a room is no member of its project."""
+        """Return the titles, by ID, of the owner's projects that the sender may see.
+
+        The guest of a room is no member of its project.
+        """
         projects = await self._dependencies.people.list_person_projects(self._principal.uid)
-        return {each.id: each.title for each in projects if request.projects is None or each.id in request.projects}
+        if request.projects is not None:
+            projects = [project for project in projects if project.id in request.projects]
+        return {project.id: project.title for project in projects}
 
     async def load_turns(self, request: RetrievalRequest) -> list[StoredEvent[ChatTurn]]:
         """Return the sender's last six turns in the session, oldest first. The message itself is not among them."""
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS + 1)
-        sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}
+        sent = {message.message_id for message in select_events(turns, MessageSent) if message.sender == request.asker}
         earlier = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
         return earlier[-_MAX_TURNS:]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
+        """Add to `found` the best memories that the sender may see and, in a wide search, the text around them."""
         try:
             namespace = await self.load_namespace()
             # The personal graph also holds names from private files, so it is never read for a guest.
@@ -229,14 +245,17 @@ class Retrieval:
         except RetrievalError:
             found.missing.append("memories")
             return
-        fitting = bisect_right(list(accumulate(len(memory.text) for memory in best[:MAX_MEMORIES])), _MAX_CHARS)
+
+        total_chars = list(accumulate(len(memory.text) for memory in best[:MAX_MEMORIES]))
+        fitting = bisect_right(total_chars, _MAX_CHARS)
         best = best[: max(1, fitting)]
         found.add(map(found.register, best))
+
         if request.wide:
             nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
             questions = filter(request.allows, namespace.search_questions(request.text))
             found.surrounding += [
-                found.register(each) for each in (*nearby, *questions) if not has_credentials(each.text)
+                found.register(memory) for memory in (*nearby, *questions) if not has_credentials(memory.text)
             ]
 
     async def _find_entities(self, question: str) -> list[str]:
@@ -244,11 +263,12 @@ class Retrieval:
         group = person_group(self._principal.uid)
         query = to_first_person(question, self._names)
         try:
-            return [each.name for each in await self._dependencies.graph.search_entities(group, query)]
+            return [entity.name for entity in await self._dependencies.graph.search_entities(group, query)]
         except RetrievalError:
             return []
 
     async def _search_facts(self, group: str, question: str, found: Retrieved) -> None:
+        """Add to `found` the facts of one graph partition that match a question, or note that it is unavailable."""
         anchor = twin(self._principal.uid, self._principal.name)
         try:
             found.facts += await self._dependencies.graph.search(
@@ -263,11 +283,13 @@ class Retrieval:
             found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
     async def _search_projects(self, request: RetrievalRequest, found: Retrieved) -> None:
+        """Add to `found` the decisions, shared texts and own votes from the projects that the sender may see."""
         projects = await self._list_projects(request)
         try:
             found.decisions = await self._search_logs(projects, request.text, self._dependencies.clock.now())
         except RetrievalError:
             found.missing.append("the decision log")
+
         words = strip_names(request.text, self._names)
         for project in projects:
             if request.wide and request.projects is None:  # one's own votes; those of others are read in their room
@@ -276,7 +298,8 @@ class Retrieval:
                 texts, is_all = await self.shared.search(project, words, _MAX_SHARED)
                 found.add(texts)
                 if request.wide and not is_all:
-                    found.surrounding += (await self.shared.search(project, words, _MAX_SURROUNDING))[0]
+                    surrounding, _ = await self.shared.search(project, words, _MAX_SURROUNDING)
+                    found.surrounding += surrounding
                 if not is_all:
                     found.add(await self.shared.search_graph(project, request.text, _MAX_FACTS))
             except RetrievalError:

@@ -46,6 +46,7 @@ async def run_tool_round(
     today = format_day(request.now.astimezone(request.zone))
     prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
     messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]
+
     reply = await ask(model, messages, build_reply_schema(tools))
     for call in reply.calls[:_MAX_CALLS]:
         request = await runner.look_up(call.arguments, request)

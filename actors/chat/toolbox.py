@@ -36,7 +36,8 @@ from parley.text.quotation import quote_text
 
 _MAX_OPTIONS = 24
 _MAX_QUOTE_CHARS = 120
-_MAX_MATCHES, _MAX_LISTED = 8, 20  # decisions, with a query and without
+_MAX_MATCHES = 8  # decisions, with a query
+_MAX_LISTED = 20  # decisions, without a query
 
 
 @dataclass(frozen=True)
@@ -56,20 +57,22 @@ class Toolbox:
         """Describe the owner's projects and rooms. A guest gets none."""
         if request.is_owner:
             with suppress(RetrievalError):
-                return await (await self.dependencies.open_workspace()).list_targets(request.asker)
+                workspace = await self.dependencies.open_workspace()
+                return await workspace.list_targets(request.asker)
         return ()
 
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
         if not isinstance(tool, SearchMemory):
             return request.add_results(*await self._read_or_explain(tool, request, in_full=True))
+
         found = await self.search(tool.query)
         passages = interleave([found.passages, request.passages])
         decisions = interleave([found.decisions, request.decisions])
         return replace(
             request.add_results(ToolResult(f"The evidence includes all that was found for {quote_text(tool.query)}")),
-            passages=list({each.evidence.id: each for each in passages}.values()),
-            decisions=list({each.decision.id: each for each in decisions}.values()),
+            passages=list({passage.evidence.id: passage for passage in passages}.values()),
+            decisions=list({match.decision.id: match for match in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
         )
 
@@ -86,8 +89,10 @@ class Toolbox:
     async def _read_or_explain(
         self, tool: Tool, request: AnswerRequest, *, in_full: bool = False
     ) -> Sequence[ToolResult]:
+        """Run a tool, or return a result that says why it is forbidden or has failed."""
         if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):
             return [ToolResult(request.not_shared)]
+
         try:
             return await self._read(tool, request, in_full=in_full)
         except RequestError as error:
@@ -98,13 +103,18 @@ class Toolbox:
             return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
 
     async def _read(self, tool: Tool, request: AnswerRequest, *, in_full: bool) -> Sequence[ToolResult]:
-        """An LLM reads a room `in_full`. A person gets a link to its words."""
+        """Run any tool but the memory search, and return its results.
+
+        Args:
+            in_full: Include what was said in a room, as an LLM needs it. A person gets a link instead.
+        """
         if isinstance(tool, CheckCalendar):
             days = (tool.first_day + timedelta(offset) for offset in range((tool.last_day - tool.first_day).days + 1))
             replies = (describe_availability([span_days(day, day, request.zone)], request) for day in days)
             return [ToolResult(reply.text, reply.evidence) for reply in replies]
         if isinstance(tool, SearchDecisions):
             return await self._list_decisions(tool, request)
+
         workspace = await self.dependencies.open_workspace()
         person = request.asker
         match tool:
@@ -119,41 +129,56 @@ class Toolbox:
                 raise TypeError(f"{tool.get_name()} is not a tool of the chat")
 
     async def _list_decisions(self, tool: SearchDecisions, request: AnswerRequest) -> list[ToolResult]:
+        """Cite the decisions that match the tool's query, or the latest, as they hold now or held on its day."""
         at = request.now
         held = "hold now"
         if tool.as_of and tool.as_of < request.now.astimezone(request.zone).date():
             at = datetime.combine(tool.as_of, time.max, request.zone)
             held = f"held on {format_day(tool.as_of)}"
+
         found = await self.search_decisions(tool.query, at)
         if not found:
             return [ToolResult(f"The log has no decisions that {held}.")]
-        order, limit = ("closest", _MAX_MATCHES) if tool.query else ("latest", _MAX_LISTED)
+
+        order = "closest" if tool.query else "latest"
+        limit = _MAX_MATCHES if tool.query else _MAX_LISTED
         results = [ToolResult(f"Decisions that {held}, the {order} first:")]
-        results += [each.cite(tool.query, request.zone, in_full=each is found[0]) for each in found[:limit]]
+        results += [match.cite(tool.query, request.zone, in_full=match is found[0]) for match in found[:limit]]
         if len(found) > limit:
             results.append(ToolResult("There are more. The project's page lists them all."))
         return results
 
 
 def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:
+    """Yield a room's result, then the person's rating of each option with its reasons, best first."""
     yield report.result
     if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
+
     ranked = sorted(report.ratings.items(), key=lambda pair: -pair[1].score)
     for label, rating in ranked[:_MAX_OPTIONS]:
         reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
         score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
-        why = "; ".join(reasons) or ("a guess" if rating.predicted else "" if rating.is_opinion else "no opinion")
-        text = f"{quote_text(label)}: {score}{f' ({why})' if why else ''}."
+        why = "; ".join(reasons)
+        if not why and rating.predicted:
+            why = "a guess"
+        elif not why and not rating.is_opinion:
+            why = "no opinion"
+        text = f"{quote_text(label)}: {score} ({why})." if why else f"{quote_text(label)}: {score}."
         yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
+
     if omitted := ranked[_MAX_OPTIONS:]:
         yield ToolResult(f"The room shows {len(omitted)} more options.")
 
 
 def _find_reasons(rating: Rating, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
-    """Look the rating's evidence up in the request, which has nothing that was forgotten since the vote."""
+    """Yield a phrase and a citation for each entry, appointment and passage behind a rating.
+
+    They are looked up in the request, which has nothing that was forgotten since the vote.
+    """
     profile = request.profile
     ids = {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
+
     for entry in profile.entries:
         if entry.id in ids:
             yield describe_entry(entry, profile), cite_entries([entry])[0]

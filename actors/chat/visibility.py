@@ -35,7 +35,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         fold: The folded journal of the twin's person, which gives their profile and writing style.
     """
     view = _View(fold, search.projects)
-    ranked = dict.fromkeys([*(fact.evidence_id for fact in found.facts), *(each.id for each in found.evidence)])
+    ranked = dict.fromkeys([*(fact.evidence_id for fact in found.facts), *(text.id for text in found.evidence)])
     return AnswerRequest(
         message=search.text,
         asker=search.asker,
@@ -55,44 +55,53 @@ class _View:
     def __init__(self, fold: ProfileFold, projects: frozenset[str] | None) -> None:
         self._fold = fold
         self._is_owner = projects is None
-        self._hidden = [x for x in fold.profile.entries if fold.profile.corrected.get(x.id) == "not_any_more"]
+
+        entries = fold.profile.entries
+        self._hidden = [entry for entry in entries if fold.profile.corrected.get(entry.id) == "not_any_more"]
+        secrets = []
         if projects is not None:
-            self._hidden += [x for x in fold.profile.entries if x.private or x.scope.project not in (None, *projects)]
-        secrets = [each for each in fold.statements.values() if each.is_unread and each.private and not self._is_owner]
+            self._hidden += [
+                entry for entry in entries if entry.private or entry.scope.project not in (None, *projects)
+            ]
+            secrets = [statement for statement in fold.statements.values() if statement.is_unread and statement.private]
+
         self._withheld = fold.state.silenced | fingerprint_statements([*self._hidden, *secrets])
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
-        excluded = {*fold.state.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
+        excluded = {*fold.state.forgotten, *fold.statements, *(busy.evidence_id for busy in fold.profile.busy)}
         excluded |= {make_value_summary_id(fold.person), *fold.state.value_summary.own}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
-        allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
+        allowed = [text for text in texts if text.id.partition(":")[0] not in excluded]
+
         outdated = [entry for entry in list_outdated(self.profile) if not entry.is_ending]
         narrow = [entry for entry in self.profile.current if entry.is_narrow]
         private = [entry for entry in self.profile.entries if entry.private]
         return [
             ChatPassage(
-                evidence=each,
-                written_at=each.valid_from,
-                thread=found.threads.get(each.id, "") if self._is_owner else "",
-                private=each.id in found.private or any(is_source(each, entry) for entry in private),
-                superseded=[entry for entry in outdated if is_source(each, entry)],
-                narrow=[entry for entry in narrow if is_source(each, entry)],
+                evidence=text,
+                written_at=text.valid_from,
+                thread=found.threads.get(text.id, "") if self._is_owner else "",
+                private=text.id in found.private or any(is_source(text, entry) for entry in private),
+                superseded=[entry for entry in outdated if is_source(text, entry)],
+                narrow=[entry for entry in narrow if is_source(text, entry)],
             )
-            for each in _drop_copies(self._quote_texts(allowed))
+            for text in _drop_copies(self._quote_texts(allowed))
         ]
 
     def build_history(self, turns: Sequence[StoredEvent[ChatTurn]]) -> list[ChatMessage]:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
-        return [
-            ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text)
-            for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._withheld)
-            if (text := remove_withheld(turn.event.content, self._withheld))
-        ]
+        history = []
+        for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._withheld):
+            text = remove_withheld(turn.event.content, self._withheld)
+            if text:
+                history.append(ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text))
+        return history
 
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:
+        """Yield the graph facts as evidence, except bookkeeping, withheld words and votes that are not the sender's."""
         for fact in found.facts:
             if fact.relation == Relation.VOTED and not (self._is_owner and fact.source.key == self._fold.person):
                 continue  # other people's votes are read in their room, under their disclosure settings
@@ -102,6 +111,7 @@ class _View:
                 )
 
     def _select_profile(self, profile: Profile) -> Profile:
+        """Copy a profile field by field, without the entries and words that the sender may not see."""
         hidden = {entry.id for entry in self._hidden}
         entries = [entry for entry in profile.entries if entry.id not in hidden]
         projects = {entry.scope.project for entry in entries}
@@ -121,8 +131,8 @@ class _View:
         )
 
     def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:
-        """An entry that shares its sentence with a hidden one is quoted by its description instead."""
-        if not (self._is_withheld(entry.quote) or any(spans_overlap(entry.span, x.span) for x in self._hidden)):
+        """Return an entry, with its description in place of its quote if that holds something hidden."""
+        if not (self._is_withheld(entry.quote) or any(spans_overlap(entry.span, other.span) for other in self._hidden)):
             return entry
         return entry.hide_words(timezone)
 
@@ -136,27 +146,32 @@ class _View:
         return text
 
     def _quote_texts(self, texts: Sequence[Evidence]) -> Iterator[Evidence]:
-        """A text that other members uploaded as their own too belongs to the project."""
-        common = [each.span for each in texts if each.speaker == PROJECT]
+        """Yield the texts without the sentences that the sender may not see.
+
+        A text that other members uploaded as their own too belongs to the project.
+        """
+        common = [text.span for text in texts if text.speaker == PROJECT]
         for text in texts:
             is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
             quoted = text.replace(quote=self._redact(text))
             yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
 
     def _is_withheld(self, text: str) -> bool:
+        """Return whether a text has a sentence that the sender may not see."""
         return remove_withheld(text, self._withheld) != text
 
 
 def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:
     """Drop empty texts, repeated ones, and a project's copy of a place in a file that is included already."""
     kept: dict[object, Evidence] = {}
-    for each in texts:
-        if split_words(each.quote) and not _is_covered(each, kept.values()):
-            kept.setdefault((each.whose, each.speaker, each.valid_from, normalise_text(each.quote)), each)
+    for text in texts:
+        if split_words(text.quote) and not _is_covered(text, kept.values()):
+            kept.setdefault((text.whose, text.speaker, text.valid_from, normalise_text(text.quote)), text)
     return list(kept.values())
 
 
 def _is_covered(text: Evidence, others: Iterable[Evidence]) -> bool:
+    """Return whether other texts from the same place in a file already have all of a text's sentences."""
     same_place = [other.quote for other in others if spans_overlap(text.span, other.span)]
     return bool(same_place) and all(
         any(sentence in quote for quote in same_place) for sentence in split_quotable(text.quote)

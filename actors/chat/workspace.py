@@ -117,7 +117,7 @@ def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
     return Answer(
         text="\n".join(result.text for result in results),
         kind=kind,
-        evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
+        evidence=tuple({evidence.id: evidence for result in results for evidence in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),
         pick_list=next((result.pick_list for result in results if result.pick_list), None),
     )

@@ -42,16 +42,19 @@ def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
     """Show the owner the days that a question names, or else the next appointments whose titles have its words."""
     if not request.is_owner:
         return None
+
     intervals = sorted(_find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
     if intervals:
         days = describe_availability(intervals, request)
         return days.replace(kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
+
     coming: dict[str, KnownBusy] = {}
     for appointment in request.profile.busy:
         if appointment.busy.end > request.now:
             coming.setdefault(appointment.busy.title, appointment)
+
     lines = ["Next in your calendar:"]
-    evidence = list[Evidence]()
+    evidence: list[Evidence] = []
     for title, appointment in coming.items():
         shared = max(measure_overlap(question, title), measure_overlap(title, question))
         if shared >= _MIN_SHARED_WORDS and len(evidence) < _MAX_TITLES:
@@ -67,22 +70,25 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
     Args:
         is_yes_no: The question expects yes or no, so a line starts with that answer where there is one.
     """
-    sentences = list[str]()
-    evidence = dict[str, Evidence]()
     subject = "you're" if request.is_owner else "I'm"
     selected = select_for_project(request.profile, "", request.now)
-    general = selected.replace(entries=[each for each in selected.current if not each.doubt])
+    general = selected.replace(entries=[entry for entry in selected.current if not entry.doubt])
+
+    sentences: list[str] = []
+    evidence: dict[str, Evidence] = {}
     for interval in intervals:
         status = check_interval(general, interval)
         caveats = list(_find_caveats(interval, request))
         reasons = list(_explain_status(status, interval, request))
         evidence |= {cited.id: cited for _, cited in reasons[:_MAX_REASONS]}
+
         result = _RESULTS[status.status].format(subject, format_period(interval.start, interval.end, request.zone))
         listed = "; ".join(dict.fromkeys(text for text, _ in reasons[:_MAX_REASONS])) or "no calendar covers it"
         more = f" and {len(reasons) - _MAX_REASONS} more" if len(reasons) > _MAX_REASONS else ""
         opening = _YES_OR_NO.get(status.status, "") if is_yes_no and not caveats else ""
         link = ", apart from" if status.status == "free" and _find_appointments(interval, request) else ":"
         sentence = f"{opening}{result}{link} {listed}{more}."
+
         if caveats:
             sentence += f" But note: {'; '.join(map(request.describe, caveats))}."
             evidence |= {cited.id: cited for cited in cite_entries(caveats)}
@@ -108,8 +114,13 @@ def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]
     for interval in times.intervals:
         first = interval.start.astimezone(request.zone).date()
         length = round((interval.end - interval.start) / timedelta(days=1))
-        days = [first + timedelta(days=offset) for offset in range(length)] if 1 < length <= _MAX_TIMES else []
-        yield from [span_days(day, day, request.zone) for day in days] or [interval]
+        if 1 < length <= _MAX_TIMES:
+            for offset in range(length):
+                day = first + timedelta(days=offset)
+                yield span_days(day, day, request.zone)
+        else:
+            yield interval
+
     for recurrence in times.recurrences:
         first = max(today, recurrence.first_day or today)
         last = recurrence.last_day or first + timedelta(days=6)
@@ -118,16 +129,23 @@ def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]
 
 
 def _find_appointments(interval: Interval, request: AnswerRequest) -> list[KnownBusy]:
-    return [each for each in request.profile.busy if each.busy.start < interval.end and interval.start < each.busy.end]
+    """List the appointments that overlap an interval."""
+    return [
+        appointment
+        for appointment in request.profile.busy
+        if appointment.busy.start < interval.end and interval.start < appointment.busy.end
+    ]
 
 
 def _explain_status(status: TimeStatus, interval: Interval, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
+    """Yield why the person is free or busy in an interval, as phrases with their evidence. Guests get no titles."""
     profile = request.profile
     zone = request.zone
     appointments = _find_appointments(interval, request)
     for entry in profile.current:
         if entry.id in status.evidence and not (appointments and status.status == "free"):
             yield describe_entry(entry, profile), cite_entries([entry])[0]
+
     for appointment in appointments:
         busy = appointment.busy
         title = quote_text(busy.title) if request.is_owner and busy.title else "busy"
@@ -135,6 +153,7 @@ def _explain_status(status: TimeStatus, interval: Interval, request: AnswerReque
         if interval.end - interval.start <= timedelta(days=1):
             period = period.removeprefix(format_day(interval.start.astimezone(zone)))
         yield f"{title} {period.strip()}".strip(), cite_appointment(appointment, zone)
+
     for calendar in profile.calendars:
         if calendar.evidence_id in status.evidence and not appointments:
             yield "the calendar has nothing then", cite_calendar(calendar, zone)

@@ -11,6 +11,7 @@ from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
 from actors.profile.citations import cite_entries, describe_entry, is_source
 from actors.profile.validity import is_outdated, list_stand_ins
+from parley.iterables import interleave
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
@@ -84,11 +85,14 @@ class ProfileLookup:
         plain = simplify_question(question)
         for form, pattern in _PATTERNS.items():
             if match := pattern.fullmatch(plain):
-                return self._answer_form(form, " ".join(filter(None, match.groupdict().values())).strip(), plain)
+                topic = " ".join(filter(None, match.groupdict().values())).strip()
+                return self._answer_form(form, topic, plain)
         return None
 
     def _answer_form(self, form: str, topic: str, question: str) -> Reply | None:
+        """Answer a question that matched the named pattern of `_FORMS`. Return None if no entry answers it."""
         profile = self.request.profile
+
         match form:
             case "greeting":
                 whose = "your" if self.request.is_owner else f"{profile.name}'s"
@@ -115,48 +119,63 @@ class ProfileLookup:
                 return self._build_reply([entry for entry in profile.current if _LISTS[form](entry.value)], _MAX_LISTED)
 
     def _summarise_profile(self) -> Reply | None:
-        """List the newest entries of each type first. Private entries need a direct question."""
+        """Answer "What do you know about me?" with a few entries and, if there is room, the owner's remarks.
+
+        List the newest entries of each type first. Private entries need a direct question.
+        """
         by_type: dict[str, list[ProfileEntry]] = {}
         for entry in reversed(self._list_current()):
             if not entry.private:
                 by_type.setdefault(entry.value.type, []).append(entry)
-        ranked = sorted((pair for entries in by_type.values() for pair in enumerate(entries)), key=lambda pair: pair[0])
-        reply = self._build_reply([entry for _, entry in ranked], _MAX_PORTRAIT)
-        if len(ranked) >= _MAX_PORTRAIT or not (remarks := self._list_remarks()):
+
+        ranked = interleave(by_type.values())
+        reply = self._build_reply(ranked, _MAX_PORTRAIT)
+        if len(ranked) >= _MAX_PORTRAIT:
             return reply
+        remarks = self._list_remarks()
+        if not remarks:
+            return reply
+
         reply = reply or Reply(kind="profile")
-        quotes = " ".join(quote_text(each.quote) for each in remarks)
+        quotes = " ".join(quote_text(remark.quote) for remark in remarks)
         author = "you" if self.request.is_owner else "I"
         text = f"{reply.text} Not in the profile, but {author} wrote: {quotes}"
         return Reply(kind="profile", text=text.strip(), evidence=(*reply.evidence, *remarks))
 
     def _list_remarks(self) -> list[Evidence]:
         """List short chat messages of the owner about themselves from which nothing was extracted."""
-        return [
-            each
-            for each in (passage.evidence for passage in self.request.passages)
-            if each.source == "chat" and each.whose == "own" and _stands_alone(each.quote)
-            if not has_credentials(each.quote)
-            and not any(is_source(each, entry) for entry in self.request.profile.entries)
-        ][:_MAX_REMARKS]
+        remarks = []
+        for passage in self.request.passages:
+            text = passage.evidence
+            is_remark = text.source == "chat" and text.whose == "own" and _stands_alone(text.quote)
+            if not is_remark or has_credentials(text.quote):
+                continue
+            if not any(is_source(text, entry) for entry in self.request.profile.entries):
+                remarks.append(text)
+        return remarks[:_MAX_REMARKS]
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
-        """List the tastes that the tables place under the topic. Those that they do not know are marked."""
+        """Reply with the likes (`sign` 1) or dislikes (-1) that the tables place under a topic, or return None.
+
+        Those that the tables cannot place are added, and marked as uncertain.
+        """
         tastes = [
             (entry, entry.value)
             for entry in reversed(self._list_current())
             if isinstance(entry.value, Preference) and entry.value.score * sign > 0
         ]
         tastes.sort(key=lambda pair: -abs(pair[1].score))
+
         certain = [entry for entry, taste in tastes[:_MAX_COMPARED] if _belongs_to(taste, topic)]
         reply = self._build_reply(certain, _MAX_TASTES)
-        unplaced = [
-            entry
-            for entry, taste in tastes[:_MAX_COMPARED]
-            if entry not in certain and _may_belong_to(taste, topic)
-            if not (entry.private or (reply and taste.subject in reply.text))
-        ]
+
+        unplaced = []
+        for entry, taste in tastes[:_MAX_COMPARED]:
+            is_listed = entry in certain or (reply and taste.subject in reply.text)
+            if not (is_listed or entry.private) and _may_belong_to(taste, topic):
+                unplaced.append(entry)
         more = self._build_reply(unplaced, _MAX_TASTES, "I can't tell whether this counts: ")
+
         if reply and more:
             return Reply(kind="profile", text=f"{reply.text} {more.text}", evidence=reply.evidence + more.evidence)
         return reply or (more and more.replace(kind="search"))
@@ -164,26 +183,28 @@ class ProfileLookup:
     def _list_current(self) -> list[ProfileEntry]:
         """List the current entries, except liked foods that an allergy or a diet rules out."""
         profile = self.request.profile
-        excluded = frozenset[str]().union(*(_list_excluded_foods(entry.value) for entry in profile.limits))
-        return [
-            entry
-            for entry in profile.current
-            if not (
-                isinstance(taste := entry.value, Preference)
-                and taste.score > 0
-                and excluded
-                and excluded & _expand_terms(taste.subject)
-            )
-        ]
+        excluded = {food for entry in profile.limits for food in _list_excluded_foods(entry.value)}
+
+        def is_ruled_out(value: ProfileValue) -> bool:
+            if not (excluded and isinstance(value, Preference) and value.score > 0):
+                return False
+            return not excluded.isdisjoint(_expand_terms(value.subject))
+
+        return [entry for entry in profile.current if not is_ruled_out(entry.value)]
 
     def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
         """Find the entries that have every word of the topic. Say yes or no only about exactly that subject."""
         profile = self.request.profile
         wanted = collect_stems(topic)
-        named = [each for each in profile.entries if wanted and wanted <= collect_stems(describe_entry(each, profile))]
+        named = [
+            entry for entry in profile.entries if wanted and wanted <= collect_stems(describe_entry(entry, profile))
+        ]
         current = {entry.id for entry in self._list_current()}
-        entries = [each for each in named if each.id in current] or [each for each in named[-1:] if each.is_ending]
-        is_plain = is_yes_no and not any(each.is_narrow or list_stand_ins(each, profile) for each in entries)
+        entries = [entry for entry in named if entry.id in current]
+        if not entries:
+            entries = [entry for entry in named[-1:] if entry.is_ending]
+
+        is_plain = is_yes_no and not any(entry.is_narrow or list_stand_ins(entry, profile) for entry in entries)
         match [entry.value for entry in entries if not entry.is_ending]:
             case [Preference(subject=subject, score=score)] if is_plain and score and collect_stems(subject) == wanted:
                 return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
@@ -192,8 +213,8 @@ class ProfileLookup:
 
     def _find_budgets(self, topic: str) -> Reply | None:
         """Find the price limits that name the topic, or else the general ones."""
-        named = list[ProfileEntry]()
-        general = list[ProfileEntry]()
+        named: list[ProfileEntry] = []
+        general: list[ProfileEntry] = []
         for entry in self.request.profile.current:
             if entry.value.type == "price_limit":
                 is_category = entry.value.category and entry.value.category == name_category(topic)
@@ -204,24 +225,33 @@ class ProfileLookup:
         return self._build_reply(named or general, _MAX_LISTED)
 
     def _build_reply(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
+        """Word and cite up to `limit` entries, each after its exceptions. Return None without entries."""
         if not entries:
             return None
-        phrases = dict[ProfileEntry, str]()
-        for entry in sorted(entries[:limit], key=lambda each: each.is_narrow):
-            stand_ins = list_stand_ins(entry, self.request.profile)
-            exceptions = [each for each in stand_ins if each in entries or not (each.private or each.scope.occasion)]
-            phrases |= {each: self._phrase_entry(each) for each in exceptions}
-            phrases[entry] = "Otherwise: " * bool(exceptions) + self._phrase_entry(entry)
+
+        phrases: dict[ProfileEntry, str] = {}
+        for entry in sorted(entries[:limit], key=lambda entry: entry.is_narrow):
+            prefix = ""
+            for exception in list_stand_ins(entry, self.request.profile):
+                if exception in entries or not (exception.private or exception.scope.occasion):
+                    phrases[exception] = self._phrase_entry(exception)
+                    prefix = "Otherwise: "
+            phrases[entry] = prefix + self._phrase_entry(entry)
+
         text = opening + " ".join(dict.fromkeys(phrases.values()))
         more = f" The profile has {len(entries) - limit} more." if len(entries) > limit else ""
         return Reply(kind="profile", text=text + more, evidence=cite_entries(phrases))
 
     def _phrase_entry(self, entry: ProfileEntry) -> str:
-        """Use the person's own sentence if it is short, has no dates or scope, and is still true as a whole."""
+        """Word an entry as a sentence: the person's own, or else its description.
+
+        Their own is used if it is short, has no dates or scope, and is still true as a whole.
+        """
         profile = self.request.profile
         quote = " ".join(entry.quote.split())
-        siblings = (each for each in profile.entries if each.quote == entry.quote and not each.is_ending)
-        is_intact = not any(is_outdated(each, profile) or each.private != entry.private for each in siblings)
+        siblings = (other for other in profile.entries if other.quote == entry.quote and not other.is_ending)
+        is_intact = not any(is_outdated(other, profile) or other.private != entry.private for other in siblings)
+
         has_dates = entry.value.type == "availability" and entry.value.intervals
         description = self.request.describe(entry)
         is_plain = not has_dates and description == entry.value.describe(profile.timezone).rstrip(".")
@@ -248,6 +278,7 @@ def simplify_question(question: str) -> str:
 
 
 def _stands_alone(quote: str) -> bool:
+    """Return whether a quote needs no context: it is short, and starts with "I" or "my"."""
     return fold_text(quote).startswith(("i ", "i'", "my ")) and len(quote) <= _MAX_QUOTE_CHARS
 
 
@@ -270,10 +301,11 @@ def _may_belong_to(taste: Preference, topic: str) -> bool:
 
 def _expand_terms(text: str) -> frozenset[str]:
     """Return what the tables say that a thing is or contains."""
-    return frozenset[str]().union(*(load_tables().expand(term).certain for term in read_label(text).terms))
+    return frozenset(implied for term in read_label(text).terms for implied in load_tables().expand(term).certain)
 
 
 def _list_excluded_foods(value: ProfileValue) -> frozenset[str]:
+    """Return the foods of the tables that an allergy or a diet rules out. Other values rule out none."""
     match value:
         case Allergy():
             return frozenset(filter(load_tables().is_food, read_label(value.allergen).terms))
@@ -285,8 +317,10 @@ def _list_excluded_foods(value: ProfileValue) -> frozenset[str]:
 
 
 def _find_food_conflicts(limits: Sequence[ProfileEntry], food: str) -> list[ProfileEntry]:
-    return [each for each in limits if _list_excluded_foods(each.value) & read_label(food).contents.possible]
+    """List the allergies and diets that exclude something that a food may contain."""
+    return [limit for limit in limits if _list_excluded_foods(limit.value) & read_label(food).contents.possible]
 
 
 def _is_food_limit(value: ProfileValue) -> bool:
+    """Return whether a value is a limit in free text that is about food."""
     return isinstance(value, TextLimit) and value.topic == "food"
