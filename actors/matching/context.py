@@ -20,9 +20,12 @@ from parley.schedule import load_zone
 from parley.text.credentials import has_credentials
 from parley.text.words import collect_stems
 
-ENTRY_CHARS, PASSAGE_CHARS, CHOICE_CHARS, CALENDAR_CHARS, PROJECT_CHARS = 10_000, 12_000, 8_000, 3_000, 4_000
-"""The budget of each part of a prompt. Hard limits are never left out."""
-
+# The budget of each part of a prompt. Hard limits are never left out.
+ENTRY_CHARS = 10_000
+PASSAGE_CHARS = 12_000
+CHOICE_CHARS = 8_000
+CALENDAR_CHARS = 3_000
+PROJECT_CHARS = 4_000
 DEBATE_CHARS = 16_000
 
 MAX_QUOTE_CHARS = 400
@@ -58,17 +61,19 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
     profile = request.profile
     scale = share * (PLAN_EVIDENCE_SCALE if request.plan_title else 1)
     lines = request.check.lines if request.check else ()
-    topic = " ".join([request.question, *lines, *(f"{each.issue} {each.candidate.description}" for each in options)])
-    hard = list[PromptEvidence]()
-    soft = list[PromptEvidence]()
-    for entry in restore_reasons(profile).current:
-        (hard if entry.value.is_hard else soft).append(_present_entry(entry, request))
+    descriptions = [f"{option.issue} {option.candidate.description}" for option in options]
+    topic = " ".join([request.question, *lines, *descriptions])
+
+    current = restore_reasons(profile).current
+    hard = [_present_entry(entry, request) for entry in current if entry.value.is_hard]
+    soft = [_present_entry(entry, request) for entry in current if not entry.value.is_hard]
     retrieved = "\n".join(passage.evidence.quote for passage in request.passages)
     entries = [*hard, *_take_closest(soft, topic, ENTRY_CHARS * scale, retrieved)]
+
     passages = _take_within(_present_passages(request, entries), PASSAGE_CHARS * scale)
-    choices = [_present_choice(id, each, request.timezone) for id, each in profile.precedents.items()]
+    choices = [_present_choice(id, choice, request.timezone) for id, choice in profile.precedents.items()]
     return [
-        *(_drop_repeated_words(each, passages) for each in entries),
+        *(_drop_repeated_words(entry, passages) for entry in entries),
         *_present_value_summary(profile),
         *passages,
         *_take_closest(choices, topic, CHOICE_CHARS * share),
@@ -79,16 +84,18 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
 
 def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence], share: float) -> dict[str, object]:
     """Prepare all but the options for a prompt, with the latest messages that fit this `share` of their budget."""
-    debate = _take_within((PromptEvidence((), {**each}) for each in reversed(request.debate)), DEBATE_CHARS * share)
+    newest_first = (PromptEvidence((), {**message}) for message in reversed(request.debate))
+    debate = _take_within(newest_first, DEBATE_CHARS * share)
     data: dict[str, object] = {
         "project": select_project_notes(request),
         "question": request.question,
         "plan": request.plan_title,
         "person": request.profile.name,
         "evidence": {number: source.fields for number, source in evidence.items()},
-        "conversation": [_present_message(each, request.timezone) for each in request.conversation],
-        "debate": [each.fields for each in reversed(debate)],
+        "conversation": [_present_message(message, request.timezone) for message in request.conversation],
+        "debate": [message.fields for message in reversed(debate)],
     }
+
     if request.check:
         data |= {"lines": number_items(request.check.lines), "has_said_nothing": request.check.is_silent}
     # Without the size, a cached answer still holds when somebody joins.
@@ -101,17 +108,19 @@ def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> 
     """Return the project's notes that fit a `budget` of characters."""
     texts = dict.fromkeys(request.project_notes)
     notes = [PromptEvidence((), {"note": text[:MAX_TEXT_CHARS]}) for text in texts]
-    return [str(each.fields["note"]) for each in _take_within(notes, budget)]
+    return [str(note.fields["note"]) for note in _take_within(notes, budget)]
 
 
 def present_option(option: MatchOption, request: MatchRequest) -> dict[str, object]:
     """Prepare an option for a prompt. An amount that may be no price is left to its words, which say what it is."""
     if option.is_wording and request.check and (proposal := request.check.proposal):
-        return {"proposal": proposal.wording, "chooses": {each.issue: each.label for each in proposal.choices}}
+        return {"proposal": proposal.wording, "chooses": {choice.issue: choice.label for choice in proposal.choices}}
+
     candidate = option.candidate
     wording = ": ".join(filter(None, (candidate.label, candidate.text)))
     fields: dict[str, object] = {"issue": option.issue}
     fields["task" if option.kind == "task" else "text"] = wording[:MAX_TEXT_CHARS]
+
     if candidate.facts:
         fields["details"] = "; ".join(candidate.facts)[:MAX_TEXT_CHARS]
     if candidate.owner:
@@ -121,7 +130,8 @@ def present_option(option: MatchOption, request: MatchRequest) -> dict[str, obje
     for name, moment in (("start", candidate.start), ("end", candidate.end)):
         if moment is not None:
             fields[name] = _format_time(moment, request.timezone)
-    prices = [each for each in candidate.attributes.prices if not each.disputed]
+
+    prices = [price for price in candidate.attributes.prices if not price.disputed]
     return fields | candidate.attributes.replace(prices=prices).model_dump(mode="json", exclude_defaults=True)
 
 
@@ -137,18 +147,21 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 
 def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:
+    """Convert a profile entry to evidence for a prompt, with its strength, words, reason and dates."""
     timezone = request.profile.timezone
     value = entry.value
     description = entry.scope.qualify(entry.value.describe(timezone))
     fields: dict[str, object] = {"constraint" if value.is_hard else "entry": description}
     if isinstance(value, Preference | Opinion):
         fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
+
     has_own_wording = entry.origin == "form" and entry.wording not in ("", word_statement(entry, timezone))
     words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
     if has_own_wording or entry.quote != description:
         fields["words"] = words
     if entry.reason and entry.reason not in words:
         fields["because"] = entry.reason[:MAX_QUOTE_CHARS]
+
     if request.check and entry.audience != "group":
         fields["private"] = True
     fields["from"] = _format_day(entry.known_start, timezone) if entry.known_start else "unknown"
@@ -158,20 +171,23 @@ def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence
 
 
 def _drop_repeated_words(entry: PromptEvidence, passages: Sequence[PromptEvidence]) -> PromptEvidence:
+    """Return an entry without its quoted words if one of the passages shows them already."""
     words = entry.fields.get("words")
-    if not (words and any(str(words) in str(each.fields["passage"]) for each in passages)):
+    if not (words and any(str(words) in str(passage.fields["passage"]) for passage in passages)):
         return entry
     return entry._replace(fields={name: value for name, value in entry.fields.items() if name != "words"})
 
 
 def _present_message(message: Evidence, timezone: str) -> dict[str, object]:
+    """Return the author, day and shortened text of a project's message, for a prompt."""
     written = message.valid_from and _format_day(message.valid_from, timezone)
     return {"by": message.speaker, "written": written, "text": message.quote[:MAX_QUOTE_CHARS]}
 
 
 def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
+    """Yield each sentence of the value summary as evidence, marked as the person's own or as a summary."""
     for statement in profile.value_summary:
-        ids = (statement.id, *(each.id for each in statement.evidence))
+        ids = (statement.id, *(evidence.id for evidence in statement.evidence))
         if statement.origin == "person":
             yield PromptEvidence(ids, {"values_in_own_words": statement.text})
         else:
@@ -179,33 +195,40 @@ def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
 
 
 def _present_passages(request: MatchRequest, entries: Sequence[PromptEvidence]) -> Iterator[PromptEvidence]:
-    """Leave out a passage that says no more than the quote of one of `entries`."""
+    """Yield the retrieved passages as evidence, except those that say no more than the quote of one of `entries`."""
     profile = request.profile
     outdated = {entry.quote for entry in list_outdated(profile)} - {entry.quote for entry in profile.current}
-    quoted = {each.entry.quote[:MAX_QUOTE_CHARS] for each in entries if each.entry}
+    quoted = {source.entry.quote[:MAX_QUOTE_CHARS] for source in entries if source.entry}
+
     for passage in request.passages:
         evidence = passage.evidence
         if evidence.quote in quoted and not passage.question:
             continue
+
+        no_longer_true = sorted(quote for quote in outdated if quote in evidence.quote)
         fields = {
             "in_reply_to": passage.question[-MAX_TEXT_CHARS:],
             "passage": evidence.quote[:MAX_TEXT_CHARS],
             "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),
-            "no_longer_true": " ".join(sorted(each for each in outdated if each in evidence.quote))[:MAX_TEXT_CHARS],
+            "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],
         }
         yield PromptEvidence((evidence.id,), {name: text for name, text in fields.items() if text}, passage=passage)
 
 
 def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
-    """Return the latest that fit the budget, oldest first."""
-    comments = list[PromptEvidence]()
-    for each in reversed(request.comments):
-        comments.append(PromptEvidence((each.evidence.id,), {"said_in_this_room": each.evidence.quote}, passage=each))
+    """Return as evidence the person's latest comments in the room that fit the budget, oldest first."""
+    comments = [
+        PromptEvidence((comment.evidence.id,), {"said_in_this_room": comment.evidence.quote}, passage=comment)
+        for comment in reversed(request.comments)
+    ]
     return _take_within(comments, PASSAGE_CHARS)[::-1]
 
 
 def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEvidence:
-    """Picking one option says only that it is better than the others, so its implied scores are not shown."""
+    """Convert one of the person's earlier choices to evidence for a prompt.
+
+    Picking one option says only that it is better than the others, so its implied scores are not shown.
+    """
     fields: dict[str, object] = {"was_asked": decision.question[:MAX_TEXT_CHARS]}
     ratings = {option.label: option.score for option in decision.options}
     if set(ratings.values()) == {CHOSEN_SCORE, NOT_CHOSEN_SCORE}:
@@ -213,6 +236,7 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
         fields["over"] = [label for label, score in ratings.items() if score == NOT_CHOSEN_SCORE]
     else:
         fields["rated"] = ratings
+
     if decision.why and not has_credentials(decision.why):
         fields["because"] = decision.why[:MAX_TEXT_CHARS]
     fields["on"] = _format_day(decision.at, timezone)
@@ -220,6 +244,7 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
 
 
 def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> Iterator[PromptEvidence]:
+    """Yield as evidence the appointments within twelve hours of any option's time."""
     zone = load_zone(request.timezone)
     times = [time for option in options for time in option.candidate.list_times(zone, request.asked_at)]
     for known in request.profile.busy:
@@ -234,18 +259,23 @@ def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> 
 def _take_closest(
     sources: Sequence[PromptEvidence], topic: str, budget: float, retrieved: str = ""
 ) -> list[PromptEvidence]:
-    """Prefer what shares words with `topic` or is quoted in `retrieved`, then the newest. The order is kept."""
+    """Return the sources that fit a budget of characters, in their given order.
+
+    Those that share words with `topic` or are quoted in `retrieved` are preferred, and then the newest.
+    """
     wanted = collect_stems(topic)
 
     def measure_closeness(source: PromptEvidence) -> int:
         was_retrieved = source.entry is not None and source.entry.quote in retrieved
         return len(wanted & collect_stems(" ".join(map(str, source.fields.values())))) + was_retrieved
 
-    taken = set(map(id, _take_within(sorted(sources, key=measure_closeness)[::-1], budget)))
+    closest_first = sorted(sources, key=measure_closeness)[::-1]
+    taken = {id(source) for source in _take_within(closest_first, budget)}
     return [source for source in sources if id(source) in taken]
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:
+    """Return, in order, the sources that fit a budget of characters."""
     return take_fitting(sources, lambda source: len(str(source.fields)), budget)
 
 

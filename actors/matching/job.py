@@ -27,14 +27,15 @@ def build_matcher(model: ChatModel | None) -> OptionMatcher:
 
 @dataclass(frozen=True)
 class _LlmMatcher:
+    """An `OptionMatcher` that runs the `match` job on an LLM."""
+
     model: ChatModel
 
     async def match(self, request: MatchRequest) -> MatchResult:
         return await MATCH.run(self.model, request)
 
 
-# --- the ability test
-
+# The invented person and options of `check_ability`.
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 _OPTIONS = ("Coq au vin", "Fly fishing at the village pond")
 _PASSAGE = "My brother Kofi cannot stand fishing, and he is allergic to chicken."
@@ -47,27 +48,30 @@ _VALUES: dict[str, ProfileValue] = {
 
 
 async def check_ability(model: ChatModel) -> list[str]:
-    """Make one call and describe each case that the model got wrong.
+    """Test in one call whether a model can judge options, and describe each case that it got wrong.
 
     Raises:
         LlmError: The model did not answer.
     """
-    result = await judge_options(model, _build_request(), _skip_screening)
-    dish, outing = ({check.evidence_id: check.status for check in each.checks} for each in result.assessments)
+    result = await judge_options(model, _build_test_request(), _skip_screening)
+    dish = {check.evidence_id: check.status for check in result.assessments[0].checks}
+    outing = {check.evidence_id: check.status for check in result.assessments[1].checks}
     fishing = result.assessments[1].estimate or NOTHING_KNOWN
+    likes_fishing = fishing.score > NO_OPINION and "outdoors" in fishing.evidence
+
     cases = {
         "did not rule out coq au vin for a vegetarian": dish["diet"] == "violated",
         "took fly fishing for flying": outing["flying"] == "met",
         "applied a limit to an unrelated option": dish["flying"] == outing["allergy"] == "met",
-        "did not link fishing to a love of hobbies by the water": fishing.score > NO_OPINION
-        and "outdoors" in fishing.evidence,
+        "did not link fishing to a love of hobbies by the water": likes_fishing,
         "took a brother's taste for the person's own": "brother" not in fishing.evidence,
         "took a brother's allergy for the person's own": dish.get("brother", "met") == "met",
     }
     return [failure for failure, passed in cases.items() if not passed]
 
 
-def _build_request() -> MatchRequest:
+def _build_test_request() -> MatchRequest:
+    """Build the request of the ability test, from the invented profile, passage and options."""
     entries = tuple(
         ProfileEntry(id=key, value=value, quote=value.describe(), origin="llm", stated_at=_NOW, valid_from=_NOW)
         for key, value in _VALUES.items()
@@ -82,6 +86,7 @@ def _build_request() -> MatchRequest:
 
 
 def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
+    """Leave every limit unknown, so that the ability test measures the LLM without the tables."""
     return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
 
 

@@ -90,16 +90,17 @@ async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen 
     Args:
         screen: With arithmetic, it limits what the LLM may decide.
     """
-    options = await run_scoring(lambda: [_screen(request, each, screen) for each in request.options])
+    options = await run_scoring(lambda: [_screen(request, option, screen) for option in request.options])
     batches = [options] if request.plan_title or request.check else batched(options, BATCH_SIZE)
     return await _judge_batches(model, request, batches)
 
 
 def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Screened:
+    """Check an option by arithmetic, and screen the limits that this leaves open, before the LLM judges it."""
     typed = assess_typed(request, option)
     if option.is_wording:  # It may name a time that arithmetic does not see.
-        times = {each.id for each in request.profile.limits if isinstance(each.value, Availability)}
-        typed = Assessment(checks=tuple(each for each in typed.checks if each.evidence_id not in times))
+        times = {limit.id for limit in request.profile.limits if isinstance(limit.value, Availability)}
+        typed = Assessment(checks=tuple(check for check in typed.checks if check.evidence_id not in times))
     limits = list_open_limits(request.profile, option, typed)
     return _Screened(option, typed, limits, screen(request, option, limits))
 
@@ -107,24 +108,29 @@ def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Scre
 async def _judge_batches(
     model: ChatModel, request: MatchRequest, batches: Iterable[Sequence[_Screened]]
 ) -> MatchResult:
-    assessments = list[Assessment]()
-    struck = set[int]()
-    errors = list[BaseException]()
-    for result in await asyncio.gather(*(_judge_or_split(model, request, x) for x in batches), return_exceptions=True):
+    """Judge batches of options concurrently, and merge their results. An error is raised once all have ended."""
+    calls = [_judge_or_split(model, request, batch) for batch in batches]
+    results = await asyncio.gather(*calls, return_exceptions=True)
+
+    assessments: list[Assessment] = []
+    struck: set[int] = set()
+    errors: list[BaseException] = []
+    for result in results:
         if isinstance(result, BaseException):
             errors.append(result)
         else:
             assessments += result.assessments
             struck.update(result.struck)
+
     if errors:  # An outage comes first, so that a room waits.
-        raise next((each for each in errors if isinstance(each, LlmUnavailable)), errors[0])
+        raise next((error for error in errors if isinstance(error, LlmUnavailable)), errors[0])
     return MatchResult(assessments=tuple(assessments), struck=tuple(sorted(struck)))
 
 
 async def _judge_or_split(
     model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float = 1
 ) -> MatchResult:
-    """Halve the options of a call that is too large, and for a single one the `share` of the evidence."""
+    """Judge a batch. If the prompt is too large, halve its options or, for a single one, its `share` of evidence."""
     try:
         return await _judge(model, request, batch, share)
     except LlmTooLarge:
@@ -136,14 +142,19 @@ async def _judge_or_split(
 
 
 async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:
-    evidence = number_items(await run_scoring(select_evidence, request, [each.option for each in batch], share))
-    knows_attitude = any(each.ids and not (each.entry and each.entry.value.is_hard) for each in evidence.values())
-    if not (request.check or any(knows_attitude or each.limits for each in batch)):
-        return MatchResult(assessments=tuple(each.typed for each in batch))
+    """Judge a batch of options in one LLM call, or by arithmetic alone if the LLM would have nothing to go on."""
+    options = [screened.option for screened in batch]
+    evidence = number_items(await run_scoring(select_evidence, request, options, share))
+    citable = [source for source in evidence.values() if source.ids]
+    knows_attitude = any(not (source.entry and source.entry.value.is_hard) for source in citable)
+    if not (request.check or any(knows_attitude or screened.limits for screened in batch)):
+        return MatchResult(assessments=tuple(screened.typed for screened in batch))
+
     data = present_request(request, evidence, share) | _present_batch(request, batch, evidence)
     read = partial(_AnswerReader(request, evidence).read, number_items(batch))
     if request.check:
         return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
+
     prompt = PLAN_PROMPT if request.plan_title else JUDGE_PROMPT
     if request.conversation:
         prompt += CONVERSATION_NOTE
@@ -155,16 +166,18 @@ async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Scree
 def _present_batch(
     request: MatchRequest, batch: Sequence[_Screened], evidence: Mapping[int, PromptEvidence]
 ) -> dict[str, object]:
+    """Return a prompt's numbered options, each with the evidence numbers of the limits to check against it."""
     numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
-    has_one_issue = len({each.option.issue for each in batch}) == 1
-    data = dict[str, object]()
-    options = list[dict[str, object]]()
-    for each in batch:
-        fields = present_option(each.option, request)
-        if has_one_issue and not each.option.is_wording:
+    has_one_issue = len({screened.option.issue for screened in batch}) == 1
+
+    data: dict[str, object] = {}
+    options: list[dict[str, object]] = []
+    for screened in batch:
+        fields = present_option(screened.option, request)
+        if has_one_issue and not screened.option.is_wording:
             data["issue"] = fields.pop("issue")
-        if each.limits:
-            fields["check"] = [numbers[entry.id] for entry in each.limits]
+        if screened.limits:
+            fields["check"] = [numbers[entry.id] for entry in screened.limits]
         options.append(fields)
     return data | {"options": number_items(options)}
 
@@ -178,17 +191,21 @@ class _AnswerReader:
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 
     def read(self, batch: Mapping[int, _Screened], answer: Judgements | CheckedText) -> MatchResult:
-        """Raises ValueError for another scale, an unknown number, or a skipped option or limit."""
+        """Convert the LLM's answer to an assessment of each option of the batch.
+
+        Raises ValueError for another scale, an unknown number, or a skipped option or limit.
+        """
         struck = answer.struck if isinstance(answer, CheckedText) else ()
         require_numbers(struck, number_items(self._request.check.lines if self._request.check else ()), "line")
-        if not all(0 <= each.rating <= 2 * NO_OPINION for each in answer.judgements):
+        if not all(0 <= judgement.rating <= 2 * NO_OPINION for judgement in answer.judgements):
             raise ValueError("give every rating on the scale from 0 to 5")
-        for each in answer.judgements:
-            require_numbers(each.options, batch, "option")
-            require_numbers((*each.breaks, *each.may_break), self._evidence, "evidence")
-        assessments = list[Assessment]()
+        for judgement in answer.judgements:
+            require_numbers(judgement.options, batch, "option")
+            require_numbers((*judgement.breaks, *judgement.may_break), self._evidence, "evidence")
+
+        assessments: list[Assessment] = []
         for number, screened in batch.items():
-            judgements = [each for each in answer.judgements if number in each.options]
+            judgements = [judgement for judgement in answer.judgements if number in judgement.options]
             if not judgements:
                 raise ValueError(f"judge every option, also number {number}")
             checks = [*screened.typed.checks, *self._check_limits(screened, judgements)]
@@ -202,9 +219,10 @@ class _AnswerReader:
         if entry.value.disclosure not in ("food", "access"):
             return False
         subject = collect_stems(entry.value.to_edge().object)
-        return any(subject & collect_stems(each["text"]) for each in self._request.debate)
+        return any(subject & collect_stems(message["text"]) for message in self._request.debate)
 
     def _check_limits(self, screened: _Screened, judgements: Sequence[Judgement]) -> Iterator[LimitCheck]:
+        """Yield the final check of each open limit of an option. Raises ValueError if the LLM skipped one."""
         for entry, table in zip(screened.limits, screened.screening.checks, strict=True):
             status = _find_status(self._numbers[entry.id], judgements)
             if status is None:
@@ -219,6 +237,7 @@ class _AnswerReader:
         is_eaten = value.disclosure == "food" and "food" in self._request.topics.get(screened.option.issue, ())
         if screened.option.is_wording and not (is_eaten or isinstance(value, Allergy)):
             return judged  # The tables would find stairs in "next steps", and gluten in "a cookie banner".
+
         if table == "violated" and judged != "violated":
             if judged == "unknown" or is_confirmed or isinstance(value, Allergy):
                 return "disputed"
@@ -234,8 +253,10 @@ class _AnswerReader:
     ) -> list[LimitCheck]:
         """Check the limits that only a passage states. One that repeats a failed limit adds nothing."""
         failed = {check.evidence_id for check in checks if check.status != "met"}
-        known = [each.entry.quote for each in self._evidence.values() if each.entry and each.entry.id in failed]
-        found = list[LimitCheck]()
+        entries = [source.entry for source in self._evidence.values() if source.entry]
+        known = [entry.quote for entry in entries if entry.id in failed]
+
+        found: list[LimitCheck] = []
         for number, source in self._evidence.items():
             status = _find_status(number, judgements)
             if source.passage is None or status is None or status == "met":
@@ -246,6 +267,7 @@ class _AnswerReader:
         return found
 
     def _estimate(self, judgement: Judgement) -> Estimate:
+        """Convert the LLM's rating to an estimate, with a calibrated confidence and the evidence that it cites."""
         supporting = self._resolve(judgement.supporting)
         opposing = self._resolve(judgement.opposing)
         score = judgement.rating
@@ -253,13 +275,16 @@ class _AnswerReader:
         if basis == "stated" and all(source.is_summary for source in (*supporting, *opposing)):
             basis = "inferred"
 
-        reasons = list[str]()
-        for sources, sign in ((supporting, 1), (opposing, -1)) if basis != "unknown" else ():
-            reasons += [each.entry.value.explain_score(sign) for each in sources if each.entry]
+        reasons: list[str] = []
+        if basis != "unknown":
+            reasons += [source.entry.value.explain_score(1) for source in supporting if source.entry]
+            reasons += [source.entry.value.explain_score(-1) for source in opposing if source.entry]
+
         log_odds = _SLOPES[basis] * abs(score - NO_OPINION)
         confidence = to_probability(log_odds * _CONFLICT_FACTOR if supporting and opposing else log_odds)
         is_against = basis != "unknown" and score < NO_OPINION and confidence >= MIN_CLEAR_CONFIDENCE
         prevailing_first = [*supporting, *opposing] if score >= NO_OPINION else [*opposing, *supporting]
+
         return Estimate(
             score=score,
             confidence=round(confidence, 3),
@@ -277,6 +302,7 @@ class _AnswerReader:
         timed = screened.typed.estimate
         if timed and screened.option.goal == "give_up":
             timed = timed.mirror()
+
         is_guess = judged.basis == "unknown" or not judged.evidence
         if is_guess and (timed or is_only_a_time(screened.option)):
             return timed and timed._replace(by_llm=True)
@@ -286,13 +312,17 @@ class _AnswerReader:
         return combined and combined._replace(by_llm=True, explanation=judged.explanation or combined.explanation)
 
     def _resolve(self, citations: Sequence[int]) -> list[PromptEvidence]:
+        """Return the cited evidence that has journal IDs. Raises ValueError for an unknown number."""
         require_numbers(citations, self._evidence, "evidence")
         return [self._evidence[number] for number in dict.fromkeys(citations) if self._evidence[number].ids]
 
 
 def _find_status(number: int, judgements: Sequence[Judgement]) -> LimitStatus | None:
-    """Return None if the limit is not mentioned, and "unknown" if the answer contradicts itself."""
-    statuses = set[LimitStatus]()
+    """Return the status that the judgements give the limit with this evidence number.
+
+    It is None if the limit is not mentioned, and "unknown" if the answer contradicts itself.
+    """
+    statuses: set[LimitStatus] = set()
     for judgement in judgements:
         if number in judgement.breaks:
             statuses.add("violated")
@@ -304,4 +334,5 @@ def _find_status(number: int, judgements: Sequence[Judgement]) -> LimitStatus | 
 
 
 def _list_ids(sources: Iterable[PromptEvidence]) -> tuple[str, ...]:
+    """Return the distinct journal IDs behind the sources, in order."""
     return tuple(dict.fromkeys(id for source in sources for id in source.ids))

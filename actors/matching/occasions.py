@@ -15,7 +15,7 @@ from parley.records import Value
 from parley.rooms.question import RoomQuestion
 
 _MAX_OPTION_CHARS = 300
-_PROMPT = """\
+OCCASIONS_PROMPT = """\
 A person has wishes and limits that hold only for certain kinds of occasion. For each of the `occasions`, say whether \
 the `question` is about it. Go by meaning, and use the project and the options: a meal at noon is a lunch, and a \
 dinner is not. Answer "unclear" only if it may well be, and they would have to be asked. The user message is JSON \
@@ -38,12 +38,13 @@ class OccasionFits(Value):
 
 async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel | None) -> Fits:
     """Ask the LLM about the person's occasions. The result is empty if there are none, or if no LLM answers."""
-    occasions = set[str]()
+    occasions: set[str] = set()
     for entry in profile.current:
         if entry.scope.occasion and entry.scope.project in (None, proposal.project) and not entry.unused:
             occasions.add(entry.scope.occasion)
     if model is None or not occasions:
         return {}
+
     try:
         return await JUDGE_OCCASIONS.run(model, sorted(occasions), proposal)
     except LlmError:  # The ballot's own call reports an outage.
@@ -51,32 +52,35 @@ async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatM
 
 
 async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: RoomQuestion) -> Fits:
-    subjects = dict[int, str]()
-    options = dict[int, str]()
+    """Have the LLM say for each occasion whether the question, or only some of its options, is of that kind."""
+    subjects: dict[int, str] = {}
+    options: dict[int, str] = {}
     for issue in proposal.issues:
-        for number, each in enumerate(issue.list_subjects(), len(subjects) + 1):
-            start = f" ({each.start:%a %H:%M})" if each.start and each.start.hour else ""
-            subjects[number] = each.original.id
-            options[number] = f"{issue.name}: {each.description[:_MAX_OPTION_CHARS]}{start}"
+        for number, subject in enumerate(issue.list_subjects(), len(subjects) + 1):
+            start = f" ({subject.start:%a %H:%M})" if subject.start and subject.start.hour else ""
+            subjects[number] = subject.original.id
+            options[number] = f"{issue.name}: {subject.description[:_MAX_OPTION_CHARS]}{start}"
     numbered = dict(enumerate(occasions, 1))
 
     def read(answer: OccasionFits) -> Fits:
-        if sorted(each.occasion for each in answer.fits) != list(numbered):
+        if sorted(fit.occasion for fit in answer.fits) != list(numbered):
             raise ValueError("answer once for each number of `occasions`")
-        fits = dict[str, dict[str, Fit]]()
-        for each in answer.fits:
-            require_numbers(each.only_to, subjects, "option")
-            found: dict[str, Fit] = {QUESTION: "unclear" if each.only_to else each.applies}
-            for id in subjects.values() if each.only_to else ():
-                found[id] = "no"
-            for number in each.only_to:
-                found[subjects[number]] = "yes" if each.applies == "yes" else "unclear"
-            fits[numbered[each.occasion]] = found
+
+        fits: dict[str, dict[str, Fit]] = {}
+        for fit in answer.fits:
+            require_numbers(fit.only_to, subjects, "option")
+            found: dict[str, Fit] = {QUESTION: "unclear" if fit.only_to else fit.applies}
+            if fit.only_to:
+                for id in subjects.values():
+                    found[id] = "no"
+            for number in fit.only_to:
+                found[subjects[number]] = "yes" if fit.applies == "yes" else "unclear"
+            fits[numbered[fit.occasion]] = found
         return fits
 
     project = [*proposal.context[-1:], proposal.description]
     data = {"project": project, "question": proposal.question, "options": options, "occasions": numbered}
-    return await ask_and_read(model, compose_prompt(_PROMPT, data), OccasionFits, read)
+    return await ask_and_read(model, compose_prompt(OCCASIONS_PROMPT, data), OccasionFits, read)
 
 
 JUDGE_OCCASIONS = Job("match", llm=_ask_llm)

@@ -37,8 +37,11 @@ from parley.text.words import collect_stems, list_content_words, measure_overlap
 
 PROFILE_STEMS = collect_stems("profile field")
 
-_SAME, _SYNONYM, _KIND, _PARTLY = 1.0, 0.9, 0.8, 0.5
-"""How far an entry carries over to an option. What fits only partly gives an inferred rating, not a stated one."""
+# How far an entry carries over to an option. What fits only partly gives an inferred rating, not a stated one.
+_SAME = 1.0
+_SYNONYM = 0.9
+_KIND = 0.8
+_PARTLY = 0.5
 
 _STATED_CONFIDENCE = 0.95
 _INFERRED_WEIGHT = 0.35
@@ -56,16 +59,15 @@ class OfflineMatcher:
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option, in order. It reads no debate and strikes no line."""
-        return MatchResult(assessments=await run_scoring(lambda: tuple(_assess(request, x) for x in request.options)))
+        assessments = await run_scoring(lambda: tuple(_assess(request, option) for option in request.options))
+        return MatchResult(assessments=assessments)
 
 
 def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
+    """Check an option's hard limits, and add up what times, tastes, skills and soft limits say about it."""
     typed = check_limits(request, option)
     estimates = [typed.estimate, *rate_option(request, option), *_weigh_soft_limits(request, option)]
     return Assessment(checks=typed.checks, estimate=add_up(estimates))
-
-
-# Tastes, skills and opinions
 
 
 class _Subject(NamedTuple):
@@ -80,8 +82,9 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
     """Return an estimate for each entry that is about the option. Times are rated by arithmetic, not here."""
     if is_only_a_time(option):
         return []
-    estimates = list[Estimate]()
-    matches = list[tuple[float, _Subject]]()
+
+    estimates: list[Estimate] = []
+    matches: list[tuple[float, _Subject]] = []
     cues = _collect_cues(option.candidate.label) | _collect_cues(option.candidate.description) | PROFILE_STEMS
     for entry in request.profile.current:
         if not (_may_concern(entry.value, cues) and is_in_force(entry, option.candidate, request.asked_at)):
@@ -92,6 +95,7 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
                 matches.append((fit, subject))
         if not subjects and (estimate := _rate_by_opinion(entry, option)):
             estimates.append(estimate)
+
     matches.sort(key=lambda match: -match[0])
     for fit, subject in matches[:_ENTRIES_PER_OPTION]:
         if fit >= 0.85 * matches[0][0]:  # What names the option outweighs what names its kind.
@@ -125,14 +129,15 @@ def _derive_preferences(value: ProfileValue) -> list[Preference]:
         return [_reduce_to_field(value)]
     if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
         return []
-    preferences = list[Preference]()
+
+    preferences: list[Preference] = []
     score = 0.6 * value.agreement
-    for phrase in (part.phrase for part in read_label(value.statement).parts):
+    for part in read_label(value.statement).parts:
+        phrase = part.phrase
         if phrase.negated:  # it carries over to the rest of a list
             score = -0.6 * value.agreement
-        fields = (
-            term for term in (*phrase.terms, *sorted(phrase.absent)) if load_tables().sections.get(term) == "field"
-        )
+        terms = (*phrase.terms, *sorted(phrase.absent))
+        fields = [term for term in terms if load_tables().sections.get(term) == "field"]
         preferences += [Preference(subject=term, score=score) for term in fields]
     return preferences
 
@@ -143,6 +148,7 @@ def _reduce_to_field(preference: Preference) -> Preference:
     tables = load_tables()
     if not PROFILE_STEMS & collect_stems(subject):
         return preference
+
     rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
     term = tables.terms.get(normalise(" ".join(rest)), "")
     is_field = tables.sections.get(term) == "field" and term in read_label(subject).terms  # not if it is negated
@@ -150,6 +156,7 @@ def _reduce_to_field(preference: Preference) -> Preference:
 
 
 def _list_subjects(entry: ProfileEntry) -> Iterator[_Subject]:
+    """Yield the things that a skill, a taste or an opinion speaks for or against, each with its weight."""
     if isinstance(entry.value, Skill):
         yield _Subject(entry, entry.value.name, _SKILL_WEIGHTS[entry.value.level])
     for value in _derive_preferences(entry.value):
@@ -171,20 +178,24 @@ def _measure_fit(subject: _Subject, option: MatchOption) -> float:
 
 @lru_cache(maxsize=4096)
 def _compare(subject: str, option: str, *, is_task: bool) -> float:
+    """Return how far a view of `subject` carries over to an option's text, from 0 (unrelated) to 1 (the same)."""
     wanted = read_label(subject)
     offered = read_label(option)
     terms = wanted.terms - {"food", "anything"} or wanted.terms
+
     is_denied = any(part.absent & {*terms, *wanted.unrecognised} for part in offered.parts)
     if is_denied and not terms & offered.contents.certain:
         return 0
     if offered.is_prose and not is_task:  # A sentence may say anything about a word in it.
         return _SAME if split_words(subject) == split_words(option) else 0
+
     contained = terms <= offered.contents.certain
     has_claims = any(part.absent for part in wanted.parts)
     if measure_overlap(subject, option) == 1 and (contained or is_task or has_claims):
         return _SAME
     if terms and contained and not has_claims and set(wanted.unrecognised) <= set(offered.unrecognised):
         return _SYNONYM if terms <= offered.terms else _KIND
+
     if is_task:
         return _PARTLY if _is_same_work(wanted, offered) else 0
     dishes = [term for term in offered.terms & wanted.contents.possible if load_tables().sections[term] == "dish"]
@@ -204,14 +215,16 @@ def _says_more(option: MatchOption, subject: str) -> bool:
 
 
 def _rate_by_opinion(entry: ProfileEntry, option: MatchOption) -> Estimate | None:
-    """An opinion rates only an option that says the same, or the same with "not"."""
+    """Rate an option that says the same as an opinion, or the same with "not". Return None for any other."""
     opinion = entry.value
     if not isinstance(opinion, Opinion) or not opinion.agreement:
         return None
+
     held = _reduce(opinion.statement)
     offered = _reduce(option.candidate.label)
     if [word for word in held if word != "not"] != [word for word in offered if word != "not"]:
         return None
+
     sign = 1 if held == offered else -1
     if not held or abs(len(held) - len(offered)) != (sign < 0):
         return None
@@ -219,24 +232,25 @@ def _rate_by_opinion(entry: ProfileEntry, option: MatchOption) -> Estimate | Non
 
 
 def _reduce(statement: str) -> list[str]:
-    """Make "We should use Postgres" equal to "Postgres"."""
+    """Return a statement's stems without filler words, so that "We should use Postgres" equals "Postgres"."""
     return [stem(word) for word in split_words(statement) if word not in _FILLERS]
 
 
 def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
-    """Nothing here can tell whether a condition holds, so an entry with one only fits partly."""
+    """Build the estimate that an entry gives an option: stated if it fits well, and otherwise inferred.
+
+    Nothing here can tell whether a condition holds, so an entry with one only fits partly.
+    """
     value = entry.value
     reason = value.explain_score(1 if isinstance(value, Opinion) and not _derive_preferences(value) else weight)
     if isinstance(value, Leaning) and value.condition:
         fit = min(fit, _PARTLY)
+
     if fit > _PARTLY:
         return cite(entry.id, weight * fit, reason, quote_person(entry.quote), confidence=_STATED_CONFIDENCE)
     confidence = EVEN_ODDS + 0.3 * abs(weight)
     inferred = cite(entry.id, weight * _INFERRED_WEIGHT, reason, quote_person(entry.quote), confidence=confidence)
     return inferred._replace(basis="inferred")
-
-
-# Soft limits
 
 
 def _weigh_soft_limits(request: MatchRequest, option: MatchOption) -> Iterator[Estimate]:
@@ -250,6 +264,7 @@ def _weigh_soft_limits(request: MatchRequest, option: MatchOption) -> Iterator[E
 
 
 def _weigh(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> float:
+    """Return the negative weight of a soft limit that an option exceeds, or 0. A price weighs by its excess."""
     limit = entry.value
     if not isinstance(limit, PriceLimit):
         return _EXCEEDED_WEIGHT if _is_exceeded(entry, request, option) else 0
@@ -261,13 +276,11 @@ def _weigh(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> f
 
 
 def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> bool:
+    """Return whether an option breaks a limit, by arithmetic or else by the tables."""
     finding = entry.limit.check(option.candidate, CheckContext(request.group_size))
     if finding is None:
         finding = screen_option(request, option, [entry]).checks[0].status
     return finding in ("violated", "disputed")
-
-
-# Likes as options
 
 
 def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question: str) -> dict[Candidate, str]:
@@ -278,9 +291,10 @@ def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question:
         issue: The issue's name.
     """
     asked = find_issue_categories(issue, question)
-    liked = []
     if asked & TRIPS:  # "where" asks for a destination, not for a kind of trip
         asked |= find_categories(question) & {"place"}
+
+    liked = []
     for entry, words in worded:
         for value in _derive_preferences(entry.value):
             is_short = len(value.subject.split()) <= _MAX_SUBJECT_WORDS
@@ -298,14 +312,17 @@ def select_candidates(
     for candidate in candidates:
         if len(selected) < limit and seen.isdisjoint((candidate.id, derive_candidate_id(candidate.label))):
             checks = check_limits(request, MatchOption(issue=issue, candidate=candidate)).checks
-            if all(each.status != "violated" for each in checks):
+            if all(check.status != "violated" for check in checks):
                 seen.add(candidate.id)
                 selected.append(candidate)
     return tuple(selected)
 
 
 def _name_like(subject: str) -> Candidate:
-    """Give "grilled halloumi" the ID of "halloumi", so that a room merges them, but keep "hot dog" apart from "dog"."""
+    """Build the candidate for a liked thing.
+
+    "Grilled halloumi" gets the ID of "halloumi", so that a room merges them, but "hot dog" stays apart from "dog".
+    """
     candidate = build_candidate(subject)
     terms = read_label(subject).terms
     plain = " ".join(word for word in subject.split() if load_tables().roles.get(normalise(word)) != "neutral")
@@ -317,6 +334,7 @@ def _fits_issue(preference: Preference, quote: str, issue: str, asked: Terms) ->
     """Whether a liked thing is of the kind that an issue asks for. If that cannot be told, it is not."""
     subject = read_label(preference.subject)
     categories = categorise_terms(subject.terms) | ({preference.category or "other"} - {"other"})
+
     if PROFILE_STEMS & collect_stems(issue):
         is_field = any(load_tables().sections[term] == "field" for term in subject.terms)
         return is_field or bool((PROFILE_STEMS | {"show"}) & collect_stems(quote))
@@ -324,6 +342,7 @@ def _fits_issue(preference: Preference, quote: str, issue: str, asked: Terms) ->
         return True
     if not (asked and categories):
         return False
+
     if asked & MEALS:
         is_bar = "place" in categories and "alcohol" in subject.contents.possible
         if is_bar and "place" not in asked:

@@ -29,6 +29,7 @@ class SimilarityService:
         if missing := [text for text in wanted if text not in found]:
             rows = await self._embedder.embed(missing)
             found |= {text: np.asarray(row, dtype=np.float32) for text, row in zip(missing, rows, strict=True)}
+
         for text, vector in found.items():
             cache[text] = vector
             cache.move_to_end(text)
@@ -46,5 +47,8 @@ class SimilarityService:
 
 @lru_cache(maxsize=16)
 def _get_cache(embedder: Embedder) -> OrderedDict[str, Vector]:
-    """Least recently used first. It lives in an `lru_cache`, so that `clear_caches` drops the texts."""
+    """Return an embedder's cached vectors by text, least recently used first.
+
+    It lives in an `lru_cache`, so that `clear_caches` drops the texts.
+    """
     return OrderedDict()

@@ -80,10 +80,13 @@ class _Checker:
         self._tables = load_tables()
         self._option = option
         self._group_size = request.group_size
+
         candidate = option.candidate
-        self._attributes = attributes = candidate.attributes
+        attributes = candidate.attributes
+        self._attributes = attributes
         self._text = ", ".join((candidate.description, *attributes.contains))
         self.label: ParsedLabel = read_label(self._text)
+
         self._is_prose = self.label.is_prose
         self._is_task = option.kind == "task"
         self._is_time = is_only_a_time(option)
@@ -96,24 +99,25 @@ class _Checker:
         self._topics = request.topics.get(option.issue, TOPICS)
         self._asked = find_issue_categories(option.issue, request.question)
         if self._is_task or self._is_time:
-            self._topics, self._asked = (), frozenset({"task" if self._is_task else "time"})
+            self._topics = ()
+            self._asked = frozenset({"task" if self._is_task else "time"})
         self._named = categorise_terms(self.label.terms) | (find_categories(candidate.label) & (MEALS | OUTINGS))
         self._stated = frozenset(attributes.categories) - {"time", "other"}
         self._categories = self._asked if self._is_task else self._asked | self._stated | self._named
 
     def check(self, entry: ProfileEntry) -> LimitCheck:
-        """Check one hard limit."""
+        """Check the option against one hard limit. A violation that may be a misreading is only "disputed"."""
         candidate = self._option.candidate
         disputed = False
+
         match value := entry.value:
             case Allergy():
                 substances = _resolve_substances(value.allergen)
-                status = _find_worst_status(self._check_allergen(each) for each in substances)
-                disputed = any(self._is_claimed_absent(each.name) for each in substances)
+                status = _find_worst_status(self._check_allergen(substance) for substance in substances)
+                disputed = any(self._is_claimed_absent(substance.name) for substance in substances)
             case Diet():
-                status = self._limit_to_topic(
-                    self._check_diet(value), "food", is_allergen=value.name in _ALLERGEN_DIETS
-                )
+                is_allergen = value.name in _ALLERGEN_DIETS
+                status = self._limit_to_topic(self._check_diet(value), "food", is_allergen=is_allergen)
                 excluded = self._tables.diets[value.name].excludes if value.name else value.excludes
                 disputed = all(map(self._is_claimed_absent, excluded))
             case AccessNeed():
@@ -135,6 +139,7 @@ class _Checker:
                 status = "unknown" if self._may_concern(value.subject, or_time=True) else "met"
             case _:
                 status = "unknown"
+
         if status == "violated" and (disputed or self._may_be_idiom()):
             return build_check(entry, candidate, "disputed")
         return build_check(entry, candidate, status)
@@ -143,17 +148,19 @@ class _Checker:
         """Whether the entry is an allergy, and the tables list its allergen for some recipes of this option."""
         if self._is_inedible_item:  # a cookie banner has no recipe
             return False
-        return isinstance(entry.value, Allergy) and any(
-            self._may_contain(part, substance.name)
-            for part in self.label.parts
-            for substance in _resolve_substances(entry.value.allergen)
-            if self._tables.is_food(substance.name) and not part.figurative
-        )
+        if not isinstance(entry.value, Allergy):
+            return False
 
-    # Whether a limit bears on the option
+        substances = _resolve_substances(entry.value.allergen)
+        foods = [substance.name for substance in substances if self._tables.is_food(substance.name)]
+        literal_parts = [part for part in self.label.parts if not part.figurative]
+        return any(self._may_contain(part, food) for part in literal_parts for food in foods)
 
     def _limit_to_topic(self, status: LimitStatus, topic: Topic, *, is_allergen: bool = False) -> LimitStatus:
-        """Outside its topic a limit raises no doubt, and only an allergen counts in a name such as "Chicken Run"."""
+        """Return a limit's status, relaxed if the room is not about the limit's topic.
+
+        Outside its topic a limit raises no doubt, and only an allergen counts in a name such as "Chicken Run".
+        """
         if topic in self._topics or (self._is_task and topic == "place"):
             return status
         has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
@@ -168,7 +175,7 @@ class _Checker:
         return bool(self.label.unrecognised) and not is_physical
 
     def _may_be_food(self) -> bool:
-        """Whether its room is about food, and it is not known to be something else."""
+        """Whether the room is about food, and the option is not known to be something else."""
         if "food" not in self._topics or normalise(self._text) == "water":
             return False
         if (self._named | self._stated) & MEALS:
@@ -182,7 +189,7 @@ class _Checker:
         return bool(self._asked & MEALS) or self._is_prose or first | self._stated <= {"place", "item"}
 
     def _may_be_outing(self) -> bool:
-        """Whether its room is about a place or an activity, and it is not known to be a dish or an object."""
+        """Whether the room is about a place or an activity, and the option is not known to be a dish or a thing."""
         if "place" not in self._topics:
             return False
         if (self._named | self._stated) & OUTINGS:
@@ -191,7 +198,7 @@ class _Checker:
         return not (is_something_else or self._is_inedible_item)
 
     def _may_be_work(self) -> bool:
-        """Whether it is called a task, or names physical work. "React" alone may be a framework."""
+        """Whether the option is called a task, or names physical work. "React" alone may be a framework."""
         is_physical = "task" in self._named and "tracked" in self.label.contents.possible
         return is_physical or "task" in self._asked | find_categories(self._option.candidate.label)
 
@@ -203,6 +210,7 @@ class _Checker:
         """
         if self._names_any(words):
             return True
+
         label = read_label(words)
         categories = categorise_terms(label.terms)
         if categories and categories <= MEALS:
@@ -218,20 +226,23 @@ class _Checker:
         terms = label.terms.union(*(part.absent for part in label.parts))
         return bool(terms & self.label.contents.possible or collect_stems(words) & collect_stems(self._text))
 
-    # Food
-
     def _check_allergen(self, substance: _Substance) -> LimitStatus:
+        """Check the option for one allergen, which is a food or something that one can meet at a place."""
         if substance.name in self._tables.sections and not self._tables.is_food(substance.name):
             is_visited = self._may_be_outing() and self._categories != {"travel"}
             return self._check_thing(substance, relevant=is_visited)
         return self._limit_to_topic(self._check_food(substance, allergy=True), "food", is_allergen=True)
 
     def _check_diet(self, diet: Diet) -> LimitStatus:
+        """Check the option against a diet: the foods that it lists, and the rules of its name, such as "kosher"."""
         if self._is_task:
             return "met"
-        statuses = [self._check_food(each) for name in diet.excludes for each in _resolve_substances(name, self._text)]
+
+        substances = [substance for name in diet.excludes for substance in _resolve_substances(name, self._text)]
+        statuses = [self._check_food(substance) for substance in substances]
         if diet.name is None:
             return _find_worst_status(statuses)
+
         rule = self._tables.diets[diet.name]
         statuses += [self._check_food(_Substance(name)) for name in rule.excludes]
         for part in self.label.parts:
@@ -246,6 +257,11 @@ class _Checker:
         return _find_worst_status(statuses)
 
     def _check_food(self, substance: _Substance, *, allergy: bool = False) -> LimitStatus:
+        """Return whether the option has a food ("violated"), may have it ("unknown") or is free of it ("met").
+
+        Args:
+            allergy: Be stricter: related foods raise a doubt, and a menu to choose from is no way out.
+        """
         name = substance.name
         parts = self.label.parts
         if hits := [part for part in parts if self._contains(part, name, allergy=allergy)]:
@@ -255,6 +271,7 @@ class _Checker:
                 return "met"
             literal = eaten or not (is_place_name or all(part.figurative for part in hits))
             return "violated" if literal and (substance.exact or allergy) else "unknown"
+
         if self._is_stated_absent(name) and not self._is_prose:
             return "met"
         kinds = self._tables.expand(name).certain
@@ -264,6 +281,7 @@ class _Checker:
             return "met"
         if allergy and kinds & _CROSS_REACTIVE_GROUPS & self.label.contents.certain:
             return "unknown"
+
         can_choose = not allergy and bool(kinds & _AVOIDABLE_ON_A_MENU)
         if can_choose and name == "alcohol" and "drink" not in self._categories and "food" in self._categories:
             return "unknown" if name in self.label.contents.possible else "met"
@@ -272,12 +290,14 @@ class _Checker:
             return "unknown"
         if (parts and not open_parts) or (can_choose and "menu" in self.label.contents.certain):
             return "met"
+
         recognised = any(
             self._tables.is_food(term) and self._tables.sections[term] != "marker" for term in self.label.terms
         )
         return "met" if recognised and all(self._is_fully_listed(part, name) for part in open_parts) else "unknown"
 
     def _contains(self, part: LabelPart, name: str, *, allergy: bool = False) -> bool:
+        """Whether a part of the label surely has a substance, also within a mixed group such as "seafood"."""
         written = " ".join((*part.phrase.unrecognised, *part.phrase.terms)).split()
         if name in part.contents.certain or (name not in self._tables.sections and set(name.split()) <= set(written)):
             return True
@@ -286,6 +306,7 @@ class _Checker:
         return mixed and not self._tables.is_covered(name, part.absent)
 
     def _may_contain(self, part: LabelPart, name: str) -> bool:
+        """Whether some recipes or kinds of a part of the label have a substance."""
         kinds = self._tables.expand(name).certain if self._tables.sections.get(name) in INGREDIENT_SECTIONS else ()
         return name in part.contents.possible or any(group in kinds for group, _ in part.contents.unspecified)
 
@@ -297,25 +318,30 @@ class _Checker:
             return True
         # A dish may list only "milk" although it has butter, so something of the same kind leaves a doubt.
         kinds = self._tables.expand(name).certain
-        related = {each for each in kinds if self._tables.sections[each] == "ingredient"} & part.contents.possible
+        related = {kind for kind in kinds if self._tables.sections[kind] == "ingredient"} & part.contents.possible
         return "tracked" in kinds and not related
 
     def _has_only_ingredients(self, part: LabelPart) -> bool:
+        """Whether a part of the label names no dish and no eatery, whose contents would be uncertain."""
         return all(self._tables.sections[term] not in ("dish", "eatery") for term in part.phrase.terms)
 
     def _is_claimed_absent(self, name: str) -> bool:
-        """Whether anything in the option claims to be without it, so that a veto deserves a question."""
+        """Whether anything in the option claims to be without a substance, so that a veto deserves a question."""
         in_label = any(self._tables.is_covered(name, part.absent) for part in self.label.parts)
         return in_label or self._is_stated_absent(name)
 
     def _is_stated_absent(self, name: str) -> bool:
-        absent = {each.name for text in self._attributes.free_from for each in _resolve_substances(text) if each.exact}
-        absent.update(*(self._tables.diets[diet].excludes for diet, suits in self._attributes.diets.items() if suits))
+        """Whether the option's typed attributes exclude a substance, by `free_from` or by a diet that it suits."""
+        absent: set[str] = set()
+        for text in self._attributes.free_from:
+            absent.update(substance.name for substance in _resolve_substances(text) if substance.exact)
+        for diet, suits in self._attributes.diets.items():
+            if suits:
+                absent.update(self._tables.diets[diet].excludes)
         return self._tables.is_covered(name, frozenset(absent))
 
-    # Everything else
-
     def _check_access(self, need: AccessNeed) -> LimitStatus:
+        """Check the option against an access need, by the barriers and the features that it names or denies."""
         rule = self._tables.access[need.need]
         parts = self.label.parts
         absent = {term for part in parts for term in part.phrase.absent}
@@ -323,10 +349,12 @@ class _Checker:
         claims = [part for part in parts if rule.feature & part.contents.certain]
         provided = bool(rule.overcomes & absent) or any(not part.phrase.doubtful for part in claims)
         barriers = rule.barriers & self.label.contents.certain
+
         if rule.feature & missing or ((missing or barriers) and (self._is_prose or not claims)):
             return "violated"
         if self._attributes.access.get(need.need) and not self._is_prose:
             return "met"
+
         obstacles = rule.barriers & self.label.contents.possible
         if not missing and not any("ground floor" in part.phrase.terms for part in claims):
             obstacles -= rule.overcomes
@@ -340,54 +368,52 @@ class _Checker:
         """Whether the option ends in a duration within the limit, and nothing else in it could multiply that."""
         name, _, effort = digitise_numbers(self._text.lower(), minimum=2).replace("(", ", ").rpartition(", ")
         minutes = parse_minutes(effort)
-        is_plain = set(split_words(remove_durations(effort))) <= {
-            "a",
-            "per",
-            "each",
-            "person",
-            "in",
-            "total",
-            capacity.per,
-        }
+        plain_words = {"a", "per", "each", "person", "in", "total", capacity.per}
+        is_plain = set(split_words(remove_durations(effort))) <= plain_words
         may_repeat = any(
             word[0].isdigit() or word == "every" or word.endswith(("ly", "days")) for word in split_words(name)
         )
+
         if minutes is None or not is_plain or may_repeat or self._attributes.recurrence:
             return False
         return capacity.unit == "hours" and minutes <= 60 * capacity.amount
 
     def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitCheck:
+        """Check a price limit within its category. An outing without a price leaves the limit unknown."""
         candidate = self._option.candidate
         finding = limit.check_price(candidate, self._group_size)
         scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
         if finding is None:
             is_covered = limit.category is None or bool(self._categories & scope)
             is_stay = limit.per != "night" or bool(self._categories & TRIPS)
-            return build_check(
-                entry, candidate, "unknown" if self._may_be_outing() and is_covered and is_stay else "met"
-            )
+            may_cost = self._may_be_outing() and is_covered and is_stay
+            return build_check(entry, candidate, "unknown" if may_cost else "met")
+
         if self._categories & scope:
             return build_check(entry, candidate, finding)
         unclear = self._categories <= {"place", "time"} or limit.category in ("place", "activity", "other")
         return build_check(entry, candidate, "unknown" if unclear else "met")
 
     def _check_text(self, limit: TextLimit) -> LimitStatus:
+        """Check a limit in free text by the things that it excludes. Without any, it is unknown where it may apply."""
         if normalise(self._option.candidate.label) in map(normalise, limit.excludes):
             return "violated"
-        substances = [each for name in limit.excludes for each in _resolve_substances(name, self._text)]
+        substances = [substance for name in limit.excludes for substance in _resolve_substances(name, self._text)]
         if not substances:
             return "unknown" if self._bears_on(limit) or self._names_any(limit.text) else "met"
-        statuses = list[LimitStatus]()
-        for each in substances:
-            if limit.topic == "food" or self._tables.is_food(each.name):
-                statuses.append(self._limit_to_topic(self._check_food(each), "food"))
+
+        statuses: list[LimitStatus] = []
+        for substance in substances:
+            if limit.topic == "food" or self._tables.is_food(substance.name):
+                statuses.append(self._limit_to_topic(self._check_food(substance), "food"))
                 continue
-            status = self._check_thing(each, relevant=self._bears_on(limit))
-            is_about_place = self._tables.sections.get(each.name) in (*OUTINGS, "marker")
+            status = self._check_thing(substance, relevant=self._bears_on(limit))
+            is_about_place = self._tables.sections.get(substance.name) in (*OUTINGS, "marker")
             statuses.append(self._limit_to_topic(status, "place") if is_about_place else status)
         return _find_worst_status(statuses)
 
     def _bears_on(self, limit: TextLimit) -> bool:
+        """Whether the topic of a limit in free text may concern the option."""
         match limit.topic:
             case "food":
                 return self._may_be_food()
@@ -403,12 +429,20 @@ class _Checker:
                 return self._may_concern(limit.text)
 
     def _check_delegated(self, limit: TextLimit) -> LimitStatus:
-        """Somebody else does the work. Tables cannot tell a refusal to do it from a principle against its result."""
+        """Check a limit in free text against work that somebody else does. The result is never "violated".
+
+        The tables cannot tell a refusal to do the work from a principle against its result.
+        """
         excluded = categorise_terms(read_label(", ".join(limit.excludes)).terms)
         is_clear = excluded == {"task"} or self._check_text(limit) == "met"
         return "met" if is_clear else "unknown"
 
     def _check_thing(self, thing: _Substance, *, relevant: bool) -> LimitStatus:
+        """Check whether the option involves a thing to avoid that is no food, such as flying or cats.
+
+        Args:
+            relevant: The limit may concern this kind of option, so what is not understood leaves a doubt.
+        """
         name = thing.name
         known = thing.name in self._tables.sections
         if hits := [part for part in self.label.parts if self._contains(part, name)]:
@@ -419,15 +453,18 @@ class _Checker:
                 and not self._is_task
             )
             return "violated" if thing.exact and not in_a_name else "unknown"
+
         if any(name in part.absent for part in self.label.parts) or self._is_stated_absent(name):
             return "unknown" if self._is_prose else "met"
         may_involve = name in self.label.contents.possible and (relevant or self._is_task)
         if may_involve or (not known and collect_stems(name) & collect_stems(self._text)):
             return "unknown"
+
         clear = (part.phrase for part in self.label.parts if not part.phrase.doubtful)
         sections = {self._tables.sections[term] for phrase in clear for term in phrase.terms}
         if self._tables.sections.get(name) == "travel" and relevant and (self._asked & TRIPS or "travel" in sections):
             return "met" if "travel" in sections and not self._is_prose else "unknown"
+
         listed = known and (self._tables.is_tracked(name) or self._tables.sections[name] != "marker")
         understood = bool(self.label.terms) and not self.label.unrecognised
         return "met" if not relevant or (listed and understood) else "unknown"
@@ -443,9 +480,11 @@ def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:
     tables = load_tables()
     if term := tables.terms.get(normalise(name)) or tables.terms.get(normalise(translate_food(name))):
         return [_Substance(term)]
+
     substances: list[_Substance] = []
     qualified = any(tables.roles.get(word) == "neutral" for word in normalise(name).split())
-    for phrase in (part.phrase for part in read_label(name).parts):
+    for part in read_label(name).parts:
+        phrase = part.phrase
         terms = [term for term in (*phrase.terms, *sorted(phrase.absent)) if term not in ("food", "drink", "anything")]
         exact = len(terms) == 1 and not phrase.unrecognised and not qualified
         substances += [_Substance(term, exact or normalise(name) in normalise(option_text)) for term in terms]
