@@ -22,7 +22,8 @@ def find_event_uid(item: str) -> str | None:
     uid = item.removeprefix("event:")
     with suppress(ValueError):
         uid = bytes.fromhex(uid.partition(":")[0]).decode("latin-1")
-    return found[0] if (found := _DERIVED_UID.search(uid.lower())) else None
+    found = _DERIVED_UID.search(uid.lower())
+    return found[0] if found else None
 
 
 def list_competing(
@@ -33,30 +34,40 @@ def list_competing(
     Left out are the room's own events, later bookings that overlap them, and the occasion whose details the
     room decides.
     """
-    uids = {
-        derive_event_uid(proposal.room, issue.name, number + 1)
-        for issue in proposal.issues
-        for number in range(max(1, len(issue.candidates) if issue.picks_several else 0))
-    }
-    own = [slot for each in bookings.values() if each.room == proposal.room for slot in each.slots]
+    own_uids = set()
+    for issue in proposal.issues:
+        most_events = max(1, len(issue.candidates)) if issue.picks_several else 1
+        own_uids.update(derive_event_uid(proposal.room, issue.name, number + 1) for number in range(most_events))
+
+    own_bookings = [booking for booking in bookings.values() if booking.room == proposal.room]
+    own_slots = [slot for booking in own_bookings for slot in booking.slots]
     later = set(dropwhile(lambda id: bookings[id].room != proposal.room, bookings))  # and its own
-    related = {id: each for id, each in bookings.items() if each.project == proposal.project and each.slots}
+    occasions = _find_occasions(bookings, proposal)
+
+    def competes(appointment: KnownBusy) -> bool:
+        if appointment.uid in own_uids or appointment.evidence_id in occasions:
+            return False
+        return not (appointment.evidence_id in later and any(slot.overlaps(appointment.busy) for slot in own_slots))
+
+    return tuple(filter(competes, appointments))
+
+
+def _find_occasions(bookings: Mapping[str, Booking], proposal: RoomQuestion) -> set[str]:
+    """Return the IDs of the project's bookings of which every time that the room could choose is a part."""
+    related = {id: booking for id, booking in bookings.items() if booking.project == proposal.project and booking.slots}
     times = _list_times(proposal) if related else []
-    occasions = {id for id, each in related.items() if times and all(_is_part(*x, each.slots) for x in times)}
-    return tuple(
-        each
-        for each in appointments
-        if each.uid not in uids
-        and each.evidence_id not in occasions
-        and not (each.evidence_id in later and any(slot.overlaps(each.busy) for slot in own))
-    )
+    if not times:
+        return set()
+    return {id for id, booking in related.items() if all(_is_part(issue, time, booking.slots) for issue, time in times)}
 
 
 def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> dict[str, Booking]:
     """Return the bookings of work that count in a room: not its own, nor what it or a later one replaces."""
-    revisited = [each for each in proposal.project_context.precedents if each.is_revisited and not each.is_protected]
+    precedents = proposal.project_context.precedents
+    revisited = [precedent for precedent in precedents if precedent.is_revisited and not precedent.is_protected]
     replaced = {proposal.room, *proposal.list_replaced(revisited)}
-    plans = dict[str, Booking]()
+
+    plans: dict[str, Booking] = {}
     for id, booking in reversed(bookings.items()):
         if booking.work and replaced.isdisjoint([booking.room, *booking.replaces]):
             plans[id] = booking
@@ -68,17 +79,20 @@ def _list_times(proposal: RoomQuestion) -> list[tuple[Issue, Interval]]:
     """Return every time that the room could choose; nothing while the twins are still to propose days."""
     if any(issue.subject_kind == "time" for issue in proposal.open_issues):
         return []
-    return [
-        (issue, time)
-        for issue in proposal.issues
-        for candidate in issue.candidates
-        for each in issue.list_checked(candidate)
-        for time in each.list_times(ZoneInfo(proposal.timezone), proposal.asked_at)
-    ]
+
+    times: list[tuple[Issue, Interval]] = []
+    for issue in proposal.issues:
+        subjects = [subject for candidate in issue.candidates for subject in issue.list_checked(candidate)]
+        for subject in subjects:
+            times += [(issue, time) for time in subject.list_times(ZoneInfo(proposal.timezone), proposal.asked_at)]
+    return times
 
 
 def _is_part(issue: Issue, time: Interval, slots: Sequence[Slot]) -> bool:
-    """A place, a task or a plan may share a booked time. Another meeting has to be a part of booked days."""
+    """Return whether a time that an issue could choose belongs to the occasion that is booked in these slots.
+
+    A place, a task or a plan may share a booked time. Another meeting has to be a part of booked days.
+    """
     if issue.may_share_time:
         return any(slot.overlaps(time) for slot in slots)
     days = (slot for slot in slots if slot.all_day and (slot.start, slot.end) != (time.start, time.end))

@@ -103,9 +103,8 @@ def introduce_author(evidence: Evidence) -> str:
         return "A record says"
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
-    return (
-        f"{name_or_default(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
-    )
+    name = name_or_default(evidence.speaker or "", "Somebody")
+    return f"{name} shared" if evidence.whose == "unknown" else f"{name} wrote"
 
 
 def contains_words(text: str, part: str) -> bool:
@@ -113,9 +112,11 @@ def contains_words(text: str, part: str) -> bool:
     return normalise_text(part) in normalise_text(text)
 
 
-def spans_overlap(one: Span | None, other: Span | None) -> bool:
+def spans_overlap(first: Span | None, second: Span | None) -> bool:
     """Return whether two spans share bytes of the same document. False if either is None."""
-    return bool(one and other and one.document == other.document and one.start < other.end and other.start < one.end)
+    if not (first and second):
+        return False
+    return first.document == second.document and first.start < second.end and second.start < first.end
 
 
 def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
@@ -127,9 +128,9 @@ def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
     return evidence.source == "chat" and evidence.valid_from == entry.stated_at
 
 
-# --- Attribution rules: a twin says "I" only for its own person's words.
-
-
 def may_answer_for_owner(evidence: Evidence) -> bool:
-    """Return whether evidence may describe the twin's person: nobody else wrote or supplied it."""
+    """Return whether evidence may describe the twin's person: nobody else wrote or supplied it.
+
+    A twin says "I" only for its own person's words.
+    """
     return evidence.whose in ("own", "record") or (evidence.whose == "unknown" and evidence.speaker is None)

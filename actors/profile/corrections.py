@@ -68,18 +68,22 @@ def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime
     if limit := _find_weakened_limit(fold, entries):
         description = limit.describe(fold.timezone, fold.profile.titles)
         raise RequestError(f"Another line contradicts “{description}”.", 409, "Correct one of them, and then confirm.")
+
     events: list[NewEvent] = []
     for id in entries:
         events += build_correction(fold, [id], "confirm", f"{key}:{id}", at)
-    if any(each.origin == "llm" and not each.confirmed for each in summary.account):
+    if any(statement.origin == "llm" and not statement.confirmed for statement in summary.account):
         event = Corrected(ids=(fold.state.value_summary.written_id,), change="confirm")
         events.append(NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event))
     return events
 
 
 def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry | None:
-    """A confirmed entry may replace or stand in for a hard limit, where a suggested one may not."""
-    statements = {id: each for id, each in fold.statements.items() if not each.is_unread}
+    """Return a hard limit that would end or be relaxed if the entries with these IDs were confirmed, or None.
+
+    A confirmed entry may replace or stand in for a hard limit, where a suggested one may not.
+    """
+    statements = {id: statement for id, statement in fold.statements.items() if not statement.is_unread}
     statements |= {id: statements[id].replace(status="confirmed") for id in ids}
     before = fold.profile
     after = before.replace(entries=resolve_entries(statements, fold.state.read_at))
@@ -90,7 +94,7 @@ def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry 
         return lasts and not has_new_exception
 
     for limit in before.limits:
-        if not any(is_repetition(each, limit) and is_as_strict(each, limit) for each in after.limits):
+        if not any(is_repetition(kept, limit) and is_as_strict(kept, limit) for kept in after.limits):
             return limit
     return None
 
@@ -120,7 +124,7 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
     for entry in profile.entries:
         if entry.id == entry_id:
             return entry
-    if any(each.evidence_id == entry_id for each in profile.busy):
+    if any(appointment.evidence_id == entry_id for appointment in profile.busy):
         raise RequestError("An appointment is not corrected here.", 404, "Change your calendar, and upload it again.")
     advice = f"Use an ID from GET /twin/{profile.person}/profile."
     raise RequestError(f"The profile has no entry {entry_id!r}.", 404, advice)
@@ -144,25 +148,28 @@ def build_correction(
         audience: The widest audience that the entries keep.
     """
     statements = {entry_id: fold.statements[entry_id] for entry_id in ids if entry_id in fold.statements}
-    statements = {entry_id: each.restrict(audience) for entry_id, each in statements.items()}
+    statements = {entry_id: statement.restrict(audience) for entry_id, statement in statements.items()}
+
     correction = Corrected(ids=tuple(ids), change=change)
     if change != "not_me":
-        statements = {entry_id: _change_statement(each, change, at) for entry_id, each in statements.items()}
+        statements = {id: _change_statement(statement, change, at) for id, statement in statements.items()}
         if ids[0] in statements and change in ("group", "mediator"):
             statements[ids[0]] = statements[ids[0]].replace(audience=change)
         decision = fold.profile.decisions.get(ids[0])
         decision = decision and _change_decision(decision, change, at)
         correction = Corrected(ids=tuple(ids), change=change, statements=statements, decision=decision)
+
     own = NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=correction)
     events: list[NewEvent] = [own, *_notify_projects(own, fold, statements, change)]
     if change == "not_me":
-        silenced = fingerprint_statements(each for each in statements.values() if each.origin != "form")
+        silenced = fingerprint_statements(statement for statement in statements.values() if statement.origin != "form")
         forgotten = Forgotten(ids=tuple(ids), silenced=tuple(sorted(silenced)))
         events.append(NewEvent(stream=own.stream, key=f"retracted:{key}", occurred_at=at, event=forgotten))
     return events
 
 
 def _change_statement(statement: Statement, change: Change, at: datetime) -> Statement:
+    """Return a statement as it is after a correction that was made at a time."""
     until = statement.valid_until
     match change:
         case "confirm":
@@ -183,7 +190,10 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
 
 
 def _change_audience(statement: Statement, change: Change) -> Statement:
-    """A wider audience releases only the wording: a private sentence may hold the cause."""
+    """Return a statement with the privacy marks of a correction to "group", "mediator", "self" or "private".
+
+    A wider audience releases only the wording: a private sentence may hold the cause.
+    """
     match change:
         case "group":
             return statement.replace(confidential=False)
@@ -194,6 +204,7 @@ def _change_audience(statement: Statement, change: Change) -> Statement:
 
 
 def _change_decision(decision: OwnChoice, change: Change, at: datetime) -> OwnChoice:
+    """Return one of the person's choices as it is after a correction. Raises RequestError (422) if none applies."""
     match change:
         case "confirm":
             return decision.replace(valid_until=None)
@@ -208,6 +219,7 @@ def _change_decision(decision: OwnChoice, change: Change, at: datetime) -> OwnCh
 
 
 def _regrade_value(value: BaseValue, change: Change) -> ProfileValue:
+    """Make a taste, opinion or skill one step stronger or weaker. Raises RequestError (422) for other values."""
     match value:
         case Preference():
             return value.replace(score=_regrade(value.score, change))
@@ -225,16 +237,17 @@ def _regrade_value(value: BaseValue, change: Change) -> ProfileValue:
 def _regrade(score: float, change: Change) -> float:
     """Move a score away from zero or towards it, keeping its sign."""
     size = abs(score)
-    return copysign(
-        round(min(1.0, size + _STRENGTH_STEP) if change == "stronger" else max(size / 2, size - _STRENGTH_STEP), 3),
-        score,
-    )
+    size = min(1.0, size + _STRENGTH_STEP) if change == "stronger" else max(size / 2, size - _STRENGTH_STEP)
+    return copysign(round(size, 3), score)
 
 
 def _notify_projects(
     own: NewEvent, fold: ProfileFold, statements: Mapping[str, Statement], change: Change
 ) -> Iterator[NewEvent]:
-    """Other twins read shared text from the project's stream, so it records which sentences are withheld."""
+    """Yield an event for each corrected entry that a project shares, saying which sentences are now withheld.
+
+    Other twins read shared text from the project's stream, and never see the person's `own` event.
+    """
     for entry_id, statement in statements.items():
         if entry_id in fold.state.projects:
             has_ended = statement.valid_until is not None and statement.valid_until <= own.occurred_at
@@ -266,8 +279,8 @@ def drop_forgotten_turns(
         if not cited:
             return turn.version < max(forgotten_versions.values(), default=0)
         return any(
-            each.id.partition(":")[0] in forgotten or remove_withheld(each.quote, withheld) != each.quote
-            for each in cited
+            evidence.id.partition(":")[0] in forgotten or remove_withheld(evidence.quote, withheld) != evidence.quote
+            for evidence in cited
         )
 
     return [turn for turn in turns if turn.event.message_id not in forgotten_versions and not may_repeat(turn)]

@@ -77,10 +77,12 @@ class DisclosurePolicy:
         self._proposal = proposal
         self._occasions = occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
+
         self.project = project
         self.is_guest = is_guest
-        self.posts = list[Source]()
-        self.conversation = list[Evidence]()
+        self.posts: list[Source] = []
+        self.conversation: list[Evidence] = []
+
         self.position = fold.position
         self.booking_version = fold.state.booking_version
         self.mode: SpeakingMode = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
@@ -91,8 +93,12 @@ class DisclosurePolicy:
     def unused(self) -> tuple[ProfileEntry, ...]:
         """The entries of which the person said "do not use this", and what they had said alike but was read later."""
         entries = self.whole.entries
-        since = {identify_claim(each): each.correction.at for each in entries if each.unused and each.correction}
-        return tuple(x for x in entries if x.unused or (since and x.stated_at < since.get(identify_claim(x), NEVER)))
+        since = {identify_claim(entry): entry.correction.at for entry in entries if entry.unused and entry.correction}
+
+        def was_switched_off_later(entry: ProfileEntry) -> bool:
+            return bool(since) and entry.stated_at < since.get(identify_claim(entry), NEVER)
+
+        return tuple(entry for entry in entries if entry.unused or was_switched_off_later(entry))
 
     @cached_property
     def profile(self) -> Profile:
@@ -108,7 +114,7 @@ class DisclosurePolicy:
             busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
             plans=select_other_plans(state.bookings, self._proposal) if self._proposal else {},
             calendars=profile.calendars,
-            decisions={id: each for id, each in profile.decisions.items() if not each.is_secret},
+            decisions={id: choice for id, choice in profile.decisions.items() if not choice.is_secret},
             corrected=profile.corrected,
             value_summary=profile.value_summary,
         )
@@ -125,15 +131,20 @@ class DisclosurePolicy:
 
         Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text.
         """
-        entries = [each for each in self._standing if each.audience == audience and self._is_sayable(each)]
+        entries = [entry for entry in self._standing if entry.audience == audience and self._is_sayable(entry)]
         newest = {entry.wording: entry for entry in entries}
         return [entry for entry in entries if newest[entry.wording] is entry]
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:
+        """The entries that still hold here, of any audience."""
         return list_standing(self.profile)
 
     def _is_sayable(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry may be said here, whatever its audience.
+
+        One that may be outdated is never said. One from a post is said only in its project, and not before guests.
+        """
         if entry.doubt == "age":
             return False
         return entry.source_file != CONVERSATION or (self.is_posted(entry) and not self._admits_guests)
@@ -145,7 +156,8 @@ class DisclosurePolicy:
     @cached_property
     def withheld(self) -> frozenset[str]:
         """The fingerprints of the sentences that are outdated or were taken back. No post with one is repeated."""
-        private = [x for x in self._fold.profile.entries if x.private and (x.span or x.audience != "group")]
+        entries = self._fold.profile.entries
+        private = [entry for entry in entries if entry.private and (entry.span or entry.audience != "group")]
         outdated = list_outdated(self.profile)
         return self._fold.state.silenced | fingerprint_statements([*private, *self.unused, *outdated])
 
@@ -169,9 +181,10 @@ def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
     """Return the fingerprints of the sentences that are forgotten, confided, out of use, or no longer shared."""
     policy = DisclosurePolicy(fold, "")
     state = fold.state
-    confided = [each for each in policy.whole.entries if each.confidential]
-    shared = [x for x in fold.profile.entries if x.id in state.projects and (x.span or x.id in state.corrected)]
-    recalled = [each for each in shared if each.private or state.corrected.get(each.id) == "not_any_more"]
+    confided = [entry for entry in policy.whole.entries if entry.confidential]
+    in_projects = [entry for entry in fold.profile.entries if entry.id in state.projects]
+    shared = [entry for entry in in_projects if entry.span or entry.id in state.corrected]
+    recalled = [entry for entry in shared if entry.private or state.corrected.get(entry.id) == "not_any_more"]
     return state.silenced | fingerprint_statements([*policy.unused, *confided, *recalled])
 
 
@@ -181,10 +194,11 @@ def find_restricted(
     """Return what has to leave a project's rooms. `posts` are the texts, by ID, that may have `withheld` sentences."""
     policy = DisclosurePolicy(fold, project)
     forgotten = fold.state.forgotten
-    entries = {each.id: each for each in policy.whole.entries}
-    unused = {each.id for each in policy.unused}
+    entries = {entry.id: entry for entry in policy.whole.entries}
+    unused = {entry.id for entry in policy.unused}
 
     def find_allowed(id: str, told: Told) -> Reach:
+        """Return how far an entry or a post may go now, apart from the person's mode."""
         if id in forgotten or id in unused or told.post in forgotten:
             return Reach.NOBODY
         if id in entries:
@@ -196,14 +210,15 @@ def find_restricted(
     by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]  # Only a choice restricts, and no default.
     unchecked = fold.state.told.list_unchecked(project)
     allowed = {id: min(by_mode, find_allowed(id, told)) for id, told in unchecked.items()}
-    return DisclosureWithdrawn(project=project, allowed={id: x for id, x in allowed.items() if x < unchecked[id].reach})
+    narrowed = {id: reach for id, reach in allowed.items() if reach < unchecked[id].reach}
+    return DisclosureWithdrawn(project=project, allowed=narrowed)
 
 
 def build_withdrawal_events(
     fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[StoredEvent], at: datetime
 ) -> list[NewEvent]:
     """Build the twin's event and then each room's, to be appended together, from the `disclosures` of what is lost."""
-    held = defaultdict[str, dict[str, Reach]](dict)  # by source and room
+    held: dict[str, dict[str, Reach]] = defaultdict(dict)  # by source and room
     for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
         if isinstance(event, Disclosed) and event.record.project == lost.project:
             for id, reach in event.record.reaches.items():
@@ -211,10 +226,13 @@ def build_withdrawal_events(
         elif isinstance(event, DisclosureWithdrawn) and event.project == lost.project:
             for id, allowed in event.allowed.items():
                 held[id] = {room: reach for room, reach in held[id].items() if reach <= allowed}
-    by_room = defaultdict[str, list[str]](list)
+
+    by_room: dict[str, list[str]] = defaultdict(list)
     for id, allowed in lost.allowed.items():
-        for room in (room for room, reach in held[id].items() if reach > allowed):
-            by_room[room].append(id)
+        for room, reach in held[id].items():
+            if reach > allowed:
+                by_room[room].append(id)
+
     key = f"withdrawal:{derive_id('withdrawal', fold.person, lost.project, fold.position).hex}"
     events: list[NewEvent] = [NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost)]
     for room, ids in by_room.items():

@@ -46,6 +46,7 @@ from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
+from parley.records import Span
 from parley.rooms.debate import SpeakingMode
 from parley.text.credentials import has_credentials
 
@@ -95,12 +96,14 @@ class _Replaced(BaseModel):
 
 
 def _move[T](ids: Iterable[str], source: dict[str, T], target: dict[str, T]) -> None:
+    """Move the values with these IDs, where present, from one dictionary to another."""
     for event_id in ids:
         if event_id in source:
             target[event_id] = source.pop(event_id)
 
 
 def _move_imported(ids: Collection[str], source: "FoldState | _Replaced", target: "FoldState | _Replaced") -> None:
+    """Move imported statements, appointments and calendars between the current state and what was replaced."""
     _move(ids, source.statements, target.statements)
     _move(ids, source.busy, target.busy)
     _move(ids, source.calendars, target.calendars)
@@ -172,10 +175,12 @@ class ProfileFold:
         self.state = FoldState()
         self.writing = WritingSample()
         self.is_importing = True  # if so, extraction may still find that a deferred item is private
+
         self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
         self._next_expiry: datetime | None = None  # of an entry of that profile
-        self._entries, self._resolved = dict[str, ProfileEntry](), dict[str, Statement]()  # and what they came from
+        self._entries: dict[str, ProfileEntry] = {}  # the last result of `_resolve`
+        self._resolved: dict[str, Statement] = {}  # the statements that it came from
         self._booked: dict[str, list[KnownBusy]] = {}  # the appointments of each booking
 
     def rename(self, name: str, timezone: str) -> None:
@@ -186,7 +191,7 @@ class ProfileFold:
         self._resolved = {}
 
     def name_projects(self, titles: dict[str, str]) -> None:
-        """Set the `titles` of the owner's profile."""
+        """Set the titles, by project ID, with which the profile describes entries that are scoped to a project."""
         if titles != self._titles:
             self._titles = titles
             self._profile = None
@@ -197,7 +202,7 @@ class ProfileFold:
         snapshot = Snapshot(
             position=state.position,
             read_at=state.read_at,
-            unanswered={str(each.id) for each in state.unanswered.values()},
+            unanswered={str(message.id) for message in state.unanswered.values()},
             unextracted=set(state.unextracted),
             set_aside=state.set_aside,
             shared_with=state.shared_with,
@@ -211,17 +216,18 @@ class ProfileFold:
     def restore(self, snapshot: Snapshot, events: Sequence[StoredEvent]) -> None:
         """Bring a new fold to a snapshot. `events` are its events as they are now, oldest first."""
         state = self.state
-        found = {str(each.id) for each in events}
+        found = {str(stored.id) for stored in events}
         for stored in events:
             state.last_message = None  # These messages were not neighbours.
             self.read([stored])
         for transaction in snapshot.unconfided.values():
             self._confide(transaction)
+
         state.last_message = snapshot.last_message
         state.unconfided = snapshot.unconfided
         state.position = snapshot.position
         state.read_at = snapshot.read_at
-        state.unanswered = {key: each for key, each in state.unanswered.items() if str(each.id) in snapshot.unanswered}
+        state.unanswered = {key: sent for key, sent in state.unanswered.items() if str(sent.id) in snapshot.unanswered}
         state.unextracted = tuple(id for id in state.unextracted if id in snapshot.unextracted)
         state.set_aside = {id: count for id, count in snapshot.set_aside.items() if id in found}
         state.shared_with = snapshot.shared_with
@@ -234,17 +240,20 @@ class ProfileFold:
         for stored in events:
             if stored.version <= state.position:
                 continue
+
             event_id = str(stored.id)
             event = stored.event
             is_about_profile = not isinstance(event, _Texts | _Reports | _RoomReports)
             if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
                 state.lasting.add(event_id)
+
             self.writing.add(event_id, stored)
             self._apply(event_id, stored)
             state.value_summary.apply(event_id, event)
             state.told.apply(stored, state.statements)
             self._advance_time(stored.recorded_at)
             state.position = stored.version
+
             has_expired = self._next_expiry is not None and self._next_expiry <= stored.recorded_at
             is_restricted = state.told.changed_version == stored.version  # such as by a request for secrecy
             if has_expired or is_restricted or is_about_profile:
@@ -266,7 +275,8 @@ class ProfileFold:
         if self._profile is None:
             state = self.state
             profile = self._build_profile(lambda _: True)
-            self._next_expiry = min((x.valid_until for x in profile.current if x.valid_until), default=None)
+            expiries = [entry.valid_until for entry in profile.current if entry.valid_until]
+            self._next_expiry = min(expiries, default=None)
             self._profile = profile.replace(
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
                 unread=self._list_unread(),
@@ -283,27 +293,34 @@ class ProfileFold:
 
         It has their appointments and unread sentences, and all statements on their subjects. Files are SHA-256 hashes.
         """
-        keys = set[str]()
-        shown = set[str]()
-        for each in self.statements.values():
-            if each.span and each.span.document in files:
-                keys.update([each.key, *each.supersedes])
-        for id, each in self.statements.items():
-            if keys.intersection([each.key, *each.supersedes]) and not (each.span and each.span.document in without):
+
+        def is_in(span: Span | None, documents: Collection[str]) -> bool:
+            return span is not None and span.document in documents
+
+        keys: set[str] = set()
+        for statement in self.statements.values():
+            if is_in(statement.span, files):
+                keys.update([statement.key, *statement.supersedes])
+
+        shown = {id for id, appointment in self.state.busy.items() if is_in(appointment.busy.span, files)}
+        for id, statement in self.statements.items():
+            if keys.intersection([statement.key, *statement.supersedes]) and not is_in(statement.span, without):
                 shown.add(id)
-        shown.update(id for id, each in self.state.busy.items() if each.busy.span and each.busy.span.document in files)
-        unread = [each for each in self.profile.unread if each.span and each.span.document in files]
+
+        unread = [sentence for sentence in self.profile.unread if is_in(sentence.span, files)]
         return self._build_profile(lambda id: id in shown).replace(unread=unread, titles=self._titles)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
-        hidden = {entry_id for entry_id, each in self.statements.items() if each.private}
+        hidden = {entry_id for entry_id, statement in self.statements.items() if statement.private}
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
         )
         return shared.replace(entries=[entry.hide_reason() for entry in shared.entries])
 
     def _build_profile(self, is_visible: Callable[[str], bool]) -> Profile:
+        """Build a profile from the records whose journal IDs are visible, without value summary or unread text."""
+
         def select[T](items: Mapping[str, T]) -> dict[str, T]:
             return {entry_id: item for entry_id, item in items.items() if is_visible(entry_id)}
 
@@ -321,20 +338,28 @@ class ProfileFold:
         )
 
     def _resolve(self, statements: dict[str, Statement]) -> tuple[ProfileEntry, ...]:
-        """Do as `resolve_entries`, but only for what differs from the last call or may have expired since."""
-        changed = [each for id, each in statements.items() if self._resolved.get(id) is not each]
+        """Turn statements into entries as `resolve_entries` does, reusing the result of the last call.
+
+        Only what differs from that call, or may have expired since, is resolved again.
+        """
+        changed = [statement for id, statement in statements.items() if self._resolved.get(id) is not statement]
         changed += (
-            x for id, x in self._resolved.items() if statements.get(id) is not x or self._entries[id].valid_until
+            old for id, old in self._resolved.items() if statements.get(id) is not old or self._entries[id].valid_until
         )
+
         if changed or not statements:
-            affected = {id: self._fill_wording(each) for id, each in select_affected(statements, changed).items()}
-            entries = self._entries | {each.id: each for each in resolve_entries(affected, self.state.read_at)}
+            affected = select_affected(statements, changed)
+            worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
+            entries = self._entries | {entry.id: entry for entry in resolve_entries(worded, self.state.read_at)}
             self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
             self._resolved = statements
         return tuple(self._entries.values())
 
     def _fill_wording(self, statement: Statement) -> Statement:
-        """Code's wording is never stored, so it follows the value and the person's time zone."""
+        """Return a statement with a wording, which code writes if it has none.
+
+        Code's wording is never stored, so it follows the value and the person's time zone.
+        """
         return statement if statement.wording else statement.replace(wording=word_statement(statement, self.timezone))
 
     def _hide_repeated_secrets(self) -> dict[str, Statement]:
@@ -342,11 +367,13 @@ class ProfileFold:
 
         What a project already knows stays as it is, and so does what the person has entered in the form since.
         """
-        statements = {id: each for id, each in self.statements.items() if not each.is_unread}
-        confided = [each for each in statements.values() if each.private and each.confidential]
-        secrets = {identify_claim(each): each for each in sorted(confided, key=lambda each: each.stated_at)}
+        statements = {id: statement for id, statement in self.statements.items() if not statement.is_unread}
+        confided = [statement for statement in statements.values() if statement.private and statement.confidential]
+        confided.sort(key=lambda statement: statement.stated_at)
+        secrets = {identify_claim(statement): statement for statement in confided}
         if not secrets:
             return statements
+
         for entry_id, statement in list(statements.items()):
             secret = secrets.get(identify_claim(statement))
             if secret is None or statement.confidential or entry_id in self.state.projects:
@@ -356,46 +383,56 @@ class ProfileFold:
         return statements
 
     def _list_unread(self) -> list[UnreadSentence]:
-        """List each sentence once, where it was last written."""
+        """List the unread sentences that were not dismissed, each once, where it was last written."""
         found: dict[str, UnreadSentence] = {}
-        for id, each in self.statements.items():
-            if isinstance(each.value, Unread) and each.value.fingerprint not in self.state.dismissed:
-                found[each.value.fingerprint] = UnreadSentence(
+        for id, statement in self.statements.items():
+            if isinstance(statement.value, Unread) and statement.value.fingerprint not in self.state.dismissed:
+                found[statement.value.fingerprint] = UnreadSentence(
                     id=id,
-                    quote=each.quote,
-                    source_file=each.source_file,
-                    span=each.span,
-                    confidential=each.confidential,
-                    failed=each.value.failed,
+                    quote=statement.quote,
+                    source_file=statement.source_file,
+                    span=statement.span,
+                    confidential=statement.confidential,
+                    failed=statement.value.failed,
                 )
         return list(found.values())
 
     def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
-        """While one calendar is stale, a gap in the others does not mean that the person is free."""
-        if any(each.is_stale for each in self.state.calendars.values()):
+        """List the periods that the visible calendars cover, or none if any calendar is stale.
+
+        While one calendar is stale, a gap in the others does not mean that the person is free.
+        """
+        if any(calendar.is_stale for calendar in self.state.calendars.values()):
             return ()
-        visible = (each for id, each in self.state.calendars.items() if is_visible(id))
-        return tuple(sorted(visible, key=lambda each: (each.start, each.evidence_id)))
+        visible = (calendar for id, calendar in self.state.calendars.items() if is_visible(id))
+        return tuple(sorted(visible, key=lambda calendar: (calendar.start, calendar.evidence_id)))
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
-        """A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees its time."""
+        """List the visible appointments and bookings by their start.
+
+        A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees the times of all
+        bookings, without their titles.
+        """
         state = self.state
-        found = [each for id, each in state.busy.items() if is_visible(id) and each.uid not in state.booked_uids]
+        found = [known for id, known in state.busy.items() if is_visible(id) and known.uid not in state.booked_uids]
         sees_calendar = any(map(is_visible, state.calendars))
+
         for id, booking in state.bookings.items():
             if id not in self._booked:
                 self._booked[id] = [
-                    KnownBusy(evidence_id=id, busy=x, is_booking=True) for x in booking.list_appointments()
+                    KnownBusy(evidence_id=id, busy=busy, is_booking=True) for busy in booking.list_appointments()
                 ]
             if is_visible(id):
                 found += self._booked[id]
             elif sees_calendar:
-                found += (each.replace(busy=each.busy.replace(title="")) for each in self._booked[id])
-        return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
+                found += (known.replace(busy=known.busy.replace(title="")) for known in self._booked[id])
+        return tuple(sorted(found, key=lambda known: (known.busy.start, known.evidence_id)))
 
     def _apply(self, event_id: str, stored: StoredEvent) -> None:
+        """Change the state by one event of the journal."""
         state = self.state
         event = stored.event
+
         match event:
             case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
                 self._unpost({event_id})
@@ -423,7 +460,7 @@ class ProfileFold:
             case ChoiceMade():
                 self._add_choice(event_id, event)
             case AnswerRated(rating=rating):
-                earlier = (each for each in state.ratings if each.evidence != rating.evidence)
+                earlier = (other for other in state.ratings if other.evidence != rating.evidence)
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
             case Corrected():
                 self._correct(event, stored.occurred_at)
@@ -446,6 +483,7 @@ class ProfileFold:
                 state.forgotten_version = stored.version
             case MessageAnswered():
                 state.unanswered.pop(stored.key, None)
+
         if isinstance(event, MessageSent):
             state.unanswered[make_chat_key(event.session_id, event.message_id, "twin")] = stored
         if isinstance(event, ProjectScoped) and event.project:
@@ -454,16 +492,18 @@ class ProfileFold:
                 state.projects[event_id] = event.project
 
     def _add_choice(self, event_id: str, choice: ChoiceMade) -> None:
+        """Store a choice in place of any earlier one on its subject, and mark its reason for extraction."""
         state = self.state
-        others = {key: each for key, each in state.decisions.items() if each.subject != choice.decision.subject}
+        others = {key: other for key, other in state.decisions.items() if other.subject != choice.decision.subject}
         state.decisions = others | {event_id: choice.decision}
         if choice.own_words:
             state.unextracted += (event_id,)
 
     def _add_calendar(self, event_id: str, covered: CalendarCovered) -> None:
+        """Store the period that a calendar covers. A live calendar replaces or, if disconnected, removes its last."""
         state = self.state
         if covered.live_id:
-            state.calendars = {id: each for id, each in state.calendars.items() if each.live_id != covered.live_id}
+            state.calendars = {id: span for id, span in state.calendars.items() if span.live_id != covered.live_id}
             if covered.start == covered.end and not covered.is_stale:  # disconnected
                 return
         state.calendars[event_id] = CalendarSpan(
@@ -476,14 +516,18 @@ class ProfileFold:
         )
 
     def _add_booking(self, stored: StoredEvent, booking: Booking) -> None:
-        """It is not shared with its project, since it can reveal an optional person's ballot."""
+        """Store a booking in place of its room's earlier one.
+
+        It is not shared with its project, since it can reveal an optional person's ballot.
+        """
         state = self.state
-        others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
+        others = {id: other for id, other in state.bookings.items() if other.room != booking.room}
         state.bookings = others | {str(stored.id): booking}
         state.booking_version = stored.version
         state.booked_uids.update(booking.uids)
 
     def _add_statement(self, stored: StoredEvent, statement: Statement) -> None:
+        """Store a statement. It becomes confidential if it quotes a credential, or if its message was confided."""
         state = self.state
         entry_id = str(stored.id)
         state.statements[entry_id] = statement
@@ -491,23 +535,30 @@ class ProfileFold:
             state.scoped_to.add(statement.scope.project)
         if statement.correction:
             state.corrected[entry_id] = statement.correction.change
+
         is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
         if is_unmarked_secret or stored.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
         state.stated_in.setdefault(stored.transaction_id, []).append(entry_id)
 
     def _add_message(self, stored: StoredEvent, message: MessageSent) -> None:
-        """A request for confidentiality applies to the previous message or, if there is none, to the next."""
+        """Note a chat message of the person: that it awaits extraction, may undo, or makes something confidential.
+
+        A request for confidentiality applies to the previous message or, if there is none, to the next.
+        """
         state = self.state
         event_id = str(stored.id)
         session = derive_id("session", message.session_id)
+
         if message.needs_extraction:
             state.unextracted += (event_id,)
         if state.undo_buffer and state.undo_buffer.next_message is None:
             state.undo_buffer.next_message = event_id
             state.lasting.add(event_id)
-        if requests_secrecy := message.requests_secrecy:
+        requests_secrecy = message.requests_secrecy
+        if requests_secrecy:
             state.lasting.add(event_id)  # It also takes back the value summary.
+
         previous = state.last_message if state.last_message and state.last_message.session == session else None
         entries = state.stated_in.get(previous.transaction, []) if previous else []
         awaits_secret = previous is None or (previous.announces_secret and not entries)
@@ -516,6 +567,7 @@ class ProfileFold:
         amends_secret = message.is_amendment and any(map(self._is_confidential, entries))
         if previous and (amends_secret or (awaits_secret and not requests_secrecy)):
             self._confide(stored.transaction_id, cause=stored)
+
         state.last_message = _LastMessage(
             session=session, transaction=stored.transaction_id, announces_secret=requests_secrecy and awaits_secret
         )
@@ -530,11 +582,13 @@ class ProfileFold:
             self.state.unconfided[f"confided:{key.hex}"] = transaction
 
     def _correct(self, correction: Corrected, at: datetime) -> None:
+        """Apply a correction to the stored statements or to the choice that it names."""
         state = self.state
         for entry_id in correction.ids:
             state.corrected[entry_id] = correction.change
             if correction.decision and entry_id in state.decisions:
                 state.decisions[entry_id] = correction.decision
+
         for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
             revised = state.statements[entry_id].revise(correction.statements[entry_id])
@@ -544,11 +598,12 @@ class ProfileFold:
         self._advance_time(at)  # Message times run ahead of a frozen clock.
 
     def _undo_forgetting(self, request: Forgotten) -> None:
+        """Restore what the undo buffer holds, if the request undoes the event that filled it."""
         state = self.state
         buffer = self.state.undo_buffer
         if buffer and request.undoes == buffer.event:
             restored = frozenset(request.restores)
-            state.statements |= {key: each for key, each in buffer.preferences.items() if key in restored}
+            state.statements |= {key: statement for key, statement in buffer.preferences.items() if key in restored}
             state.decisions |= buffer.decisions
             state.projects |= buffer.projects
             state.forgotten -= restored
@@ -556,16 +611,18 @@ class ProfileFold:
             state.undo_buffer = None
 
     def _forget(self, event_id: str, request: Forgotten) -> None:
+        """Remove the events that a request names, keeping them in the undo buffer if it can be undone."""
         state = self.state
         ids = frozenset(request.ids)
         if request.is_undoable:
             state.undo_buffer = UndoBuffer(
                 event=event_id,
-                preferences={key: each for key, each in state.statements.items() if key in ids},
-                decisions={key: each for key, each in state.decisions.items() if key in ids},
-                projects={key: each for key, each in state.projects.items() if key in ids},
+                preferences={key: statement for key, statement in state.statements.items() if key in ids},
+                decisions={key: choice for key, choice in state.decisions.items() if key in ids},
+                projects={key: project for key, project in state.projects.items() if key in ids},
                 silenced=frozenset(request.silenced) - state.silenced,
             )
+
         state.forgotten |= ids
         state.forgotten_answers |= {id for id in ids if id in state.decisions and state.decisions[id].answer}
         state.silenced |= frozenset(request.silenced)
@@ -574,22 +631,26 @@ class ProfileFold:
         self._unpost({entry for entry, post in state.posts.items() if post in ids} - ids)
 
     def _stop_waiting(self, ids: Collection[str]) -> None:
+        """Take these messages off the lists of those that await extraction or were set aside."""
         state = self.state
-        state.unextracted = tuple(each for each in state.unextracted if each not in ids)
+        state.unextracted = tuple(id for id in state.unextracted if id not in ids)
         state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
 
     def _unpost(self, entries: set[str]) -> None:
+        """Forget the entries of a withdrawn post, and note that the projections must still drop them."""
         self.state.forgotten |= entries
         self.state.unposted |= entries
         self._remove(entries)
 
     def _remove(self, ids: Collection[str]) -> None:
+        """Delete the statements, choices and appointments with these journal IDs from the state."""
         state = self.state
         for items in (state.statements, state.decisions, state.busy, state.projects):
             for event_id in ids:
                 items.pop(event_id, None)
 
     def _advance_time(self, now: datetime) -> None:
+        """Move the time by which entries expire forward to `now`, and never back."""
         self.state.read_at = max(self.state.read_at or now, now)
 
     def _is_confidential(self, entry_id: str) -> bool:

@@ -50,6 +50,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         statements = [_mark_restriction(statement, target) for statement in statements]
     elif target:
         statements = [_inherit_audience(statement, target) for statement in statements]
+
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
     events: list[NewEvent] = []
@@ -60,6 +61,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     if target and target.superseded_at and events:
         advice = f"Edit a current entry of GET /twin/{fold.person}/profile, or add a new one."
         raise RequestError("That entry has ended or been replaced.", 409, advice)
+
     entry_ids = [ids[_identify(statement)] for statement in statements]
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
         # Rooms heard the old entry, so it is the one whose narrower audience takes the words back.
@@ -69,20 +71,24 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
-    """A narrower audience also holds for later repetitions."""
+    """Mark an edit as confidential if it takes an entry from the group, or keeps a confidential one from it.
+
+    A narrower audience also holds for later repetitions.
+    """
     is_restricted = edited.audience != "group" and (target.audience == "group" or target.confidential)
     return edited.replace(private=True, confidential=True) if is_restricted else edited
 
 
 def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:
+    """Return an edit with no wider audience, and no less privacy, than the entry that it replaces."""
     marks = {"private": edited.private or target.private, "confidential": edited.confidential or target.confidential}
     return edited.restrict(target.audience).replace(**marks)
 
 
 def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: ProfileEntry | None) -> set[str]:
     """Find the entries to end explicitly, so that they do not come back if their replacement is deleted."""
-    undated = {x.key: x for x in statements if x.valid_until is None and not x.begins_later}
-    replaced = set[str]()
+    undated = {new.key: new for new in statements if new.valid_until is None and not new.begins_later}
+    replaced: set[str] = set()
     for entry in fold.profile.current:
         successor = undated.get(entry.key)
         if entry.origin == "form" and successor and not (entry.is_temporary or successor.softens(entry)):
@@ -93,17 +99,22 @@ def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: P
 
 
 def _build_event(fold: ProfileFold, statement: Statement, key: str) -> NewEvent:
-    """Date the statement after all that could supersede it, even if the clock is frozen or a file is post-dated."""
-    rivals = (each for each in fold.statements.values() if statement.key in (each.key, *each.supersedes))
+    """Build the event of a form's statement, dated after all that could supersede it.
+
+    That holds even if the clock is frozen or a file is post-dated.
+    """
+    rivals = (other for other in fold.statements.values() if statement.key in (other.key, *other.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
     dated = statement.replace(stated_at=at, valid_from=_get_explicit_start(statement) or at)
     return NewEvent(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:
+    """Return what makes two statements of a form the same, whenever they were saved."""
     reach = _get_explicit_start(statement), statement.valid_until, statement.scope, statement.unused
     return statement.value, statement.reason, statement.audience, statement.wording, reach
 
 
 def _get_explicit_start(statement: Statement) -> datetime | None:
+    """Return the start that the person gave a statement, or None if it simply holds since it was stated."""
     return None if statement.valid_from == statement.stated_at else statement.valid_from

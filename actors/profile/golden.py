@@ -61,7 +61,10 @@ def build_golden_set(profile: Profile) -> list[GoldenFact]:
 
 
 def _build_fact(entry: ProfileEntry, timezone: str) -> GoldenFact:
-    """The question names the subject, never the person's attitude to it."""
+    """Build the test case for an entry: a question, and the words that the twin must find.
+
+    The question names the subject, never the person's attitude to it.
+    """
     edge = entry.value.to_edge(timezone)
     question = _QUESTIONS.get(edge.kind, "What do you think of {}?").format(edge.object)
     ended = entry.superseded_at is not None

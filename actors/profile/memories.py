@@ -82,7 +82,9 @@ def list_retracted_ids(events: Iterable[StoredEvent]) -> list[str]:
 
 
 def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
+    """Yield the memories that one event adds. Most kinds of event add none."""
     event = stored.event
+
     match event:
         case MessageSent(role="person", tool=None):
             yield from _project_message(stored, event)
@@ -123,6 +125,7 @@ def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
 
 
 def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated) -> NewMemory:
+    """Build the memory of an extracted statement, with its scope, its source and its privacy."""
     statement = event.statement
     span = event.statement.span
     edge = statement.value.to_edge()
@@ -134,6 +137,7 @@ def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated
         private=statement.private or None,
         undated=statement.known_start is None or None,
     )
+
     if span:
         extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
     text = statement.scope.qualify(statement.quote)
@@ -163,7 +167,10 @@ def _project_message(stored: StoredEvent, message: MessageSent) -> Iterator[NewM
 
 
 def _project_post(stored: StoredEvent, post: WordsPosted) -> Iterator[NewMemory]:
-    """These memories have no `project`: guests get the project's copy."""
+    """Yield separate memories for a post's own and pasted parts.
+
+    These memories have no `project`: guests get the project's copy.
+    """
     for part, (text, _, _, own) in enumerate(split_by_author(post.text, 0, post.pasted)):
         yield NewMemory(
             **_describe_origin(stored, "document"),
@@ -175,6 +182,7 @@ def _project_post(stored: StoredEvent, post: WordsPosted) -> Iterator[NewMemory]
 
 
 def _project_chunk(stored: StoredEvent, chunk: ChunkImported) -> Iterator[NewMemory]:
+    """Yield a memory for each passage of an imported document's chunk, noting which bytes are private."""
     for part, passage in enumerate(chunk.passages):
         extra = _locate_passage(chunk, part)
         extra |= _omit_none(
@@ -184,6 +192,7 @@ def _project_chunk(stored: StoredEvent, chunk: ChunkImported) -> Iterator[NewMem
             deferred=chunk.deferred or None,
             project=chunk.project,
         )
+
         private = [(start, end) for start, end in chunk.private_ranges if start < passage.end and passage.start < end]
         if private:
             extra.update(private=True, private_from=private[0][0], private_to=private[-1][1])
@@ -224,6 +233,7 @@ class _Origin(TypedDict, closed=True):
 
 
 def _describe_origin(stored: StoredEvent, source: EvidenceSource, written_at: datetime | None = None) -> _Origin:
+    """Return a memory's journal ID, transaction, date, source and importance."""
     return _Origin(
         journal_id=str(stored.id),
         transaction_id=stored.transaction_id,
@@ -234,6 +244,7 @@ def _describe_origin(stored: StoredEvent, source: EvidenceSource, written_at: da
 
 
 def _locate_passage(text: TextImported, part: int) -> _Metadata:
+    """Return the metadata that places a text's passage in its file, and says whether it is undated."""
     passage = text.passages[part]
     is_undated = text.dated_by == "upload" and passage.written_at is None
     place = _omit_none(part=part, source_file=text.name, sha256=text.sha256, start=passage.start, end=passage.end)

@@ -23,7 +23,7 @@ def release_plain_view(statement: Statement) -> Statement:
 
 
 def _may_concern_person(view: Leaning) -> bool:
-    """Whether it has a given name, or a subject such as "my boss"."""
+    """Return whether a view may be about somebody: it has a given name, or a subject such as "my boss"."""
     if isinstance(view, Preference):
         head = view.subject.rpartition(" ")[2].casefold()
         if any(head in locale.people for locale in load_locales()):

@@ -79,28 +79,28 @@ class Recorder:
         pending = [first]
         known = drop_credential_entries(self._fold.profile).current
         projects = await self._dependencies.people.list_person_projects(self._person.uid)
+
         if isinstance(first.event, WordsPosted):
             pending = await self._list_posts(first, event_ids)
-            # Others write a post's context and may read the result, so it is read with only what they may know.
-            policy = DisclosurePolicy(
-                self._fold, first.event.project or "", default_mode=self._dependencies.default_mode
-            )
-            sayable = policy.list_entries("group") if policy.mode == "speak_for_me" else []
-            known = [each for each in known if not each.private and (each in sayable or policy.is_posted(each))]
-            known = [each for each in known if each.scope.project in (None, first.event.project)]
-            projects = [each for each in projects if each.id == first.event.project]
-        author = self._author.replace(projects=[(each.id, each.title) for each in projects])
+            project_id = first.event.project
+            known = self._select_known_to_project(known, project_id)
+            projects = [project for project in projects if project.id == project_id]
+
+        author = self._author.replace(projects=[(project.id, project.title) for project in projects])
         sources = await self._build_sources(pending)
-        sources = [each.replace(states_nothing=states_nothing and not each.question) for each in sources]
-        with collect_costs(costs := list[Cost]()):  # It is journaled with the result, and kept from the caller's total.
+        sources = [text.replace(states_nothing=states_nothing and not text.question) for text in sources]
+        costs: list[Cost] = []
+        with collect_costs(costs):  # They are journaled with the result, and kept from the caller's total.
             extraction = await self._extractor.extract(sources, author, known)
-        events = list[NewEvent]()
+
+        events: list[NewEvent] = []
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0)
             if number == 0:
                 report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
             events += self._retract_unread(source)
             events += self._build_events(source, _select_statements(extraction, number), report)
+
         written = await self._journal.append(events, first.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
@@ -119,28 +119,40 @@ class Recorder:
         person = self._person
         return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
+    def _select_known_to_project(self, entries: Sequence[ProfileEntry], project: str | None) -> list[ProfileEntry]:
+        """Keep the entries that a project's members may know.
+
+        Others write a post's context and may read the result, so a post is extracted with only these.
+        """
+        policy = DisclosurePolicy(self._fold, project or "", default_mode=self._dependencies.default_mode)
+        sayable = policy.list_entries("group") if policy.mode == "speak_for_me" else []
+        known = [entry for entry in entries if not entry.private and (entry in sayable or policy.is_posted(entry))]
+        return [entry for entry in known if entry.scope.project in (None, project)]
+
     async def _load(self, event_id: str) -> _Message:
-        unanswered = {str(each.id): each for each in self._fold.state.unanswered.values()}
+        """Load a message, choice or post by its journal ID. Raises Fenced if it was erased."""
+        unanswered = {str(message.id): message for message in self._fold.state.unanswered.values()}
         stored = unanswered.get(event_id) or await self._journal.find_by_id(event_id)
         if stored is None:
             raise Fenced(f"an event of {self._stream} was erased")
         return select([stored], MessageSent, ChoiceMade, WordsPosted)[0]
 
     async def _list_posts(self, first: _Message, ids: Collection[str]) -> list[_Message]:
+        """List the posts to extract together: `first`, and those with these IDs that follow it in its project."""
         following = await self._journal.read(self._stream, after=first.version - 1, limit=_POSTS_PER_COMMIT)
-        posts = [each for each in select(following, WordsPosted) if str(each.id) in ids]
-        return [each for each in posts if each.event.project == posts[0].event.project]
+        posts = [post for post in select(following, WordsPosted) if str(post.id) in ids]
+        return [post for post in posts if post.event.project == posts[0].event.project]
 
     async def _build_sources(self, pending: Sequence[_Message]) -> list[SourceText]:
-        """Leave out the sentences that were forgotten while a message was waiting."""
+        """Build the extractor's input for each message, without the sentences forgotten while it was waiting."""
         context = PostContext(self._dependencies)
-        sources = list[SourceText]()
-        for each in pending:
-            if isinstance(each.event, WordsPosted):
-                source = await context.build_source(each.narrow(WordsPosted))
+        sources: list[SourceText] = []
+        for message in pending:
+            if isinstance(message.event, WordsPosted):
+                source = await context.build_source(message.narrow(WordsPosted))
             else:
-                source = await self._build_source(each, each.event)
-            if self._fold.state.forgotten_version > each.version:
+                source = await self._build_source(message, message.event)
+            if self._fold.state.forgotten_version > message.version:
                 source = source.replace(text=remove_withheld(source.text, self._fold.state.silenced))
             sources.append(source)
         return sources
@@ -148,8 +160,9 @@ class Recorder:
     def _build_events(
         self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
     ) -> list[NewEvent]:
+        """Build the events of one message's extraction: one for each statement, and then the report."""
         name = report.source + (_SET_ASIDE if report.is_set_aside else "")
-        events = dict[str, TwinEvent]()
+        events: dict[str, TwinEvent] = {}
         for number, statement in enumerate(statements):
             marked = _inherit_privacy(release_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
@@ -160,6 +173,7 @@ class Recorder:
         ]
 
     def _retract_unread(self, source: StoredEvent) -> list[NewEvent]:
+        """Build the event, if any is needed, that retracts the unread sentences of a message that was set aside."""
         ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", self._fold.state.set_aside.get(str(source.id), 0))
         unread = [id for id in ids if id in self._fold.statements and self._fold.statements[id].is_unread]
         if not unread:
@@ -168,6 +182,7 @@ class Recorder:
         return [NewEvent(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
 
     def _list_statement_ids(self, name: str, count: int) -> list[str]:
+        """Derive the journal IDs of the `count` statements that were recorded under a message's name."""
         return [str(derive_event_id(self._stream, _make_statement_key(name, number))) for number in range(count)]
 
     async def retract_unposted(self, fence: Fence) -> list[StoredEvent]:
@@ -185,6 +200,7 @@ class Recorder:
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
         if stored is None or not isinstance(stored.event, ExtractionFinished):
             return ProfileUpdate(is_waiting=bool(self.list_unread([event_id])))
+
         report = stored.event
         profile = self._fold.profile
         ids = self._list_statement_ids(event_id, report.statements)
@@ -194,17 +210,19 @@ class Recorder:
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
-            unread=tuple(each for each in profile.unread if each.id in ids),
+            unread=tuple(sentence for sentence in profile.unread if sentence.id in ids),
             cautions=frozenset(report.cautions),
             cost=report.cost,
         )
 
     async def _build_source(self, pending: StoredEvent, event: MessageSent | ChoiceMade) -> SourceText:
+        """Build the extractor's input for a choice's reason, or for a chat message with its earlier turns."""
         if isinstance(event, ChoiceMade):
             choice = event.decision.replace(why="").description
             return SourceText(
                 text=event.own_words, written_at=event.decision.at, context=f"{self._person.name}: {choice}"
             )
+
         turns = await self._find_earlier_turns(event.session_id, pending.version)
         own = (turn for turn in turns if turn.event.role == "person")  # The twin's answers may quote a room.
         lines = (f"{self._person.name}: {' '.join(turn.event.content.split())}" for turn in own)
@@ -221,6 +239,7 @@ class Recorder:
         )
 
     async def _find_earlier_turns(self, session_id: str, version: int) -> list[StoredEvent[ChatTurn]]:
+        """Return a session's last six turns before a journal version, without what was forgotten."""
         read = partial(self._journal.read_turns, self._person.uid, session_id)
         has_gaps = self._fold.state.forgotten or self._fold.state.silenced
         turns = [] if has_gaps else await read(_CONTEXT_TURNS + 1)
@@ -234,15 +253,17 @@ def _find_open_question(turns: Sequence[StoredEvent[ChatTurn]]) -> str:
     """Return the twin's last question in the last turn, or an empty string. What it recorded may follow that."""
     if not turns or turns[-1].event.role != "twin":
         return ""
-    sentences = [each.strip() for each in split_quotable(remove_quotations(turns[-1].event.content))]
-    return next((each for each in reversed(sentences) if each.endswith("?")), "")
+    sentences = [sentence.strip() for sentence in split_quotable(remove_quotations(turns[-1].event.content))]
+    return next((sentence for sentence in reversed(sentences) if sentence.endswith("?")), "")
 
 
 def _select_statements(extraction: Extraction, number: int) -> list[Statement]:
+    """Return the statements that were extracted from the source with this index."""
     return [found.statement for found in extraction.statements if found.source == number]
 
 
 def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceStated:
+    """Build the event of an extracted statement, tied to the choice or post that it came from."""
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
@@ -255,7 +276,10 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
 
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:
-    """An amendment such as "Sorry, I meant clams" is as private as the entry that it replaces."""
+    """Return a statement with the privacy of the known entries that it supersedes.
+
+    An amendment such as "Sorry, I meant clams" is as private as the entry that it replaces.
+    """
     replaced = [entry for entry in known if entry.private and entry.key in statement.supersedes]
     for entry in replaced:
         statement = statement.restrict("mediator" if statement.value.is_hard else entry.audience)
@@ -263,6 +287,7 @@ def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Sta
 
 
 def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:
+    """Return whether the new entry is the one that ended the old."""
     return old.superseded_at in (new.stated_at, new.valid_from) and not old.is_ending and contradicts(new, old)
 
 
@@ -274,11 +299,8 @@ def _make_statement_key(event_id: str, number: int) -> str:
     return f"preference:{event_id}:{number}"
 
 
-# --- Load what a post answers, so that "I agree" means something. A twin keeps no copy of other people's words.
-
-
 class _Line(NamedTuple):
-    """`speaker` is a person's ID, or empty for a planner."""
+    """A message that comes before a post. `speaker` is a person's ID, or empty for a planner."""
 
     speaker: str
     name: str
@@ -297,6 +319,7 @@ class PostContext:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
         source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
         source = source.replace(project=post.event.project, is_post=True)
+
         for id in post.event.context:
             if id not in self._lines:
                 self._lines[id] = await self._load_line(id)
@@ -304,22 +327,26 @@ class PostContext:
         answered = lines[-1] if lines else None
         if answered is None:
             return source
+
         if answered.speaker != parse_owner(post.stream):
             source = source.replace(question=answered.text[-_QUESTION_CHARS:])
             lines.pop()
-        context = (f"{each.name}: {' '.join(each.text[-_POST_CONTEXT_CHARS:].split())}" for each in lines if each)
+        context = (f"{line.name}: {' '.join(line.text[-_POST_CONTEXT_CHARS:].split())}" for line in lines if line)
         return source.replace(context="\n".join(context))
 
     async def _load_line(self, id: str) -> _Line | None:
+        """Load a project's message with its author's name, or return None if it was withdrawn or erased."""
         stored = await self._journal.find_by_id(id)
         if stored is None or not isinstance(stored.event, MessagePosted):
             return None
         if await self._journal.find(stored.stream, make_withdrawal_key(id)):
             return None
         by = stored.event.by
-        return _Line(by or "", await self._load_name(by) if by else PLANNER, stored.event.text)
+        name = await self._load_name(by) if by else PLANNER
+        return _Line(by or "", name, stored.event.text)
 
     async def _load_name(self, uid: str) -> str:
+        """Return a person's name, or "Somebody" if they were erased."""
         try:
             return name_or_default((await self._people.get_person(uid)).name, uid)
         except RequestError:  # erased meanwhile
@@ -330,28 +357,37 @@ def merge_readings(
     old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
 ) -> tuple[list[Statement], list[str]]:
     """Return the statements to add for one text, and the IDs of its `old` ones to retract, except `corrected` ones."""
-    entries = [each for each in old.values() if not each.is_unread]
-    new = [each.inherit_privacy(x for x in entries if spans_overlap(x.span, each.span)) for each in found]
-    added = [each for each in new if not any(_is_same(each, other) for other in entries)]
-    replaced = (id for id, each in old.items() if each.is_unread or _is_replaced(each, entries, new))
+    entries = [statement for statement in old.values() if not statement.is_unread]
+    new = []
+    for statement in found:
+        overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
+        new.append(statement.inherit_privacy(overlapping))
+
+    added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
+    replaced = (id for id, statement in old.items() if statement.is_unread or _is_replaced(statement, entries, new))
     return added, [id for id in replaced if id not in corrected or old[id].is_unread]
 
 
-def _is_same(one: Statement, other: Statement) -> bool:
+def _is_same(first: Statement, second: Statement) -> bool:
+    """Return whether two statements are equal readings of the same place in a file."""
     fields = {"value", "valid_until", "supersedes", "private", "confidential", "audience", "wording", "reason", "scope"}
-    if one.begins_later or other.begins_later:
+    if first.begins_later or second.begins_later:
         fields.add("valid_from")
-    return spans_overlap(one.span, other.span) and one.model_dump(include=fields) == other.model_dump(include=fields)
+    is_same_place = spans_overlap(first.span, second.span)
+    return is_same_place and first.model_dump(include=fields) == second.model_dump(include=fields)
 
 
 def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[Statement]) -> bool:
-    """The LLM's reading replaces the offline one, but an omission never removes a hard limit."""
+    """Return whether an entry of a text's `old` reading must go because of its `new` one.
+
+    The LLM's reading replaces the offline one, but an omission never removes a hard limit.
+    """
 
     def list_similar(statements: Iterable[Statement]) -> list[str]:
-        overlapping = (each.value for each in statements if spans_overlap(each.span, entry.span))
+        overlapping = (statement.value for statement in statements if spans_overlap(statement.span, entry.span))
         return [value.key for value in overlapping if type(value) is type(entry.value) and not value.is_soft_limit]
 
-    if any(_is_same(entry, each) for each in new):
+    if any(_is_same(entry, statement) for statement in new):
         return False
     successors = list_similar(new)
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
@@ -359,7 +395,7 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
 
 def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
     """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
-    secrets = [each for each in found if each.private]
+    secrets = [statement for statement in found if statement.private]
     for id, known in fold.statements.items():
         is_settled = known.private or known.origin == "form" or id in fold.state.corrected
         if not is_settled and any(_reveals(known, secret) for secret in secrets):
@@ -367,7 +403,10 @@ def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime
 
 
 def _reveals(later: Statement, secret: Statement) -> bool:
-    """An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit."""
+    """Return whether a later statement gives a secret away by ending or contradicting it.
+
+    An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit.
+    """
     if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
         return False
     if secret.key in (later.key, *later.supersedes):

@@ -47,11 +47,12 @@ class _Subject(NamedTuple):
 
 def select_for_project(profile: Profile, project: str, now: datetime | None = None) -> Profile:
     """Return the profile in a project, before any question is asked. Limits are aged as of `now`, if it is given."""
-    entries = [each for each in profile.entries if each.scope.project in (None, project)]
-    entries = [each.replace(doubt="age") if now and each.is_stale(now) else each for each in entries]
-    exceptions = [each for each in _list_exceptions(entries) if not each.scope.occasion]
-    entries = [_pause(each, exceptions) for each in entries]
-    return profile.replace(entries=[x.replace(doubt=x.doubt or "occasion") if x.scope.occasion else x for x in entries])
+    entries = [entry for entry in profile.entries if entry.scope.project in (None, project)]
+    entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
+    exceptions = [entry for entry in _list_exceptions(entries) if not entry.scope.occasion]
+    entries = [_pause(entry, exceptions) for entry in entries]
+    entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
+    return profile.replace(entries=entries)
 
 
 def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) -> Profile:
@@ -60,39 +61,48 @@ def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) 
     Entries for other projects and occasions are left out. Those with a stand-in throughout count as superseded.
     """
     profile = select_for_project(profile, proposal.project, proposal.asked_at)
-    if not any(x.scope.occasion or get_category(x) or x.valid_until or x.begins_later for x in profile.current):
+    if not any(map(_depends_on_question, profile.current)):
         return profile
+
     subjects = list(_list_subjects(proposal))
     likely = _guess_period(proposal)
-    guessed = [each._replace(period=each.period or likely) for each in subjects]
-    fits = {each.id: _find_fits(each, profile, proposal, subjects, judged) for each in profile.current}
+    guessed = [subject._replace(period=subject.period or likely) for subject in subjects]
+    fits = {entry.id: _find_fits(entry, profile, proposal, subjects, judged) for entry in profile.current}
     exceptions = _list_exceptions(profile.entries)
-    entries = list[ProfileEntry]()
+
+    entries: list[ProfileEntry] = []
     for entry in profile.entries:
         if entry.superseded_at:
             entries.append(entry)
         elif set(fits[entry.id].values()) != {"no"}:
-            stand_ins = [each for each in exceptions if stands_in(each, entry)]
+            stand_ins = [exception for exception in exceptions if stands_in(exception, entry)]
             timed = guessed if isinstance(entry.value, Preference) else subjects
             entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, (proposal.asked_at, likely[1])))
     return profile.replace(entries=entries)
 
 
+def _depends_on_question(entry: ProfileEntry) -> bool:
+    """Return whether an entry holds only for an occasion, a category of purchases or a period."""
+    return bool(entry.scope.occasion or get_category(entry) or entry.valid_until or entry.begins_later)
+
+
 def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     """Return the entries that can stand in for another."""
-    current = [each for each in entries if not each.superseded_at and each.doubt != "age"]
-    return [each for each in current if each.is_narrow or get_category(each)]
+    current = [entry for entry in entries if not entry.superseded_at and entry.doubt != "age"]
+    return [entry for entry in current if entry.is_narrow or get_category(entry)]
 
 
 def _pause(entry: ProfileEntry, exceptions: Sequence[ProfileEntry]) -> ProfileEntry:
-    as_wide = [each for each in exceptions if get_category(each) in (None, get_category(entry))]
-    periods = [_get_period(each) for each in as_wide if not entry.superseded_at and stands_in(each, entry)]
+    """Return an entry with the periods in which exceptions stand in for it, or superseded if one always does."""
+    as_wide = [other for other in exceptions if get_category(other) in (None, get_category(entry))]
+    periods = [_get_period(other) for other in as_wide if not entry.superseded_at and stands_in(other, entry)]
     if (_EARLIEST, _LATEST) in periods:
         return entry.replace(superseded_at=entry.stated_at)
     return entry.replace(paused=sorted({*entry.paused, *periods})) if periods else entry
 
 
 def _get_period(entry: ProfileEntry) -> _Period:
+    """Return when an entry holds. An open end is a date far in the past or the future."""
     return entry.valid_from if entry.begins_later else _EARLIEST, entry.valid_until or _LATEST
 
 
@@ -103,19 +113,25 @@ def _apply_to_subjects(
     fits: Mapping[str, Mapping[str, Fit]],
     soon: _Period,
 ) -> ProfileEntry:
-    """A subject without a time may be at any time to come. Its stand-in must cover `soon`: now to its likely end."""
-    applies = dict[str, Fit]()
+    """Mark an entry with the subjects that are exempt from it, and with those to which it surely applies.
+
+    A subject without a time may be at any time to come. Its stand-in must cover `soon`: now to its likely end.
+    """
+    applies: dict[str, Fit] = {}
     for _, candidate, period, categories in subjects:
         start, end = period or soon
-        covering = [each for each in stand_ins if get_category(each) in (None, get_category(entry), *categories)]
-        rivals = [_get_period(each) for each in covering if fits[each.id][candidate.id] == "yes"]
+        covered = (None, get_category(entry), *categories)
+        covering = [other for other in stand_ins if get_category(other) in covered]
+        rivals = [_get_period(other) for other in covering if fits[other.id][candidate.id] == "yes"]
         gives_way = any(first <= start and end <= last for first, last in rivals)
         if entry.holds_during(start, end if period else _LATEST) and not gives_way:
             applies[candidate.id] = fits[entry.id][candidate.id]
+
     if stand_ins and not applies:
         return entry.replace(superseded_at=soon[0])
-    entry = _pause(entry, [each for each in stand_ins if set(fits[each.id].values()) == {"yes"}])
+    entry = _pause(entry, [other for other in stand_ins if set(fits[other.id].values()) == {"yes"}])
     entry = entry.replace(exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
+
     if entry.doubt != "occasion":
         return entry
     if fits[entry.id][QUESTION] == "yes" and "unclear" not in applies.values():
@@ -126,12 +142,17 @@ def _apply_to_subjects(
 def _find_fits(
     entry: ProfileEntry, profile: Profile, proposal: RoomQuestion, subjects: Sequence[_Subject], judged: Fits
 ) -> dict[str, Fit]:
-    """Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion."""
+    """Return by candidate ID whether each subject is of an entry's occasion, by the LLM or else by words.
+
+    Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion.
+    """
     occasion = entry.scope.occasion
-    fits = dict[str, Fit]()
     if not occasion:
-        return {each.candidate.id: "yes" for each in subjects}
-    rivals = {x.scope.occasion for x in profile.current if x.scope.occasion and x.value.type == entry.value.type}
+        return {subject.candidate.id: "yes" for subject in subjects}
+
+    same_type = [other for other in profile.current if other.value.type == entry.value.type]
+    rivals = {other.scope.occasion for other in same_type if other.scope.occasion}
+    fits: dict[str, Fit] = {}
     for issue, candidate, *_ in subjects:
         fit = _match_words(occasion, rivals, proposal, issue, candidate)
         if occasion in judged and not (fit == "yes" and entry.value.is_hard):
@@ -150,45 +171,59 @@ def _match_words(occasion: str, rivals: Iterable[str], proposal: RoomQuestion, i
     """
     question = proposal.question
     if issue and f"{issue}:" in question.lower():  # In "Lunch: …? Dinner: …?", each heading is for its own list.
-        names = {each.name for each in proposal.issues} - {issue}
+        names = {other.name for other in proposal.issues} - {issue}
         sentences = [question[start:end] for start, end in split_sentences(question, 0, len(question))]
-        question = " ".join(each for each in sentences if read_heading(each).lower() not in names)
+        question = " ".join(sentence for sentence in sentences if read_heading(sentence).lower() not in names)
+
     heading = read_heading(question)
     option = collect_stems(f"{issue} {subject.description}")
     asked = collect_stems(heading)
     own = collect_stems(occasion)
-    others = [collect_stems(each) for each in rivals]
-    others = [each for each in others if not (each <= own or own <= each)]
-    if own <= asked and not any(each <= asked for each in others):
+    others = [collect_stems(rival) for rival in rivals]
+    others = [other for other in others if not (other <= own or own <= other)]
+    if own <= asked and not any(other <= asked for other in others):
         return "yes"
+
     whole = option | collect_stems(question)
     if own & whole:  # In the project "Choir", a rehearsal is a choir rehearsal.
         whole |= collect_stems(" ".join(proposal.context[-1:]))
     for words in (option, option | asked, whole):
         if own <= words:
             return "yes"
-        if any(each <= words for each in others):
+        if any(other <= words for other in others):
             return "no"
+
     kinds = _find_kinds(occasion)
     asked_kinds = _find_kinds(f"{heading} {issue}")
     return "no" if kinds and asked_kinds and kinds.isdisjoint(asked_kinds) else "unclear"
 
 
 def _find_kinds(text: str) -> set[str]:
-    """Any occasion has a time and a place, so "when" and "where" tell nothing."""
+    """Return the kinds of occasion that a text names, such as "meal" or "outing".
+
+    Any occasion has a time and a place, so "when" and "where" tell nothing.
+    """
     categories = (find_categories(text) | categorise_terms(read_label(text).terms)) - {"time", "place"}
-    return {"meal" if each in MEALS else "outing" if each in OUTINGS else each for each in categories}
+    kinds = set()
+    for category in categories:
+        if category in MEALS:
+            kinds.add("meal")
+        elif category in OUTINGS:
+            kinds.add("outing")
+        else:
+            kinds.add(category)
+    return kinds
 
 
 def _list_subjects(proposal: RoomQuestion) -> Iterator[_Subject]:
-    """The first stands for the question. An option without a time has that of the question."""
+    """Yield a subject for the question itself, then one for each option, with its own time or the question's."""
     whole = _find_period(proposal)
     yield _Subject("", Candidate(id=QUESTION, label="?"), whole, find_issue_categories("", proposal.question))
     for issue in proposal.issues:
         asked = find_issue_categories(issue.name, proposal.question)
-        for each in issue.list_subjects():
-            period = _find_own_period(each.original, proposal.asked_at) or whole
-            yield _Subject(issue.name, each.original, period, asked.union(each.attributes.categories))
+        for subject in issue.list_subjects():
+            period = _find_own_period(subject.original, proposal.asked_at) or whole
+            yield _Subject(issue.name, subject.original, period, asked.union(subject.attributes.categories))
 
 
 def _guess_period(proposal: RoomQuestion) -> _Period:
@@ -196,29 +231,38 @@ def _guess_period(proposal: RoomQuestion) -> _Period:
     zone = load_zone(proposal.timezone)
     now = proposal.asked_at
     named = parse_times(read_heading(proposal.question), now.astimezone(zone).date(), zone).intervals
-    return next(((max(now, each.start), each.end) for each in named if each.end > now), (now, now + _INSTANT))
+    for interval in named:
+        if interval.end > now:
+            return max(now, interval.start), interval.end
+    return now, now + _INSTANT
 
 
 def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
+    """Return when a candidate takes place: at its dates, or from now on if it repeats. None if it has no time."""
     if candidate.start:
         return candidate.start, candidate.end or candidate.start + _INSTANT
     return (now, _LATEST) if candidate.attributes.recurrence else None
 
 
 def _find_period(proposal: RoomQuestion) -> _Period | None:
-    """Return the time that spans its tasks, its plan, and each issue whose subjects all have a time."""
-    periods = list[_Period | None]()
+    """Return the time that spans a question's tasks, its plan, and each issue whose subjects all have a time."""
+    periods: list[_Period | None] = []
     now = proposal.asked_at
-    if work := proposal.plan.period if proposal.plan else proposal.period:
+    work = proposal.plan.period if proposal.plan else proposal.period
+    if work:
         days = span_days(work.start, work.end, load_zone(proposal.timezone))
         periods.append((days.start, days.end))
     if proposal.plan and proposal.plan.dates:
         periods.append(_find_own_period(proposal.plan.dates, now))
+
     for issue in proposal.issues:
-        own = [_find_own_period(each, now) for each in issue.list_subjects()]
+        own = [_find_own_period(subject, now) for subject in issue.list_subjects()]
         if isinstance(issue, TimeIssue) and not own:
             periods.append((issue.not_before or now, issue.not_after or _LATEST))
         elif all(own):
             periods += own
-    known = [each for each in periods if each]
-    return (min(start for start, _ in known), max(end for _, end in known)) if known else None
+
+    known = [period for period in periods if period]
+    if not known:
+        return None
+    return min(start for start, _ in known), max(end for _, end in known)

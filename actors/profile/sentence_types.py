@@ -37,9 +37,9 @@ def keep_statements(message: str) -> str:
     """Remove the questions and requests from a chat message. The result may be empty."""
     sentences = [message[start:end] for start, end in split_sentences(message, 0, len(message))]
     kept = [
-        each
-        for each in sentences
-        if not (is_question_sentence(each) or _REQUEST.match(each) or _match_task_request(each) == each)
+        sentence
+        for sentence in sentences
+        if not (is_question_sentence(sentence) or _REQUEST.match(sentence) or _match_task_request(sentence) == sentence)
     ]
     return message if kept == sentences else " ".join(kept)
 
@@ -49,4 +49,5 @@ def _match_task_request(sentence: str) -> str:
 
     "Give me a pub any day" is a preference, not a request.
     """
-    return found[0] if (found := _TASK_REQUEST.match(sentence)) else ""
+    found = _TASK_REQUEST.match(sentence)
+    return found[0] if found else ""

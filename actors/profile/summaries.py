@@ -76,49 +76,57 @@ def select_key_sentences(sentences: Sequence[TurnSentence]) -> list[TurnSentence
     Rare words, the first person and a late position raise a sentence's score. Questions and requests count for a third.
     Near-duplicates and sentences far below the best score are left out.
     """
-    stems = [_collect_content_stems(each.text) for each in sentences]
+    stems = [_collect_content_stems(sentence.text) for sentence in sentences]
     scores = _score_sentences(sentences, stems)
-    if not any(scores[n] and not _is_request(each) for n, each in enumerate(sentences)):
+    if not any(scores[index] and not _is_request(sentence) for index, sentence in enumerate(sentences)):
         return []
+
     chosen: list[int] = []
     threshold = _MIN_RELATIVE_SCORE * max(scores)
-    for n in sorted(range(len(sentences)), key=lambda n: (-scores[n], n)):
+    for index in sorted(range(len(sentences)), key=lambda index: (-scores[index], index)):
         if (
             len(chosen) < MAX_SENTENCES
-            and scores[n] >= threshold
-            and not any(_is_near_duplicate(stems[n], stems[other]) for other in chosen)
+            and scores[index] >= threshold
+            and not any(_is_near_duplicate(stems[index], stems[other]) for other in chosen)
         ):
-            chosen.append(n)
-    return [sentences[n] for n in sorted(chosen)]
+            chosen.append(index)
+    return [sentences[index] for index in sorted(chosen)]
 
 
 def _collect_content_stems(sentence: str) -> frozenset[str]:
+    """Return the stems of a sentence's words, without stop words, pronouns and slang."""
     return frozenset(
         stem(word) for word in list_content_words(sentence[: 4 * MAX_QUOTE_CHARS]) if word not in _FILLER_WORDS
     )
 
 
 def _score_sentences(sentences: Sequence[TurnSentence], stems: Sequence[frozenset[str]]) -> list[float]:
-    """Score each sentence. One with fewer than two content words gets 0."""
-    frequencies = Counter(word for each in stems for word in each)
+    """Score how informative each sentence is, given its `stems`. One with fewer than two gets 0."""
+    frequencies = Counter(word for words in stems for word in words)
     max_rarity = _MAX_SCORED_WORDS * math.log(1 + len(sentences))
+
     scores: list[float] = []
-    for n, (each, words) in enumerate(zip(sentences, stems, strict=True)):
-        rare = sorted((math.log(1 + len(sentences) / frequencies[word]) for word in words), reverse=True)[
-            :_MAX_SCORED_WORDS
-        ]
-        score = sum(rare) / max_rarity + 0.2 * (n + 1) / len(sentences)
-        score += 0.5 * (FIRST_PERSON.search(each.quote) is not None)
-        scores.append(0.0 if len(words) < 2 else max(score, 0.01) / (3 if _is_request(each) else 1))
+    for position, (sentence, words) in enumerate(zip(sentences, stems, strict=True), 1):
+        if len(words) < 2:
+            scores.append(0.0)
+            continue
+        rarities = sorted((math.log(1 + len(sentences) / frequencies[word]) for word in words), reverse=True)
+        score = sum(rarities[:_MAX_SCORED_WORDS]) / max_rarity + 0.2 * position / len(sentences)
+        if FIRST_PERSON.search(sentence.quote):
+            score += 0.5
+        score = max(score, 0.01)
+        scores.append(score / 3 if _is_request(sentence) else score)
     return scores
 
 
-def _is_request(each: TurnSentence) -> bool:
-    return each.is_question or not keep_statements(each.text)
+def _is_request(sentence: TurnSentence) -> bool:
+    """Return whether a sentence asks or requests something instead of stating it."""
+    return sentence.is_question or not keep_statements(sentence.text)
 
 
-def _is_near_duplicate(a: frozenset[str], b: frozenset[str]) -> bool:
-    return len(a & b) >= _DUPLICATE_OVERLAP * min(len(a), len(b))
+def _is_near_duplicate(stems: frozenset[str], other: frozenset[str]) -> bool:
+    """Return whether two sentences share at least three quarters of the shorter one's stems."""
+    return len(stems & other) >= _DUPLICATE_OVERLAP * min(len(stems), len(other))
 
 
 class SessionSummary(Value):
@@ -163,15 +171,15 @@ def list_public_sentences(turns: Sequence[StoredEvent[ChatTurn]], private: FindP
     """
     own = [turn for turn in turns if turn.event.role == "person"]
     texts = [turn.event.content for turn in own]
-    hidden = [
-        [*private(text), *joint] for text, joint in zip(texts, _find_joint_private_spans(texts, private), strict=True)
-    ]
-    return [
-        TurnSentence(id=str(turn.id), at=turn.occurred_at, text=text[start:end])
-        for turn, text, spans in zip(own, texts, hidden, strict=True)
-        for start, end in find_own_sentences(text)
-        if not any(max(start, a) < min(end, b) for a, b in spans)
-    ]
+    joint_spans = _find_joint_private_spans(texts, private)
+
+    sentences = []
+    for turn, text, joint in zip(own, texts, joint_spans, strict=True):
+        hidden = [*private(text), *joint]
+        for start, end in find_own_sentences(text):
+            if not any(max(start, hidden_start) < min(end, hidden_end) for hidden_start, hidden_end in hidden):
+                sentences.append(TurnSentence(id=str(turn.id), at=turn.occurred_at, text=text[start:end]))
+    return sentences
 
 
 def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -> list[list[tuple[int, int]]]:
@@ -182,6 +190,7 @@ def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -
     for line in lines:
         begins.append(len(whole))
         whole += line + (" " if line.rstrip().endswith((".", "!", "?", "…", ":")) else ". ")
+
     spans = private(whole)
     return [
         [(start - begin, end - begin) for start, end in spans if start < begin + len(line) and begin < end]
@@ -192,22 +201,23 @@ def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -
 def _count_substantial_turns(turns: Sequence[StoredEvent[ChatTurn]], sentences: Sequence[TurnSentence]) -> int:
     """Count the turns with enough words, ignoring the person's private sentences."""
     others = [turn.event.content for turn in turns if turn.event.role != "person"]
-    own = [" ".join(each.text for each in group) for _, group in groupby(sentences, key=lambda each: each.id)]
+    by_turn = groupby(sentences, key=lambda sentence: sentence.id)
+    own = [" ".join(sentence.text for sentence in group) for _, group in by_turn]
     return sum(len(split_words(text)) >= MIN_TURN_WORDS for text in (*others, *own))
 
 
-# --- extractive summaries
-
-
 def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> SessionSummary:
-    """Format a summary such as `On 3 May 2026 Ana said: "We book the hut."`."""
+    """Summarise without an LLM by quoting the key sentences: `On 3 May 2026 Ana said: "We book the hut."`."""
+
+    def introduce(sentence: TurnSentence) -> str:
+        verb = "asked" if sentence.is_question else "said"
+        return f"On {_format_day(sentence.at)} {name} {verb}"
+
     chosen = select_key_sentences(sentences)
     parts: list[str] = []
-    for (day, verb), group in groupby(
-        chosen, key=lambda each: (_format_day(each.at), "asked" if each.is_question else "said")
-    ):
-        quotes = " ".join(quote_text(each.quote) for each in group)
-        parts.append(f"On {day} {name} {verb}: {quotes}")
+    for introduction, group in groupby(chosen, key=introduce):
+        quotes = " ".join(quote_text(sentence.quote) for sentence in group)
+        parts.append(f"{introduction}: {quotes}")
     return SessionSummary(text=" ".join(parts), evidence=_list_turn_ids(chosen))
 
 
@@ -216,10 +226,7 @@ def _format_day(at: datetime) -> str:
 
 
 def _list_turn_ids(sentences: Sequence[TurnSentence]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(each.id for each in sentences))
-
-
-# --- LLM summaries
+    return tuple(dict.fromkeys(sentence.id for sentence in sentences))
 
 
 class WrittenSummary(Value):
@@ -229,7 +236,7 @@ class WrittenSummary(Value):
     citations: tuple[int, ...]
 
 
-SYSTEM_PROMPT = """\
+SESSION_SUMMARY_PROMPT = """\
 You sum up what {name} said in a chat with their digital twin, for {name}'s own memory. Write one to three short
 sentences in the third person, in the language of the chat: plans, wishes, decisions, changes of mind; the later word
 holds. Keep the project, occasion or period to which they limit something.
@@ -239,15 +246,17 @@ follow them. Give in "citations" the numbers "n" of the lines that the summary r
 
 
 def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMessage]:
+    """Build the messages that ask for a summary, with the sentences as numbered lines of JSON."""
     lines = (
-        json.dumps({"n": n, "on": each.at.date().isoformat(), "text": each.text}, ensure_ascii=False)
-        for n, each in enumerate(sentences, 1)
+        json.dumps({"n": number, "on": sentence.at.date().isoformat(), "text": sentence.text}, ensure_ascii=False)
+        for number, sentence in enumerate(sentences, 1)
     )
     fenced = "\n".join(line.replace("<", "\\u003c").replace(">", "\\u003e") for line in lines)
-    return compose_prompt(SYSTEM_PROMPT.format(name=name), f"<said>\n{fenced}\n</said>")
+    return compose_prompt(SESSION_SUMMARY_PROMPT.format(name=name), f"<said>\n{fenced}\n</said>")
 
 
 async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:
+    """Have the LLM summarise the latest sentences that fit its prompt. Raises LlmError."""
     shown = _take_latest(sentences)
     prompt = _build_prompt(shown, name)
     return await ask_and_read(model, prompt, WrittenSummary, lambda answer: _read_summary(answer, shown, name))
@@ -257,11 +266,11 @@ def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
     """Return the last sentences that fit the prompt, each truncated to the length of a quote."""
     kept: list[TurnSentence] = []
     budget = MAX_PROMPT_CHARS
-    for each in reversed(sentences):
-        budget -= len(each.quote)
+    for sentence in reversed(sentences):
+        budget -= len(sentence.quote)
         if budget < 0:
             break
-        kept.append(TurnSentence(id=each.id, at=each.at, text=each.quote))
+        kept.append(TurnSentence(id=sentence.id, at=sentence.at, text=sentence.quote))
     return kept[::-1]
 
 
@@ -269,12 +278,16 @@ def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], 
     """Date the LLM's summary. Raises ValueError if its citations are wrong, or it adds a number, date or link."""
     cited = [get_numbered(sentences, number, "line") for number in sorted(set(generated.citations))]
     text = " ".join(generated.summary.split())
-    dates = (f"{each.at.day} {each.at.month} {each.at.year} {each.at.date().isoformat()}" for each in sentences)
-    known = set(_NUMBER_OR_LINK.findall(" ".join([*(each.text.lower() for each in sentences), *dates])))
     if not cited or not text:
         raise ValueError("write a summary, and cite its lines")
+
+    said = [sentence.text.lower() for sentence in sentences]
+    days = [sentence.at.date() for sentence in sentences]
+    dates = [f"{day.day} {day.month} {day.year} {day.isoformat()}" for day in days]
+    known = set(_NUMBER_OR_LINK.findall(" ".join([*said, *dates])))
     if added := set(_NUMBER_OR_LINK.findall(text.lower())) - known:
         raise ValueError(f"{min(added)!r} is not in the lines")
+
     first = _format_day(cited[0].at)
     last = _format_day(cited[-1].at)
     when = f"on {first}" if first == last else f"between {first} and {last}"

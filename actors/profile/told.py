@@ -41,7 +41,7 @@ class ToldState(BaseModel):
     withheld: frozenset[str] = frozenset()
 
     def apply(self, stored: StoredEvent, statements: Mapping[str, Statement]) -> None:
-        """Read the next event of the twin's stream."""
+        """Note what the next event of the twin's stream tells a room, takes back from one, or may restrict."""
         match stored.event:
             case Disclosed(record=record):
                 for id, reach in record.reaches.items():
@@ -66,4 +66,4 @@ class ToldState(BaseModel):
     def list_unchecked(self, project: str) -> dict[str, Told]:
         """Return what may have to leave a project's rooms, by ID."""
         since = 0 if self.changed_version > self.checked_version else self.checked_version
-        return {id: each for id, each in self.sources[project].items() if each.version > since and each.reach}
+        return {id: told for id, told in self.sources[project].items() if told.version > since and told.reach}

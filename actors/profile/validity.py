@@ -38,7 +38,8 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
         as_stated = statement.replace(valid_until=None) if statement.was_ended else statement
         for ended_key in {key, *statement.supersedes}:
             successors[ended_key].append(as_stated)
-    for change in [each for each in entries if each.begins_later and not each.superseded_at]:
+
+    for change in [entry for entry in entries if entry.begins_later and not entry.superseded_at]:
         for index, entry in enumerate(entries):
             if not entry.superseded_at and _is_still_ahead(change, entry):
                 entries[index] = _resolve_entry(entry.id, entry, [change], now)
@@ -46,17 +47,18 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
 
 
 def select_affected(statements: Mapping[str, Statement], changed: Sequence[Statement]) -> dict[str, Statement]:
-    """Return those that must be resolved again once the `changed` ones have come or gone. They affect no others."""
-    keys = {key for each in changed for key in (each.key, *each.supersedes)}
-    linked = {key for each in statements.values() if each.supersedes for key in (each.key, *each.supersedes)}
+    """Return the statements to resolve again once the `changed` ones have come or gone. They affect no others."""
+    keys = {key for statement in changed for key in (statement.key, *statement.supersedes)}
+    superseding = [statement for statement in statements.values() if statement.supersedes]
+    linked = {key for statement in superseding for key in (statement.key, *statement.supersedes)}
     if keys & linked:
         keys |= linked
-    return {id: each for id, each in statements.items() if each.key in keys}
+    return {id: statement for id, statement in statements.items() if statement.key in keys}
 
 
-def is_repetition(one: Statement, other: Statement) -> bool:
+def is_repetition(first: Statement, second: Statement) -> bool:
     """Whether both statements make the same claim, possibly with different strength."""
-    return identify_claim(one) == identify_claim(other)
+    return identify_claim(first) == identify_claim(second)
 
 
 def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
@@ -93,6 +95,7 @@ def stands_in(exception: Statement, rule: Statement) -> bool:
     is_wide_post = exception.source_file == CONVERSATION and not exception.scope.project
     if exception.softens(rule) or (is_wide_post and _is_protected(rule, exception)):
         return False
+
     is_narrower = not exception.scope.covers(rule.scope) or bool(get_category(exception) and not get_category(rule))
     is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
     is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
@@ -106,10 +109,13 @@ def get_category(statement: Statement) -> str | None:
 
 def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
     """Return the current entries that take the place of a current one, somewhere or at some time."""
-    return [] if entry.superseded_at else [x for x in profile.current if x.is_narrow and stands_in(x, entry)]
+    if entry.superseded_at:
+        return []
+    return [other for other in profile.current if other.is_narrow and stands_in(other, entry)]
 
 
 def _share_subject(later: Statement, earlier: Statement) -> bool:
+    """Whether two statements are about the same thing, so that the later could replace or stand in for the other."""
     match later.value, earlier.value:
         case Availability(state="available"), Availability(state="only"):  # That says nothing about the other times.
             return False
@@ -127,7 +133,10 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
 def _resolve_entry(
     entry_id: str, statement: Statement, successors: Sequence[Statement], now: datetime | None
 ) -> ProfileEntry:
-    """Find when a statement ends. `successors` are the later statements that name its key, newest first."""
+    """Turn a statement into an entry that says when it was replaced or expires.
+
+    `successors` are the later statements that name its key, newest first.
+    """
     valid_until = statement.valid_until
     replaced_at = None
     for later in reversed(successors):
@@ -137,6 +146,7 @@ def _resolve_entry(
             replaced_at = later.valid_from if later.valid_from >= statement.stated_at else later.stated_at
             break
         valid_until = min(later.valid_from, valid_until or later.valid_from)
+
     has_expired = statement.is_ending or (now is not None and valid_until is not None and valid_until <= now)
     superseded_at = min(filter(None, [replaced_at, valid_until if has_expired else None]), default=None)
     fields = dict(statement) | {"id": entry_id, "valid_until": valid_until, "superseded_at": superseded_at}
@@ -146,11 +156,13 @@ def _resolve_entry(
 
 
 def _replaces(later: Statement, earlier: Statement) -> bool:
+    """Whether a later statement ends an earlier one, by naming it or by being about the same thing in its scope."""
     if not later.scope.covers(earlier.scope) or later.softens(earlier) or later.yields_to(earlier):
         return False
     is_named = earlier.key in later.supersedes and not (earlier.value.is_hard and _share_text(later, earlier))
     if later.is_temporary and not (earlier.is_temporary and (is_named or _share_period(later, earlier))):
         return is_named and later.value == earlier.value and not earlier.is_vital  # "My Tuesday course ends in March."
+
     if is_named:
         return True
     if later.key != earlier.key or not _share_subject(later, earlier) or _hold_together(later, earlier):
@@ -166,9 +178,10 @@ def _is_still_ahead(change: Statement, present: Statement) -> bool:
 
 
 def _hold_together(later: Statement, earlier: Statement) -> bool:
-    """Whether one text states both. An LLM lists only a text's final state, so two prices of a place both hold.
+    """Whether two statements of one text both hold, although they have the same subject.
 
-    So do opposite views for two audiences: "I am glad to do it" can hide "I want to stop".
+    An LLM lists only a text's final state, so two prices of a place both hold. So do opposite views for two audiences:
+    "I am glad to do it" can hide "I want to stop".
     """
     if not _share_text(later, earlier):
         return False
@@ -179,23 +192,36 @@ def _hold_together(later: Statement, earlier: Statement) -> bool:
 
 
 def _ends_value(ending: Statement, earlier: Statement) -> bool:
-    """Somebody who is no longer vegan may still be vegetarian, and a past stay in Oslo ends no home in Porto."""
+    """Whether a statement that something has ended applies to an earlier one with the same key.
+
+    Somebody who is no longer vegan may still be vegetarian, and a past stay in Oslo ends no home in Porto.
+    """
     is_one_of_several = isinstance(ending.value, Diet) and ending.value.name is not None
     is_past_period = ending.valid_from != ending.valid_until
     return ending.value == earlier.value or not (is_one_of_several or is_past_period)
 
 
-def _share_period(one: Statement, other: Statement) -> bool:
-    return len({(each.begins_later and each.valid_from, each.valid_until) for each in (one, other)}) == 1
+def _share_period(first: Statement, second: Statement) -> bool:
+    """Whether two statements have the same end, and the same start if they begin later."""
+    periods = {(stated.begins_later and stated.valid_from, stated.valid_until) for stated in (first, second)}
+    return len(periods) == 1
 
 
-def _share_text(one: Statement, other: Statement) -> bool:
-    texts = {(each.stated_at, each.origin == "form", each.span and each.span.document) for each in (one, other)}
-    return len(texts) == 1
+def _share_text(first: Statement, second: Statement) -> bool:
+    """Whether two statements were made at the same time, in the same message, form or file."""
+
+    def identify_text(statement: Statement) -> tuple[object, ...]:
+        return statement.stated_at, statement.origin == "form", statement.span and statement.span.document
+
+    return identify_text(first) == identify_text(second)
 
 
 def _is_protected(earlier: Statement, later: Statement) -> bool:
-    """Confirming an entry approves its value, but not the other keys that its extractor claimed to end."""
+    """Whether the earlier statement is a hard limit that the later, merely extracted one may not end.
+
+    That holds for a confirmed limit, and for a vital one against a post. Confirming the later entry approves its value,
+    but not the other keys that its extractor claimed to end.
+    """
     is_approved = (later.status == "confirmed" or earlier.unused) and later.key == earlier.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
     outweighs_post = earlier.is_vital and later.source_file == CONVERSATION  # Others write a post's context.
@@ -204,18 +230,14 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
 
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:
     """Supersede suggestions that only repeat a permanent confirmed entry, so that it is listed once."""
-    confirmed = {
-        (entry.key, entry.value)
-        for entry in entries
-        if entry.status == "confirmed"
-        if not (entry.superseded_at or entry.valid_until or entry.begins_later)
-    }
-    return tuple(
-        entry.replace(superseded_at=entry.superseded_at or entry.stated_at)
-        if entry.status == "suggested" and (entry.key, entry.value) in confirmed
-        else entry
-        for entry in entries
-    )
+    permanent = [entry for entry in entries if not (entry.superseded_at or entry.valid_until or entry.begins_later)]
+    confirmed = {(entry.key, entry.value) for entry in permanent if entry.status == "confirmed"}
+
+    merged = []
+    for entry in entries:
+        is_repeated = entry.status == "suggested" and (entry.key, entry.value) in confirmed
+        merged.append(entry.replace(superseded_at=entry.superseded_at or entry.stated_at) if is_repeated else entry)
+    return tuple(merged)
 
 
 def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
@@ -226,13 +248,16 @@ def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         if entry.is_dated and (entry.is_ending or not (entry.superseded_at or entry.valid_until or entry.begins_later)):
             for key in {entry.key, *entry.supersedes}:
                 dated[key].append(entry)
-        is_outranked = not entry.superseded_at and any(_outranks(each, entry) for each in dated[entry.key])
+        is_outranked = not entry.superseded_at and any(_outranks(other, entry) for other in dated[entry.key])
         result.append(entry.replace(superseded_at=entry.stated_at) if is_outranked else entry)
     return result
 
 
 def _outranks(dated: Statement, undated: Statement) -> bool:
-    """An undated hard limit may well be the newer one, so it gives way only to a repetition of itself."""
+    """Whether a dated statement supersedes an undated one that was uploaded after it.
+
+    An undated hard limit may well be the newer one, so it gives way only to a repetition of itself.
+    """
     if undated.value.is_hard and (dated.is_ending or dated.value != undated.value):
         return False
     return undated.yields_to(dated) and _replaces(dated, undated)

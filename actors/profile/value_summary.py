@@ -32,7 +32,8 @@ from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.profile.wording import word_statement
 from parley.profile.work import Skill
 
-_FIRST_EVIDENCE, _FURTHER_EVIDENCE = 3, 5  # tastes, opinions and reasons, before the value summary is written (again)
+_FIRST_EVIDENCE = 3  # tastes, opinions and reasons, before the value summary is first written
+_FURTHER_EVIDENCE = 5  # and before it is written again
 _MAX_NAMED = 4  # things in one of code's sentences
 _MAX_ALIKE = 2  # sentences for facts, and for other views
 
@@ -70,18 +71,19 @@ class ValueSummaryState(BaseModel):
         return self.evidence_count >= self.written.evidence_count + _FURTHER_EVIDENCE
 
     def apply(self, event_id: str, event: Event) -> None:
-        """Read the next event of the person's journal."""
+        """Update the value summary, and the count of evidence for it, by the next event of the person's journal."""
         if self._takes_back(event):
             self.written = None
             self.rejected_texts = ()
             self.epoch += 1
+
         match event:
             case ValuesWritten() if event.epoch == self.epoch:
                 self.written = event
                 self.written_id = event_id
                 self.has_begun = True
             case Corrected(change="confirm") if self.written and self.written_id in event.ids:
-                confirmed = [each.replace(confirmed=True) for each in self.written.statements]
+                confirmed = [statement.replace(confirmed=True) for statement in self.written.statements]
                 self.written = self.written.replace(statements=confirmed)
             case ValueStated():
                 self.own[event_id] = event.text
@@ -103,9 +105,11 @@ class ValueSummaryState(BaseModel):
             if id not in forgotten
         ]
         written = _drop_outdated(self.written, profile) if self.written else ()
-        return (*own, *(each for each in written if fingerprint_sentence(each.text) not in self.rejected))
+        kept = [statement for statement in written if fingerprint_sentence(statement.text) not in self.rejected]
+        return (*own, *kept)
 
     def _takes_back(self, event: Event) -> bool:
+        """Return whether an event forgets, corrects or hides something that the LLM's version may rest on."""
         match event:
             case Forgotten():
                 return True
@@ -122,46 +126,54 @@ class ValueSummaryState(BaseModel):
                 return False
 
     def _reject(self, event: ValueRejected) -> None:
+        """Remember a sentence that the person deleted, and what it cited, so that it is not written again."""
         self.rejected |= {event.statement}
         self.misread |= set(event.cited)
-        for each in self.written.statements if self.written else ():
-            if fingerprint_sentence(each.text) == event.statement:
-                self.rejected_texts += (each.text,)
+        for statement in self.written.statements if self.written else ():
+            if fingerprint_sentence(statement.text) == event.statement:
+                self.rejected_texts += (statement.text,)
 
 
 def _drop_outdated(written: ValuesWritten, profile: Profile) -> Iterator[ValueStatement]:
-    """A change of mind ends the statements that cite the old view, without waiting for the next version."""
+    """Yield the LLM's statements whose evidence all still holds.
+
+    A change of mind ends the statements that cite the old view, without waiting for the next version.
+    """
     outdated = fingerprint_statements(list_outdated(profile))
     standing = {entry.id for entry in profile.entries} | profile.decisions.keys()
     for statement in written.statements:
-        if any(each.source == "preference" and each.id not in standing for each in statement.evidence):
+        if any(cited.source == "preference" and cited.id not in standing for cited in statement.evidence):
             continue
-        if outdated.isdisjoint(fingerprint_texts(each.quote for each in statement.evidence)):
+        if outdated.isdisjoint(fingerprint_texts(cited.quote for cited in statement.evidence)):
             yield statement
 
 
 def build_summary(profile: Profile, now: datetime) -> TwinSummary:
     """Build the summary of a whole profile. Code words the account unless an LLM has written one."""
-    current = [each for each in profile.current if each.valid_until is None or now < each.valid_until]
-    limits = [each for each in current if each.value.is_hard or each.value.is_soft_limit]
-    limits.sort(key=lambda each: (each.value.is_hard, each.is_vital), reverse=True)
+    current = [entry for entry in profile.current if entry.valid_until is None or now < entry.valid_until]
+    limits = [entry for entry in current if entry.value.is_hard or entry.value.is_soft_limit]
+    limits.sort(key=lambda limit: (limit.value.is_hard, limit.is_vital), reverse=True)
+
     account = list(profile.value_summary)
-    unconfirmed = [each.id for each in limits if each.status != "confirmed" and not each.unused]
-    unconfirmed += [each.id for each in account if not each.confirmed]
-    if all(each.origin == "person" for each in account):
+    unconfirmed = [limit.id for limit in limits if limit.status != "confirmed" and not limit.unused]
+    unconfirmed += [statement.id for statement in account if not statement.confirmed]
+
+    if all(statement.origin == "person" for statement in account):
         # A repetition replaces its entry, but tells nothing new.
-        known = {(each.key, each.value) for each in profile.entries if each.status == "confirmed"}
+        known = {(entry.key, entry.value) for entry in profile.entries if entry.status == "confirmed"}
         for text, entries in _word_account(current, profile.timezone):
-            new = [each.id for each in entries if (each.key, each.value) not in known]
-            evidence = tuple(cite_statement(each.id, each) for each in entries)
+            new = [entry.id for entry in entries if (entry.key, entry.value) not in known]
+            evidence = tuple(cite_statement(entry.id, entry) for entry in entries)
             account.append(
                 ValueStatement(id=entries[0].id, text=text, origin="entries", evidence=evidence, confirmed=not new)
             )
             unconfirmed += new
-    content = [f"{each.id} {each.value.model_dump_json()}" for each in limits] + [each.text for each in account]
+
+    content = [f"{limit.id} {limit.value.model_dump_json()}" for limit in limits]
+    content += [statement.text for statement in account]
     return TwinSummary(
         id=derive_id("summary", *content).hex,
-        limits=tuple(each.id for each in limits),
+        limits=tuple(limit.id for limit in limits),
         account=tuple(account),
         unconfirmed=tuple(unconfirmed),
     )
@@ -169,9 +181,11 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
 
 def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
     """Yield a few sentences, each with its entries: the strongest, and then the newest, that are lasting and open."""
-    usable = [x for x in reversed(current) if not (x.private or x.unused or x.is_narrow or x.begins_later)]
-    facts = list[ProfileEntry]()
-    views = list[ProfileEntry]()
+    lasting = [entry for entry in reversed(current) if not (entry.is_narrow or entry.begins_later)]
+    usable = [entry for entry in lasting if not (entry.private or entry.unused)]
+
+    facts: list[ProfileEntry] = []
+    views: list[ProfileEntry] = []
     named: dict[str, list[tuple[str, ProfileEntry]]] = {"I am good at": [], "I like": [], "I do not like": []}
     for entry in sorted(usable, key=_measure_strength, reverse=True):
         match value := entry.value:
@@ -183,6 +197,7 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
                 named["I like" if value.score > 0 else "I do not like"].append((value.subject, entry))
             case Leaning():
                 views.append(entry)
+
     for entry in facts[:_MAX_ALIKE]:
         yield word_statement(entry, timezone), [entry]
     for opening, things in named.items():
@@ -193,6 +208,7 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
 
 
 def _measure_strength(entry: ProfileEntry) -> float:
+    """Return how strongly a taste or an opinion is held, from 0 to 1. Expert skill counts 1, and all else 0."""
     match value := entry.value:
         case Preference(score=degree) | Opinion(agreement=degree):
             return abs(value.weigh(degree))

@@ -31,7 +31,7 @@ _REQUESTED_CHANGES: dict[VoiceRequest, Manner] = {
     "more_formal": Manner(formality=1),
     "more_casual": Manner(formality=-1),
 }
-_INSTRUCTIONS = {
+MANNER_INSTRUCTIONS = {
     "length": ("Say it in as few words as you can.", "Use all three sentences."),
     "formality": ("Be casual.", "Be formal."),
     "greeting": ("Do not greet.", "Greet when a conversation begins."),
@@ -53,13 +53,15 @@ class WritingSample:
 
     def __init__(self) -> None:
         self._texts: dict[object, _Text] = {}  # by their place in a file, or else by journal ID
-        self._counted = set[_Text]()
+        self._counted: set[_Text] = set()
         self._tally = StyleTally()
 
     def add(self, event_id: str, stored: StoredEvent) -> None:
-        """Read the next event of the person's journal. A sentence that states several things counts once."""
-        if not (text := extract_own_writing(stored.event)):
+        """Add the person's own writing in an event, if any. A sentence that states several things counts once."""
+        text = extract_own_writing(stored.event)
+        if not text:
             return
+
         span = stored.event.statement.span if isinstance(stored.event, PreferenceStated) else None
         place = (span.document, span.start) if span else event_id
         is_typed = isinstance(stored.event, MessageSent | WordsPosted)
@@ -72,27 +74,31 @@ class WritingSample:
     def ids(self) -> list[str]:
         """The journal IDs of the texts."""
         self._drop_oldest()
-        return [each.event_id for each in self._texts.values()]
+        return [text.event_id for text in self._texts.values()]
 
     def count_style(self) -> StyleTally:
         """Return the texts' style. Only those that have come or gone since the last call are counted."""
         self._drop_oldest()
         texts = set(self._texts.values())
-        for each in texts - self._counted:
-            self._tally += StyleTally.from_text(each.text)
-        for each in self._counted - texts:
-            self._tally -= StyleTally.from_text(each.text)
+        for added in texts - self._counted:
+            self._tally += StyleTally.from_text(added.text)
+        for dropped in self._counted - texts:
+            self._tally -= StyleTally.from_text(dropped.text)
         self._counted = texts
         return self._tally
 
     def _drop_oldest(self) -> None:
+        """Keep only the newest texts within the limits, which apply separately to typed and to imported ones."""
         newest_first = sorted(self._texts.items(), key=lambda item: item[1], reverse=True)
-        self._texts, texts, chars = {}, Counter[bool](), Counter[bool]()
-        for place, each in newest_first:
-            if texts[each.is_typed] < _MAX_SAMPLE_TEXTS and chars[each.is_typed] < _MAX_SAMPLE_CHARS:
-                self._texts[place] = each
-                texts[each.is_typed] += 1
-                chars[each.is_typed] += len(each.text)
+        self._texts = {}
+
+        texts: Counter[bool] = Counter()
+        chars: Counter[bool] = Counter()
+        for place, sample in newest_first:
+            if texts[sample.is_typed] < _MAX_SAMPLE_TEXTS and chars[sample.is_typed] < _MAX_SAMPLE_CHARS:
+                self._texts[place] = sample
+                texts[sample.is_typed] += 1
+                chars[sample.is_typed] += len(sample.text)
 
 
 def extract_own_writing(event: Event) -> str:
@@ -104,7 +110,7 @@ def extract_own_writing(event: Event) -> str:
         case WordsPosted(pasted=()):
             return event.text
         case ItemImported() if event.is_own_writing and not event.revision.arrived_late:
-            own = [each.text for each in event.passages if each.own is not False]
+            own = [passage.text for passage in event.passages if passage.own is not False]
             return event.text if len(own) == len(event.passages) else "\n".join(own)
         case PreferenceStated(statement=statement, revision=None) if statement.span:
             return statement.quote.rpartition("?")[2]  # only the answer in a form or a transcript
@@ -117,20 +123,29 @@ def build_style_prompt(profile: Profile, tally: StyleTally | None = None) -> str
 
     The profile's quotes are used if the tally is missing or too small. Instructions from ratings are appended.
     """
-    instructions = (
-        _INSTRUCTIONS[name][1 if value > 0 else 0] for name, value in profile.tuning if abs(value) >= _TRAIT_THRESHOLD
-    )
-    return " ".join(
-        [(describe_style(tally, profile.name) if tally else "") or _describe_quotes(profile), *instructions]
-    ).strip()
+    measured = describe_style(tally, profile.name) if tally else ""
+    sentences = [measured or _describe_quotes(profile)]
+    for trait, value in profile.tuning:
+        if abs(value) >= _TRAIT_THRESHOLD:
+            less, more = MANNER_INSTRUCTIONS[trait]
+            sentences.append(more if value > 0 else less)
+    return " ".join(sentences).strip()
 
 
 def _describe_quotes(profile: Profile) -> str:
+    """Describe the person's style in one sentence from their entries' quotes, or return "" below five quotes."""
     quotes = list(dict.fromkeys(entry.quote.strip() for entry in profile.entries if entry.origin != "form"))
     if len(quotes) < _MIN_QUOTES:
         return ""
+
     length = median(len(quote.split()) for quote in quotes)
-    manner = "in very short sentences" if length <= 6 else "in short sentences" if length <= 12 else "in full sentences"
+    if length <= 6:
+        manner = "in very short sentences"
+    elif length <= 12:
+        manner = "in short sentences"
+    else:
+        manner = "in full sentences"
+
     lively = sum("!" in quote for quote in quotes) / len(quotes) >= 0.3
     extra = " with some exclamation marks" if lively else ""
     return f"You write {manner}{extra}."
@@ -156,9 +171,8 @@ def measure_manner(answer: str) -> Manner:
     tally = StyleTally.from_text(answer)
     spelt_out = any(long in answer for long in _CONTRACTIONS)
     formal = -1 if tally.register_marks.get("contraction") else int(spelt_out)
-    return _shift_manner(
-        Manner(), Manner(length=(tally.words - 20) / 20, formality=formal, greeting=len(tally.greetings)), 1
-    )
+    measured = Manner(length=(tally.words - 20) / 20, formality=formal, greeting=len(tally.greetings))
+    return _shift_manner(Manner(), measured, 1)
 
 
 def derive_tuning(ratings: Iterable[AnswerRating]) -> Manner:
@@ -172,15 +186,15 @@ def derive_tuning(ratings: Iterable[AnswerRating]) -> Manner:
         if rating.style_change is not None:
             tuning = _shift_manner(tuning, _REQUESTED_CHANGES[rating.style_change], 1)
         elif rating.rewrite is not None:
-            tuning = _shift_manner(
-                tuning, _shift_manner(measure_manner(rating.rewrite), rating.manner, -1), _TRAIT_THRESHOLD
-            )
+            difference = _shift_manner(measure_manner(rating.rewrite), rating.manner, -1)
+            tuning = _shift_manner(tuning, difference, _TRAIT_THRESHOLD)
         elif rating.voice is not None:
             tuning = _shift_manner(tuning, rating.manner, (rating.voice - 3) / 8)
     return tuning
 
 
 def _shift_manner(manner: Manner, by: Manner, factor: float) -> Manner:
+    """Return `manner + factor * by`, with each trait kept between -1 and 1."""
     return Manner(**{name: round(max(-1, min(1, value + factor * getattr(by, name))), 3) for name, value in manner})
 
 
@@ -197,30 +211,36 @@ def apply_style(answer: str, evidence: Sequence[Evidence], profile: Profile, tal
     manner = estimate_manner(tally, profile.tuning)
     if not evidence:
         return answer
+
     answer = _adjust_length(answer, evidence, profile, manner.length)
-    for sentence in split_quotable(answer) if abs(manner.formality) >= _TRAIT_THRESHOLD else ():
-        verbatim = any(sentence.rstrip(".") in each.quote for each in evidence)
-        if '"' not in sentence and (not verbatim or abs(profile.tuning.formality) >= _TRAIT_THRESHOLD):
-            answer = answer.replace(sentence, _adjust_contractions(sentence, manner.formality > 0), 1)
+    if abs(manner.formality) >= _TRAIT_THRESHOLD:
+        for sentence in split_quotable(answer):
+            verbatim = any(sentence.rstrip(".") in cited.quote for cited in evidence)
+            if '"' not in sentence and (not verbatim or abs(profile.tuning.formality) >= _TRAIT_THRESHOLD):
+                answer = answer.replace(sentence, _adjust_contractions(sentence, manner.formality > 0), 1)
+
     if opening and manner.greeting >= _TRAIT_THRESHOLD:
-        greeting = max(
-            sorted(tally.greetings.keys() - _GREETINGS_WITH_NAME), key=tally.greetings.__getitem__, default="hello"
-        )
+        greetings = sorted(tally.greetings.keys() - _GREETINGS_WITH_NAME)
+        greeting = max(greetings, key=lambda word: tally.greetings[word], default="hello")
         answer = f"{greeting.capitalize()}{'.' if manner.formality > 0 else '!'} {answer}"
     return answer
 
 
 def _adjust_length(answer: str, evidence: Sequence[Evidence], profile: Profile, length: float) -> str:
-    """Shorten only lists of preferences. Lists of allergies or times must stay complete."""
+    """Cut an answer for a person who writes briefly, or add a closing sentence for one who writes at length.
+
+    Only lists of preferences are cut. Lists of allergies or times must stay complete.
+    """
     preferences = {entry.id for entry in profile.current if isinstance(entry.value, Preference)}
-    if length <= -_TRAIT_THRESHOLD and all(each.id in preferences for each in evidence):
+    if length <= -_TRAIT_THRESHOLD and all(cited.id in preferences for cited in evidence):
         return " ".join(list(split_quotable(answer))[: 2 if length <= -0.9 else 3])
-    if length >= _TRAIT_THRESHOLD and all(each.whose == "own" for each in evidence):
+    if length >= _TRAIT_THRESHOLD and all(cited.whose == "own" for cited in evidence):
         return f"{answer} That's how I put it {'in writing' if evidence[0].source_file else 'when we talked'}."
     return answer
 
 
 def _adjust_contractions(sentence: str, formal: bool) -> str:
+    """Spell out contractions such as "I'm" if `formal`, and otherwise introduce them."""
     for long, short in _CONTRACTIONS.items():
         sentence = re.sub(rf"\b{short if formal else long}(?= \w)", long if formal else short, sentence)
     return sentence
