@@ -52,15 +52,18 @@ async def cast_ballot(
     profile = _exclude_room_votes(policy.profile, proposal.room)
     listed = await evaluator.evaluate(profile, select_listed(proposal))
     checked = await evaluator.check_text(listed, proposal, lines) if lines or proposal.mediated else Checked(listed)
-    explanations = dict[str, dict[str, str]]()
-    unmet = set[str]()
+
+    explanations: dict[str, dict[str, str]] = {}
+    unmet: set[str] = set()
     for name, scores in listed.scores.items():
-        if explained := {id: each.explanation for id, each in scores.ratings.items() if each.explanation}:
+        explained = {id: rating.explanation for id, rating in scores.ratings.items() if rating.explanation}
+        if explained:
             explanations[name] = explained
         for assessment in listed.checks[name].values():
             unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
+
     ballot = await run_scoring(_seal, listed, checked, policy)
-    return Cast(ballot, explanations, tuple(sorted(each.id for each in profile.limits if each.id in unmet)))
+    return Cast(ballot, explanations, tuple(sorted(limit.id for limit in profile.limits if limit.id in unmet)))
 
 
 def select_listed(proposal: RoomQuestion) -> RoomQuestion:
@@ -71,20 +74,24 @@ def select_listed(proposal: RoomQuestion) -> RoomQuestion:
 
 
 def _exclude_room_votes(profile: Profile, room: str) -> Profile:
+    """Return the profile without the person's votes in a room. Their answers about limits stay."""
     prefix = f"room/{room}#"
-    kept = {id: each for id, each in profile.decisions.items() if each.answer or not each.subject.startswith(prefix)}
+    kept = {id: vote for id, vote in profile.decisions.items() if vote.answer or not vote.subject.startswith(prefix)}
     return profile.replace(decisions=kept)
 
 
 def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Ballot:
+    """Build the ballot that leaves the twin: ratings, vetoes and the limits that a room must add up, but no words."""
     whole = checked.evaluation
-    ratings = list[IssueRatings]()
+    ratings: list[IssueRatings] = []
     for name, issue in whole.issues.items():
         sealed = []
-        for each in issue.candidates:
-            source = whole if each.is_mediated else listed
-            sealed.append(_seal_rating(source.get_rating(issue, each), source.find_avoidable_veto(issue, each)))
+        for candidate in issue.candidates:
+            source = whole if candidate.is_mediated else listed
+            rating = source.get_rating(issue, candidate)
+            sealed.append(_seal_rating(rating, source.find_avoidable_veto(issue, candidate)))
         ratings.append(IssueRatings(issue=name, ratings=tuple(sealed)))
+
     ballot = Ballot(
         person=whole.profile.person,
         ratings=tuple(ratings),
@@ -93,8 +100,8 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
         clashes=tuple(find_clashes(whole.profile, whole.proposal)),
         sum_limits=_find_sum_limits(whole),
         importance=listed.weights,
-        objections=tuple(each for scores in listed.scores.values() for each in scores.objections),
-        has_unread=any(each.failed or find_topics(whole.proposal) for each in policy.whole.unread),
+        objections=tuple(objection for scores in listed.scores.values() for objection in scores.objections),
+        has_unread=any(sentence.failed or find_topics(whole.proposal) for sentence in policy.whole.unread),
         llm_failure=whole.llm_failure,
         booking_version=policy.booking_version,
         limits_digest=digest_limits(whole.profile),
@@ -103,6 +110,7 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
 
 
 def _seal_veto(veto: Veto | None) -> Veto | None:
+    """Copy the fields of a veto that may leave the twin."""
     if veto is None:
         return None
     return Veto(
@@ -111,7 +119,10 @@ def _seal_veto(veto: Veto | None) -> Veto | None:
 
 
 def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> Rating:
-    """A field that is not listed here never leaves the twin."""
+    """Copy a private rating for the room, without its reasons and its explanation.
+
+    A field that is not listed here never leaves the twin.
+    """
     return Rating(
         option=rating.option,
         score=rating.score,
@@ -128,12 +139,16 @@ def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> R
 
 
 def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]:
-    """A room gets a limit only if it has something to add up."""
-    limits = dict[str, PriceLimit | Capacity]()
+    """Return by entry ID the limits on prices and daily work that the room must check against a sum.
+
+    A room gets a limit only if it has something to add up.
+    """
+    limits: dict[str, PriceLimit | Capacity] = {}
     for entry in evaluation.profile.limits:
         prices = 0
         for issue in evaluation.issues.values():
-            priced = sum(bool(each.attributes.prices) for each in issue.list_subjects() if each.id not in entry.exempt)
+            covered = [subject for subject in issue.list_subjects() if subject.id not in entry.exempt]
+            priced = sum(bool(subject.attributes.prices) for subject in covered)
             prices += priced if issue.picks_several else min(priced, 1)
         if isinstance(entry.value, PriceLimit) and prices > 1:
             limits[entry.id] = entry.value
@@ -144,23 +159,28 @@ def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]
 
 def propose_days(profile: Profile, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
     """Return the person's best days by the name of each open time issue, or none if their time is unknown."""
-    if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
+    has_availability = any(isinstance(entry.value, Availability) for entry in profile.current)
+    if not (profile.busy or profile.calendars or has_availability):
         return {}
+
     builder = RatingBuilder(profile)
     request = build_bare_request(profile, proposal)
     proposed = {}
     for issue in proposal.open_issues:
         if not isinstance(issue, TimeIssue):
             continue
-        days = {x.id: MatchOption(issue=issue.name, kind="time", candidate=x) for x in _list_days(proposal, issue)}
+
+        candidates = _list_days(proposal, issue)
+        days = {day.id: MatchOption(issue=issue.name, kind="time", candidate=day) for day in candidates}
         ratings = [builder.build(id, assess_typed(request, day)) for id, day in days.items()]
-        ratings.sort(key=lambda each: (-each.score, -each.confidence, each.option))
-        if free := [days[each.option].candidate for each in ratings if each.veto is None]:
+        ratings.sort(key=lambda rating: (-rating.score, -rating.confidence, rating.option))
+        if free := [days[rating.option].candidate for rating in ratings if rating.veto is None]:
             proposed[issue.name] = tuple(free[: issue.max_suggestions])
     return proposed
 
 
 def _list_days(proposal: RoomQuestion, issue: TimeIssue) -> list[Candidate]:
+    """List the days in an open time issue's window, by default the four weeks from tomorrow."""
     opening = issue.not_before or proposal.asked_at + timedelta(days=1)
     closing = issue.not_after or opening + _DEFAULT_WINDOW
     days = issue.list_days(proposal.asked_at, proposal.timezone, min(_MAX_WINDOW_DAYS, (closing - opening).days + 2))

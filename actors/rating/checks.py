@@ -45,14 +45,17 @@ def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
     """Return each of an issue's subjects with the form in which the matcher gets it."""
     name = _name_for_matcher(issue)
     options = {}
-    for each in issue.list_subjects():
-        goal = "give_up" if issue.gives_up(each) else "take"
-        options[each] = MatchOption(issue=name, kind=issue.subject_kind, candidate=each.original, goal=goal)
+    for subject in issue.list_subjects():
+        goal = "give_up" if issue.gives_up(subject) else "take"
+        options[subject] = MatchOption(issue=name, kind=issue.subject_kind, candidate=subject.original, goal=goal)
     return options
 
 
 def _name_for_matcher(issue: Issue) -> str:
-    """A plan's title says nothing about any one item."""
+    """Return the name under which the matcher sees an issue: its own, or just "plan".
+
+    A plan's title says nothing about any one item.
+    """
     return "plan" if isinstance(issue, PlanIssue) else issue.name
 
 
@@ -87,17 +90,23 @@ def check_issue(
         disclosed: The IDs of the entries that others may know.
     """
     options = list_match_options(issue)
-    checks = dict[Candidate, list[LimitCheck]]()
+    checks: dict[Candidate, list[LimitCheck]] = {}
     for subject, option in options.items():
         elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
-        own = [x for x in matches[option].checks if x.status != "unknown" or x.evidence_id not in elsewhere]
+        matched = matches[option].checks
+        own = [check for check in matched if check.status != "unknown" or check.evidence_id not in elsewhere]
         checks[subject] = _apply_knowledge(own, option, profile, proposal)
+
     if isinstance(issue, PlanIssue):
         checks = plans.drop_settled_doubts(checks, profile)
     elif not for_owner:
         for subject, check in _check_nights(options, profile, proposal).items():
             checks[subject].append(check)
-    settled = {x: _settle(issue, x, checks[x], matches[option], profile, proposal) for x, option in options.items()}
+
+    settled = {
+        subject: _settle(issue, subject, checks[subject], matches[option], profile, proposal)
+        for subject, option in options.items()
+    }
     if isinstance(issue, PlanIssue):  # An earlier answer about one item says nothing about their sum.
         for item, check in dict.fromkeys(check_workload(issue.plan, profile, proposal, disclosed)):
             settled[item] = settled[item].replace(checks=(*settled[item].checks, check))
@@ -107,6 +116,11 @@ def check_issue(
 def _settle(
     issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, proposal: RoomQuestion
 ) -> Assessment:
+    """Build a subject's final assessment from its checks.
+
+    An optional person's absence is excused, limits that a solver cannot keep become doubts, and the person's earlier
+    answers are applied.
+    """
     missed = None
     if proposal.may_miss(profile.person, issue):
         checks, missed = excuse_absence(checks, profile)
@@ -126,15 +140,18 @@ def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: Ro
         if (is_hours and task.hours is None) or (entry.doubt and not (is_hours and task.period)):
             yield entry.id
     if task.period and not task.is_fixed:
-        yield from (x.id for x in profile.limits if isinstance(x.value, TextLimit) and x.value.topic == "time")
+        for limit in profile.limits:
+            if isinstance(limit.value, TextLimit) and limit.value.topic == "time":
+                yield limit.id
 
 
 def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:
     """Return an optional person's checks without those of time, and the lowest score if they are not free."""
-    about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
+    about_time = {appointment.evidence_id for appointment in profile.busy} | {NIGHT_EVIDENCE}
     about_time |= {entry.id for entry in profile.limits if entry.value.disclosure == "time"}
-    kept = list[LimitCheck]()
-    missed = list[Estimate]()
+
+    kept: list[LimitCheck] = []
+    missed: list[Estimate] = []
     for check in checks:
         if check.evidence_id not in about_time:
             kept.append(check)
@@ -144,7 +161,10 @@ def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate |
 
 
 def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
-    """A condition for a listed place is settled with that place, so it leaves no doubt about the day."""
+    """For a time option, yield the IDs of the conditional limits that name another issue's candidate instead.
+
+    A condition for a listed place is settled with that place, so it leaves no doubt about the day.
+    """
     if option.kind != "time":
         return
     others = list(chain(*(issue.candidates for issue in proposal.issues if issue.subject_kind != "time")))
@@ -155,11 +175,11 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
                 yield entry.id
 
 
-# What the person knows about an option
-
-
 def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion) -> list[LimitCheck]:
-    """It can show that the option is closed or violates a limit, but never clears one."""
+    """Return an option's checks with the violations that follow from what the person knows about it.
+
+    Such knowledge can show that the option is closed or violates a limit, but never clears one.
+    """
     candidate = option.candidate
     found = list(checks)
     for entry in profile.current:
@@ -168,18 +188,21 @@ def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, prop
             continue
         if not is_in_force(entry, candidate, proposal.asked_at):
             continue
+
         if fact.is_obstacle and _is_closed(fact, candidate, proposal):
             found.append(LimitCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available"))
         informed = option.replace(candidate=_add_fact(candidate, fact))
         request = build_bare_request(profile, proposal)
-        before = {each.evidence_id: each.severity for each in check_limits(request, option).checks}
+        before = {check.evidence_id: check.severity for check in check_limits(request, option).checks}
         for check in check_limits(request, informed).checks:
             if check.status == "violated" and check.severity > before.get(check.evidence_id, 0):
-                found = [each for each in found if each.evidence_id != check.evidence_id] + [check]
+                found = [other for other in found if other.evidence_id != check.evidence_id]
+                found.append(check)
     return found
 
 
 def _add_fact(candidate: Candidate, fact: Knowledge) -> Candidate:
+    """Return a candidate with the price and the detail that the person knows of it."""
     if fact.price is not None:
         candidate = candidate.with_attributes(prices=[Price(amount=fact.price, currency=fact.currency, per="person")])
     return candidate.replace(facts=(*candidate.facts, fact.text)) if fact.text and not fact.is_obstacle else candidate
@@ -189,6 +212,7 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) ->
     """Whether an obstacle holds always, or for the candidate's whole time."""
     if not (fact.intervals or fact.recurrences):
         return True
+
     zone = load_zone(proposal.timezone)
     rule = candidate.attributes.recurrence
     times = candidate.list_times(zone, proposal.asked_at)
@@ -196,14 +220,14 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) ->
         times = expand(rule, Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD), zone) or []
     if not times and proposal.plan and proposal.plan.dates:
         times = proposal.plan.dates.list_times(zone)
+
     for span in times:
-        closed = [*fact.intervals, *(one for each in fact.recurrences for one in expand(each, span, zone) or ())]
-        if not any(each.start <= span.start and span.end <= each.end for each in closed):
+        closed = list(fact.intervals)
+        for recurrence in fact.recurrences:
+            closed += expand(recurrence, span, zone) or ()
+        if not any(closure.start <= span.start and span.end <= closure.end for closure in closed):
             return False
     return bool(times)
-
-
-# The hours of a person who has not said when they sleep
 
 
 def _check_nights(
@@ -228,18 +252,16 @@ def _check_nights(
 
 def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, proposal: RoomQuestion) -> set[str]:
     """Return the IDs of the candidates that are very early or late for the person, unless all of them are."""
-    found = {each.id for each in candidates if _list_unstated(_CONVENIENT, each, profile, proposal)}
+    found = {candidate.id for candidate in candidates if _list_unstated(_CONVENIENT, candidate, profile, proposal)}
     return found if len(found) < len(candidates) else set()
 
 
 def _list_unstated(
     hours: tuple[time, time], candidate: Candidate, profile: Profile, proposal: RoomQuestion
 ) -> list[Interval]:
+    """List a candidate's times outside these hours on the person's clock, unless they have stated their own hours."""
     times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
     return [] if times and has_stated_hours(profile, times[0]) else times
-
-
-# Values that only the wording of the mediator's proposal has
 
 
 def doubt_wording(profile: Profile, proposal: RoomQuestion, mediated: Option, judged: Assessment) -> list[LimitCheck]:
@@ -249,26 +271,30 @@ def doubt_wording(profile: Profile, proposal: RoomQuestion, mediated: Option, ju
     """
     if not find_topics(proposal):
         return []
-    parts = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)]
-    checks = list[LimitCheck]()
-    if not any(each.attributes.prices or each.price is not None or each.ceiling is not None for each in parts):
+
+    parts = [issue.find_subject(candidate) for issue, candidate in proposal.list_parts(mediated)]
+    checks: list[LimitCheck] = []
+    if not any(part.attributes.prices or part.price is not None or part.ceiling is not None for part in parts):
         checks += _check_written_prices(profile, proposal, mediated)
-    if not any(each.is_dated for each in parts):
+    if not any(part.is_dated for part in parts):
         checks += _check_written_dates(profile, proposal, mediated)
-    failed = {each.evidence_id for each in checks if each.status != "met"}
-    failed -= {each.evidence_id for each in judged.checks if each.status != "met"}
+
+    failed = {check.evidence_id for check in checks if check.status != "met"}
+    failed -= {check.evidence_id for check in judged.checks if check.status != "met"}
     return [LimitCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
 
 
 def _check_written_prices(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
-    limits = {each.id for each in profile.limits if isinstance(each.value, PriceLimit)}
+    """Yield the checks of the person's price limits against each price in the wording of a mediator's proposal."""
+    limits = {limit.id for limit in profile.limits if isinstance(limit.value, PriceLimit)}
     request = build_bare_request(profile, proposal)
     for (issue, part), price in product(proposal.list_parts(mediated), parse_prices(mediated.wording)):
         option = MatchOption(issue=issue.name, candidate=issue.find_subject(part).with_attributes(prices=[price]))
-        yield from (each for each in check_limits(request, option).checks if each.evidence_id in limits)
+        yield from (check for check in check_limits(request, option).checks if check.evidence_id in limits)
 
 
 def _check_written_dates(profile: Profile, proposal: RoomQuestion, mediated: Option) -> Iterator[LimitCheck]:
+    """Yield the checks of the person's time against each future date in the wording of a mediator's proposal."""
     text = mediated.wording
     now = proposal.asked_at
     zone = load_zone(proposal.timezone)
@@ -279,27 +305,27 @@ def _check_written_dates(profile: Profile, proposal: RoomQuestion, mediated: Opt
                 yield from assess_time(profile, dated, now, proposal.timezone, has_time=True).checks
 
 
-# A day with an hour
-
-
 def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:
     """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
-    parts = list[tuple[Issue, Candidate]]()
-    hours = list[tuple[Issue, Candidate, Recurrence]]()
+    parts: list[tuple[Issue, Candidate]] = []
     for issue in proposal.issues:
-        parts += [(issue, x) for x in issue.candidates if issue.commits(profile.person, x)]
+        parts += [(issue, candidate) for candidate in issue.candidates if issue.commits(profile.person, candidate)]
+
+    hours: list[tuple[Issue, Candidate, Recurrence]] = []
     for issue, candidate in parts:
         rule = issue.find_subject(candidate).attributes.recurrence
         if rule and rule.rrule == "FREQ=DAILY" and (rule.start_time or rule.end_time):
             hours.append((issue, candidate, rule))
     if not hours:
         return
+
     request = build_bare_request(profile, proposal)
     must_attend = profile.person not in proposal.optional
     for (issue, day), (other, hour, rule) in product(parts, hours):
         moment = _join_day_and_hours(issue.find_subject(day), rule, proposal)
         if moment is None or (issue is other and day is not hour and not issue.picks_several):
             continue
+
         checks = assess_typed(request, MatchOption(issue="time", candidate=moment)).checks
         if failed := [check for check in checks if check.status != "met"]:
             yield Clash(
@@ -311,7 +337,10 @@ def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:
 
 
 def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
-    """Cite a booking if there is one, because no vote lifts that."""
+    """Return the veto for the failed checks of a day and an hour, or None if none of them is certain.
+
+    It cites a booking if there is one, because no vote lifts that.
+    """
     certain = {check.evidence_id for check in clashes if check.status == "violated" and not check.question}
     if not certain:
         return None
@@ -321,6 +350,7 @@ def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
 
 
 def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: RoomQuestion) -> Candidate | None:
+    """Narrow a whole day, or a repeating one, to these hours. Return None if the candidate is neither."""
     zone = load_zone(proposal.timezone)
     rule = day.attributes.recurrence
     if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):

@@ -39,28 +39,35 @@ def may_cause_conflict(value: ProfileValue | Unread) -> bool:
 
 def drop_plain_views(profile: Profile) -> Profile:
     """Keep the entries that can cause a conflict, stand in for one that can, or put it out of use."""
-    entries = [x for x in profile.entries if x.unused or x.is_narrow or get_category(x) or may_cause_conflict(x.value)]
+    entries = [
+        entry
+        for entry in profile.entries
+        if entry.unused or entry.is_narrow or get_category(entry) or may_cause_conflict(entry.value)
+    ]
     return profile.replace(entries=entries)
 
 
 def digest_limits(profile: Profile) -> str:
     """Hash the IDs of everything in a profile that can cause or settle a conflict."""
-    entries = [(each.id, each.status) for each in profile.current if may_cause_conflict(each.value)]
-    answers = [id for id, each in profile.decisions.items() if each.answer and each.valid_until is None]
-    appointments = [each.evidence_id for each in profile.busy]
+    entries = [(entry.id, entry.status) for entry in profile.current if may_cause_conflict(entry.value)]
+    answers = [id for id, choice in profile.decisions.items() if choice.answer and choice.valid_until is None]
+    appointments = [appointment.evidence_id for appointment in profile.busy]
     return derive_id("limits", profile.timezone, *entries, *answers, *appointments).hex
 
 
 def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
     """Hash what can conflict with a decision at any time, unlike an appointment. Return "" if there is nothing."""
-    limits = [each for each in profile.current if may_cause_conflict(each.value)]
-    limits += [x for x in profile.current if x.is_narrow and any(stands_in(x, limit) for limit in limits)]
+    limits = [entry for entry in profile.current if may_cause_conflict(entry.value)]
+    narrow = [entry for entry in profile.current if entry.is_narrow]
+    limits += [entry for entry in narrow if any(stands_in(entry, limit) for limit in limits)]
     entries = [
-        (each.id, each.status, each.unused, each.valid_until and each.valid_until.timestamp()) for each in limits
+        (limit.id, limit.status, limit.unused, limit.valid_until and limit.valid_until.timestamp()) for limit in limits
     ]
-    refusals = sorted(forgotten_answers.difference(profile.decisions)) + [
-        id for id, each in profile.decisions.items() if each.answer and (each.polarity <= 0 or each.valid_until)
-    ]
+
+    refusals = sorted(forgotten_answers.difference(profile.decisions))
+    for id, choice in profile.decisions.items():
+        if choice.answer and (choice.polarity <= 0 or choice.valid_until):
+            refusals.append(id)
     return derive_id("limits", profile.timezone, *entries, *refusals).hex if entries or refusals else ""
 
 
@@ -78,6 +85,7 @@ class ConflictChecker:
             return []
         async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
             evaluation = await self._evaluate(profile, query)
+
         joint = _check_together(evaluation, query) if query.against == "decision" else {}
         causes = []
         for issue in evaluation.issues.values():
@@ -87,18 +95,22 @@ class ConflictChecker:
         return causes
 
     async def _evaluate(self, profile: Profile, query: ConflictQuery) -> Evaluation:
-        """Ask the matcher once, so that the chat, the inbox and the right to reopen agree."""
+        """Evaluate the chosen candidates that commit the person, by their limits alone.
+
+        The result is cached for each room, so that the chat, the inbox and the right to reopen agree.
+        """
         chosen = {choice.issue: choice.candidates for choice in query.choices}
         issues = []
         for issue in query.proposal.issues:
-            own = [each for each in chosen.get(issue.name, ()) if issue.commits(profile.person, each)]
+            own = [candidate for candidate in chosen.get(issue.name, ()) if issue.commits(profile.person, candidate)]
             issues.append(issue.with_candidates(own))
         proposal = query.proposal.close(issues)
 
         known = self._evaluations.get(proposal.room)
         if known and known.proposal == proposal and digest_limits(known.profile) == digest_limits(profile):
             return known
-        limits = profile.replace(entries=[each for each in profile.entries if may_cause_conflict(each.value)])
+
+        limits = profile.replace(entries=[entry for entry in profile.entries if may_cause_conflict(entry.value)])
         evaluation = await self._evaluator.evaluate(limits, proposal)
         if not evaluation.llm_failure:
             self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])
@@ -114,6 +126,7 @@ def _is_strong_dislike(value: ProfileValue | Unread) -> bool:
 
 
 def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue, candidate: Candidate) -> _Findings:
+    """Return by evidence ID what speaks against a candidate: broken limits, unknown ones and new strong dislikes."""
     rating = evaluation.get_rating(issue, candidate)
     profile = evaluation.profile
     findings: _Findings = {}
@@ -123,9 +136,11 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
                 if check.status == "violated":
                     findings[check.evidence_id] = "violated"
     elif rating.score <= _MAX_SOFT_SCORE and not issue.has_avoidable_items:
-        news = {x.id for x in profile.current if _is_strong_dislike(x.value) and x.stated_at >= query.since}
+        dislikes = [entry for entry in profile.current if _is_strong_dislike(entry.value)]
+        news = {entry.id for entry in dislikes if entry.stated_at >= query.since}
         is_absence = query.against == "decision" and issue.decides_time and rating.score == 0
         findings = dict.fromkeys((id for id in rating.evidence if id in news or is_absence), "soft")
+
     for id in rating.unknown_limits:
         findings[id] = "unknown"
     return findings
@@ -140,14 +155,16 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     for clash in find_clashes(profile, evaluation.proposal):
         for id in clash.limits:
             findings[id] = "unknown"
-    subjects = [issue.find_subject(each) for issue in issues for each in issue.candidates]
+
+    subjects = [issue.find_subject(candidate) for issue in issues for candidate in issue.candidates]
     hours = [0 if proposal.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
     for entry in profile.limits:
-        covered = [each for each in subjects if each.id not in entry.exempt]
+        covered = [subject for subject in subjects if subject.id not in entry.exempt]
         if entry.limit.check_together(covered, CheckContext(len(proposal.participants), hours)) != "met":
             findings[entry.id] = "unknown"
+
     for issue in issues:
-        vetoes = [evaluation.find_avoidable_veto(issue, each) for each in issue.candidates]
+        vetoes = [evaluation.find_avoidable_veto(issue, candidate) for candidate in issue.candidates]
         if vetoes[0] and all(vetoes):
             findings.setdefault(vetoes[0].evidence_id, "violated")
     return dict(list_exceeded(profile, proposal, query.choices)) | findings
@@ -156,9 +173,13 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
 def _describe_findings(
     findings: _Findings, profile: Profile, issue: Issue, candidate: Candidate
 ) -> Iterator[ConflictCause]:
-    """What the twin only assumes, such as the person's night, has no evidence and is left out."""
+    """Yield a cause of conflict, with its description and its evidence, for each finding on a candidate.
+
+    What the twin only assumes, such as the person's night, has no evidence and is left out.
+    """
     ended = {id for id, change in profile.corrected.items() if change in ("not_me", "not_any_more")}
     values = {entry.id: entry.value for entry in profile.entries if entry.id not in ended}
+
     for id, kind in findings.items():
         cited = _cite(id, profile)
         if cited is None:
@@ -176,16 +197,19 @@ def _describe_findings(
 
 
 def _cite(id: str, profile: Profile) -> tuple[str, Evidence] | None:
+    """Describe and cite the entry, appointment or answer with this ID, or return None if the profile has none."""
     zone = load_zone(profile.timezone)
     for entry in profile.entries:
         if entry.id == id:
             description = entry.scope.qualify(entry.value.describe(profile.timezone))
             return f"“{description.rstrip('.')}”", cite_entries([entry])[0]
+
     for known in profile.busy:
         if known.evidence_id == id:
             title = sanitize_title(known.busy.title, "Busy")
             period = format_period(known.busy.start, known.busy.end, zone)
             return f"“{title}” in your calendar ({period})", cite_appointment(known, zone)
+
     if id in profile.decisions:
         answer = profile.decisions[id]
         evidence = Evidence(id=id, source="preference", quote=answer.description, whose="own", valid_from=answer.at)

@@ -68,7 +68,7 @@ class Evaluation:
         weights: dict[str, float] = {}
         for name, issue in sorted(self.issues.items()):
             ratings = self.list_ratings(issue)
-            weights[name] = max((each.importance for each in ratings), default=BASE_IMPORTANCE)
+            weights[name] = max((rating.importance for rating in ratings), default=BASE_IMPORTANCE)
         return {name: weight / sum(weights.values()) for name, weight in weights.items()}
 
     def get_assessment(self, issue: Issue, candidate: Candidate) -> Assessment:
@@ -120,15 +120,16 @@ class Evaluator:
     policy: DisclosurePolicy | None = None
 
     async def evaluate(self, profile: Profile, proposal: RoomQuestion) -> Evaluation:
-        """Rate every candidate."""
-        options = list[MatchOption]()
-        matches = dict[MatchOption, Assessment]()
+        """Check and rate every candidate of a question for the person."""
+        options: list[MatchOption] = []
+        matches: dict[MatchOption, Assessment] = {}
         plan = proposal.plan
         for option in _list_options(proposal):
             if plan and option.candidate == plan.total:
                 matches[option] = assess_total(plan, option.candidate, profile, len(proposal.participants))
             else:
                 options.append(option)
+
         result = MatchResult(assessments=())
         if options:
             result = await self._match(await self.build_request(profile, proposal, options))
@@ -139,12 +140,15 @@ class Evaluator:
         """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
         profile = listed.profile
         mediated = proposal.mediated
-        options = [each for each in _list_options(proposal) if each not in listed.matches]
+        options = [option for option in _list_options(proposal) if option not in listed.matches]
         if mediated:
             options.insert(0, _build_wording(proposal, mediated))
-        is_silent = all(each.person != profile.person for each in proposal.messages)
+
+        is_silent = all(message.person != profile.person for message in proposal.messages)
         check = TextCheck(lines=tuple(lines), proposal=mediated, is_silent=is_silent)
-        result = await self._match(await self.build_request(profile, proposal, options, check), listed.llm_failure)
+        request = await self.build_request(profile, proposal, options, check)
+        result = await self._match(request, listed.llm_failure)
+
         matches = {**listed.matches, **dict(zip(options, result.assessments, strict=True))}
         evaluation = await self._score(profile, proposal, matches, result.llm_failure)
         wording = _rate_wording(evaluation, mediated, result.assessments[0]) if mediated else None
@@ -158,15 +162,20 @@ class Evaluator:
         passages = ()
         unused = policy.unused if policy else ()
         if self.load_namespace is not None:
-            queries = [proposal.question, *(x.candidate.description for x in options), *(check.lines if check else ())]
+            queries = [proposal.question, *(option.candidate.description for option in options)]
+            if check:
+                queries += check.lines
             use = "advice" if self.for_owner else "ballot"
             scale = PLAN_EVIDENCE_SCALE if proposal.plan else 1
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
             )
-        elsewhere = [x for x in self.fold.profile.entries if x.scope.project not in (None, proposal.project)]
+
+        entries = self.fold.profile.entries
+        elsewhere = [entry for entry in entries if entry.scope.project not in (None, proposal.project)]
         request = build_bare_request(hide_unused_words(profile, [*unused, *elsewhere]), proposal)
         request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
+
         if check:
             return request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})
         heard = zip(proposal.messages, proposal.list_heard(), strict=True)
@@ -177,7 +186,10 @@ class Evaluator:
         )
 
     async def _match(self, request: MatchRequest, failure: LlmFailure | None = None) -> MatchResult:
-        """After a failure of the LLM, now or just before, arithmetic and the tables still check the limits."""
+        """Have the matcher assess the request's options.
+
+        After a failure of the LLM, now or just before, arithmetic and the tables still check the limits.
+        """
         if failure is None:
             try:
                 return await self.matcher.match(request)
@@ -185,7 +197,7 @@ class Evaluator:
                 if self.for_owner:
                     raise
                 failure = error.failure
-        checked = await run_scoring(lambda: tuple(check_limits(request, each) for each in request.options))
+        checked = await run_scoring(lambda: tuple(check_limits(request, option) for option in request.options))
         return MatchResult(assessments=checked, llm_failure=failure)
 
     async def _score(
@@ -195,40 +207,57 @@ class Evaluator:
         matches: Mapping[MatchOption, Assessment],
         failure: LlmFailure | None,
     ) -> Evaluation:
+        """Complete an evaluation from the matcher's findings: settle each issue's checks, then rate its candidates."""
         policy = self.policy
-        disclosed = set[str]()
+        disclosed: set[str] = set()
         if proposal.plan and policy and policy.mode == "speak_for_me":
-            disclosed = {each.id for each in policy.list_entries("group")}
+            disclosed = {entry.id for entry in policy.list_entries("group")}
+
         scorer = Scorer(profile, proposal, self.uses_choices, failure is not None)
         checks = {}
         scores = {}
         for issue in proposal.issues:
             found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
-            checks[issue.name], scores[issue.name] = found, await scorer.score_issue(issue, found)
+            checks[issue.name] = found
+            scores[issue.name] = await scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
 def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
+    """List the distinct subjects of all issues, in the form in which the matcher gets them."""
     return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
 
 
 def _list_comments(profile: Profile, proposal: RoomQuestion) -> list[Passage]:
-    """What their twin has written is no evidence about a person."""
-    own = [each for each in proposal.messages if each.person == profile.person and not each.by_twin]
-    return [Passage(evidence=Evidence(id=each.id, source="chat", quote=each.text, whose="own")) for each in own]
+    """Return as passages the messages that the person wrote in the room themselves.
+
+    What their twin has written is no evidence about a person.
+    """
+    own = [message for message in proposal.messages if message.person == profile.person and not message.by_twin]
+    return [
+        Passage(evidence=Evidence(id=message.id, source="chat", quote=message.text, whose="own")) for message in own
+    ]
 
 
 def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
+    """List what the matcher is told of the project: its background, revisited decisions, rules and notes."""
     context = proposal.project_context
     cited = (*context.rules, *context.unread)
-    revisited = (f"Holds unless this vote replaces it: {x.quote}" for x in context.precedents if x.is_revisited)
-    return (*proposal.background, *revisited, *(each.quote for each in cited), *reversed(proposal.context))
+    revisited = (
+        f"Holds unless this vote replaces it: {precedent.quote}"
+        for precedent in context.precedents
+        if precedent.is_revisited
+    )
+    return (*proposal.background, *revisited, *(source.quote for source in cited), *reversed(proposal.context))
 
 
 def _build_wording(proposal: RoomQuestion, mediated: Option) -> MatchOption:
-    """The tables read it without the names of its choices, which have their own checks and the person's answers."""
+    """Build the option that stands for the wording of a mediator's proposal.
+
+    The tables read it without the names of its choices, which have their own checks and the person's answers.
+    """
     text = mediated.wording
-    labels = [issue.find_subject(each).original.label for issue, each in proposal.list_parts(mediated)]
+    labels = [issue.find_subject(candidate).original.label for issue, candidate in proposal.list_parts(mediated)]
     for label in sorted(labels, key=len, reverse=True):
         text = re.sub(rf"(?<!\w){re.escape(label)}(?!\w)", ",", text, flags=re.IGNORECASE)
     candidate = Candidate(id=mediated.id, label="The proposal", text=text)
@@ -236,20 +265,25 @@ def _build_wording(proposal: RoomQuestion, mediated: Option) -> MatchOption:
 
 
 def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
-    """Unless an LLM has read it, a proposal is worth the mean of its choices."""
+    """Rate a mediator's proposal as a whole, from the assessment of its wording.
+
+    Unless an LLM has read it, a proposal is worth the mean of its choices.
+    """
     profile = evaluation.profile
     proposal = evaluation.proposal
     builder = RatingBuilder(evaluation.profile)
+
     checks = [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)]
     estimate = assessment.estimate
     if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
-        checks = [each for each in checks if not builder.is_avoidable(each)]
+        checks = [check for check in checks if not builder.is_avoidable(check)]
     if profile.person in proposal.optional:
         checks, _ = excuse_absence(checks, profile)
+
     parts = []
     for issue in evaluation.issues.values():
-        parts += [each for each in evaluation.list_ratings(issue) if (issue.name, each.option) in mediated.parts]
+        parts += [rating for rating in evaluation.list_ratings(issue) if (issue.name, rating.option) in mediated.parts]
     if parts and not (estimate and estimate.by_llm):
-        whole = PrivateRating.merge(mediated.id, parts, fmean(each.score for each in parts))
+        whole = PrivateRating.merge(mediated.id, parts, fmean(rating.score for rating in parts))
         estimate = Estimate(whole.score, whole.confidence, evidence=whole.evidence, basis=whole.basis)
     return builder.build(mediated.id, Assessment(checks=tuple(checks), estimate=estimate))

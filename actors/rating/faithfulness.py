@@ -80,51 +80,59 @@ def measure_faithfulness(
         ratings: The person's ratings of chat answers.
         likeness: The mean of `list_likenesses` in the twin's last self-test.
     """
-    judged = [each for each in decisions if sum(one.expected is not None for one in each.options) > 1]
-    hits = [measure_top1(each) for each in judged]
-    confidences = [
-        estimate_top_probability([one.expected for one in each.options if one.expected is not None]) for each in judged
-    ]
+    judged = [decision for decision in decisions if len(_list_expected(decision)) > 1]
+    hits = [measure_top1(decision) for decision in judged]
+    confidences = [estimate_top_probability(_list_expected(decision)) for decision in judged]
+    calibration_error = None
+    if hits:
+        calibration_error = round(measure_calibration_error(np.array(confidences), np.array(hits), 5), 3)
+
     split = len(hits) - min(RECENT_WINDOW, len(hits) // 2)
     earlier = hits[:split]
     recent = hits[split:]
     alerts = {_DRIFT_ALERT: _has_fallen(earlier, recent), _LIKENESS_ALERT: (likeness or 0) > MAX_LIKENESS}
     history = [
-        Agreement(at=each.at, top1=fmean(hits[max(0, n - RECENT_WINDOW) : n])) for n, each in enumerate(judged, 1)
+        Agreement(at=decision.at, top1=fmean(hits[max(0, count - RECENT_WINDOW) : count]))
+        for count, decision in enumerate(judged, 1)
     ]
+
     return Faithfulness(
         decisions=len(judged),
         top1=_mean(hits),
         kendall_tau=_mean(map(measure_kendall_tau, judged)),
-        calibration_error=round(measure_calibration_error(np.array(confidences), np.array(hits), 5), 3)
-        if hits
-        else None,
+        calibration_error=calibration_error,
         likeness=likeness and round(likeness, 3),
         drift=round(fmean(earlier) - fmean(recent), 3) if len(recent) >= _MIN_OBSERVATIONS else None,
         alerts=tuple(text for text, raised in alerts.items() if raised),
         history=tuple(history[-100:]),
         ratings=Ratings(
             count=len(ratings),
-            content=_mean(each.content for each in ratings),
-            voice=_mean(each.voice for each in ratings),
+            content=_mean(rating.content for rating in ratings),
+            voice=_mean(rating.voice for rating in ratings),
         ),
     )
 
 
+def _list_expected(decision: OwnChoice) -> list[float]:
+    """List the scores that the twin had given a decision's options, where it gave any."""
+    return [option.expected for option in decision.options if option.expected is not None]
+
+
 def measure_top1(decision: OwnChoice) -> float:
     """Return the share of the twin's top-scored options that the person also ranked first."""
-    first = max((each.expected for each in decision.options if each.expected is not None), default=-1)
-    return _mean(each.score == decision.best.score for each in decision.options if each.expected == first) or 0.0
+    top_score = max(_list_expected(decision), default=-1)
+    favourites = [option for option in decision.options if option.expected == top_score]
+    return _mean(option.score == decision.best.score for option in favourites) or 0.0
 
 
 def estimate_top_probability(scores: Sequence[float]) -> float:
     """Return the probability that the best of these 0-to-5 scores is chosen, by Luce's choice rule."""
-    return 1 / sum(math.exp(_LOGITS_PER_POINT * (each - max(scores))) for each in scores)
+    return 1 / sum(math.exp(_LOGITS_PER_POINT * (score - max(scores))) for score in scores)
 
 
 def measure_kendall_tau(decision: OwnChoice) -> float | None:
     """Return tau-b between the twin's and the person's scores, or None if either is all ties."""
-    both = np.array([(each.score, each.expected) for each in decision.options if each.expected is not None])
+    both = np.array([(option.score, option.expected) for option in decision.options if option.expected is not None])
     own, expected = np.sign([a - b for a, b in combinations(both, 2)]).T
     return _cosine(own, expected)
 
@@ -164,86 +172,104 @@ def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:
 
 
 def _cosine(a: Floats, b: Floats) -> float | None:
+    """Return the cosine similarity of two vectors, or None if either is zero."""
     lengths = math.sqrt(float(a @ a) * float(b @ b))
     return float(a @ b) / lengths if lengths > 1e-9 else None
 
 
 def _mean(values: Iterable[float | None]) -> float | None:
-    known = [each for each in values if each is not None]
+    """Return the mean of the values that are not None, to three decimals, or None if there are none."""
+    known = [value for value in values if value is not None]
     return round(fmean(known), 3) if known else None
 
 
 async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: RoomQuestion) -> list[float]:
-    """Return `measure_top1` for each issue of a room on which the person preferred one listed option to another.
+    """Predict the person's votes in a room from what the twin knew before them, and measure its agreement.
+
+    Returns:
+        `measure_top1` for each issue on which the person preferred one listed option to another.
 
     Raises:
         LlmError: Nothing was measured.
     """
-    own = {each.subject: each for each in evaluator.fold.profile.precedents.values()}
+    own = {choice.subject: choice for choice in evaluator.fold.profile.precedents.values()}
     votes = {}
     for issue in proposal.issues:
         vote = own.get(f"room/{proposal.room}#{issue.name}")
-        labels = {each.label for each in issue.candidates}
-        if vote and vote.goal == issue.goal and len({x.score for x in vote.options if x.label in labels}) > 1:
+        if not vote or vote.goal != issue.goal:
+            continue
+        labels = {candidate.label for candidate in issue.candidates}
+        if len({option.score for option in vote.options if option.label in labels}) > 1:
             votes[issue] = vote
     if not votes:
         return []
+
     blind = replace(evaluator, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
-    evaluation = await blind.evaluate(_rewind(profile, min(each.at for each in votes.values())), proposal.close(votes))
+    first_vote_at = min(vote.at for vote in votes.values())
+    evaluation = await blind.evaluate(_rewind(profile, first_vote_at), proposal.close(votes))
+
     hits = []
     for issue, vote in votes.items():
-        expected = {each.label: evaluation.get_rating(issue, each).score for each in issue.candidates}
-        options = [each.replace(expected=expected[each.label]) for each in vote.options if each.label in expected]
+        expected = {candidate.label: evaluation.get_rating(issue, candidate).score for candidate in issue.candidates}
+        listed = [option for option in vote.options if option.label in expected]
+        options = [option.replace(expected=expected[option.label]) for option in listed]
         hits.append(measure_top1(vote.replace(options=options)))
     return hits
 
 
 def _rewind(profile: Profile, at: datetime) -> Profile:
-    """Leave out all that is as new as a vote, such as its reason, and the values, which may be written from it."""
-    held = [each for each in profile.entries if each.stated_at < at <= (each.superseded_at or at)]
-    entries = [each.replace(superseded_at=None) for each in held]
-    decisions = {id: each for id, each in profile.decisions.items() if each.at < at}
+    """Return the profile as it was just before a vote, without the value summary, which may be written from it."""
+    held = [entry for entry in profile.entries if entry.stated_at < at <= (entry.superseded_at or at)]
+    entries = [entry.replace(superseded_at=None) for entry in held]
+    decisions = {id: choice for id, choice in profile.decisions.items() if choice.at < at}
     return profile.replace(entries=entries, decisions=decisions, value_summary=())
 
 
 def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:
     """Yield sentences such as "Took the cheapest in 3 of 4 decisions." from decisions, oldest first."""
-    choices = [each for each in decisions if len(each.options) > 1]
+    choices = [decision for decision in decisions if len(decision.options) > 1]
+    predicted = [choice for choice in choices if any(option.expected for option in choice.options)]
     habits = {
-        "Took what the twin put first": [
-            measure_top1(each) == 1 for each in choices if any(one.expected for one in each.options)
-        ],
-        "Took the cheapest": [cheapest for each in choices if (cheapest := _took_cheapest(each)) is not None],
+        "Took what the twin put first": [measure_top1(choice) == 1 for choice in predicted],
+        "Took the cheapest": [cheapest for cheapest in map(_took_cheapest, choices) if cheapest is not None],
         "Stayed with an earlier choice": list(_check_repeat_choices(choices)),
     }
     for habit, times in habits.items():
         if len(times) >= _MIN_OBSERVATIONS:
             yield f"{habit} in {sum(times)} of {len(times)} decisions."
-    chosen, rejected = (Counter(word for each in choices for word in _list_label_words(each, vote)) for vote in (1, -1))
-    for verb, one, other in (("choose", chosen, rejected), ("pass over", rejected, chosen)):
-        if often := [
-            f'"{word}" ({n} times)' for word, n in one.most_common() if n >= max(2, _MIN_OBSERVATIONS * other[word])
-        ]:
+
+    chosen = Counter(word for choice in choices for word in _list_label_words(choice, 1))
+    rejected = Counter(word for choice in choices for word in _list_label_words(choice, -1))
+    for verb, counts, opposite in (("choose", chosen, rejected), ("pass over", rejected, chosen)):
+        often = [
+            f'"{word}" ({count} times)'
+            for word, count in counts.most_common()
+            if count >= max(2, _MIN_OBSERVATIONS * opposite[word])
+        ]
+        if often:
             yield f"Tends to {verb} options with {', '.join(often[:_MIN_OBSERVATIONS])}."
 
 
 def _list_label_words(decision: OwnChoice, vote: int) -> list[str]:
-    labels = (each.label for each in decision.options if score_to_polarity(each.score) == vote)
+    """List the distinct words in the labels of the options that the person was for (`vote` 1) or against (-1)."""
+    labels = (option.label for option in decision.options if score_to_polarity(option.score) == vote)
     return sorted({word for label in labels for word in list_content_words(label) if word.isalpha()})
 
 
 def _check_repeat_choices(choices: Iterable[OwnChoice]) -> Iterator[bool]:
+    """Yield, for each choice that offered something chosen before, whether the person took such a thing again."""
     chosen: set[str] = set()
-    for each in choices:
-        if any(one.label in chosen for one in each.options):
-            yield each.best.label in chosen
-        chosen.add(each.best.label)
+    for choice in choices:
+        if any(option.label in chosen for option in choice.options):
+            yield choice.best.label in chosen
+        chosen.add(choice.best.label)
 
 
 def _took_cheapest(decision: OwnChoice) -> bool | None:
+    """Return whether the person chose the cheapest option, or None if the labels have no comparable prices."""
     if not parse_prices(decision.best.label):
         return None
-    prices = {each.label: price for each in decision.options for price in parse_prices(each.label)}
+    prices = {option.label: price for option in decision.options for price in parse_prices(option.label)}
     paid = prices.pop(decision.best.label)
     comparable = (other for other in prices.values() if (other.currency, other.per) == (paid.currency, paid.per))
     cheaper = [paid.amount <= other.amount for other in comparable]

@@ -40,8 +40,14 @@ def hide_unused_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profi
     withheld = _collect_sentences(unused)
     if not withheld:
         return profile
-    entries = [x.hide_words(profile.timezone) if _repeats(x.quote, withheld) else x for x in profile.entries]
-    decisions = {id: x.replace(why="") if _repeats(x.why, withheld) else x for id, x in profile.decisions.items()}
+
+    entries = [
+        entry.hide_words(profile.timezone) if _repeats(entry.quote, withheld) else entry for entry in profile.entries
+    ]
+    decisions = {
+        id: choice.replace(why="") if _repeats(choice.why, withheld) else choice
+        for id, choice in profile.decisions.items()
+    }
     return profile.replace(entries=entries, decisions=decisions)
 
 
@@ -69,18 +75,19 @@ async def retrieve_passages(
     max_passages = scale * MAX_PASSAGES
     max_chars = scale * MAX_CHARS
     visible = _VisibleText(fold, unused, use)
+
     try:
         namespace = await load_namespace()
         memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
-        memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
-        if len(memories) > max_passages or sum(len(each.text) for each in memories) > max_chars:
-            memories = await _search(
-                namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries, scale
-            )
+        memories.sort(key=lambda memory: (memory.metadata["created_at"], memory.metadata.get("start", 0), memory.id))
+        if len(memories) > max_passages or sum(len(memory.text) for memory in memories) > max_chars:
+            search = MemoryQuery("", [fold.name], now, visible.is_searchable)
+            memories = await _search(namespace, search, queries, scale)
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
-    passages = list[Passage]()
+
+    passages: list[Passage] = []
     size = 0
     for memory in islice(filter(visible.is_own, memories), max_passages):
         if size < max_chars and (quote := visible.read(memory)):
@@ -92,10 +99,10 @@ async def retrieve_passages(
 
 
 async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:
-    """Interleave the results of the queries, so that no option crowds out the others."""
+    """Search the memories for each query, and interleave the results, so that no option crowds out the others."""
     groups = batched(queries, ceil(len(queries) / (scale * MAX_SEARCHES)))
     rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
-    return list({each.id: each for each in interleave(rankings)}.values())
+    return list({memory.id: memory for memory in interleave(rankings)}.values())
 
 
 class _VisibleText:
@@ -105,35 +112,46 @@ class _VisibleText:
         profile = fold.profile
         self._use = use
         self._forgotten = fold.state.forgotten
+
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
         self._withdrawn = fold.state.silenced | fingerprint_statements([*settled, *narrow])
+
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "value_summary")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
+
         self._withheld_turns = {*fold.state.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
         self._is_importing = fold.is_importing
-        unread = [each for each in fold.statements.values() if each.is_unread]
-        self._private_spans = [each.span for each in (*profile.entries, *unread) if each.private and each.span]
-        given_up = [each for each in unread if isinstance(each.value, Unread) and each.value.failed == "many"]
-        self._unread_files = {each.span.document for each in given_up if each.span}
+
+        unread = [statement for statement in fold.statements.values() if statement.is_unread]
+        statements = (*profile.entries, *unread)
+        self._private_spans = [statement.span for statement in statements if statement.private and statement.span]
+        self._unread_files = {
+            statement.span.document
+            for statement in unread
+            if isinstance(statement.value, Unread) and statement.value.failed == "many" and statement.span
+        }
 
     def is_searchable(self, memory: Memory) -> bool:
-        """Other people's messages are searched too: a reply is often found by its question."""
+        """Return whether a memory is a text or a chat message that this use may read.
+
+        Other people's messages are searched too: a reply is often found by its question.
+        """
         data = memory.metadata
-        if (
-            data.get("deferred")
-            and self._use == "value_summary"
-            and (self._is_importing or self._may_be_private(memory))
-        ):
+        needs_caution = data.get("deferred") and self._use == "value_summary"
+        if needs_caution and (self._is_importing or self._may_be_private(memory)):
             return False
         is_text = data["source"] in ("document", "context") or (data["domain"] == "chat" and self._may_use_turn(memory))
         return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
 
     def _may_use_turn(self, memory: Memory) -> bool:
-        """In a room, a message counts whole or not at all. Its extraction or a later message can withhold it."""
+        """Return whether a chat message states something, and is not withheld from this use.
+
+        In a room, a message counts whole or not at all. Its extraction or a later message can withhold it.
+        """
         data = memory.metadata
         if not keep_statements(memory.text):
             return False  # Asking about an option is no opinion on it.
@@ -145,7 +163,10 @@ class _VisibleText:
         return self._use == "ballot" or (bool(data.get("may_count")) and not is_confidential)
 
     def _may_be_private(self, memory: Memory) -> bool:
-        """A text that was journaled before its extraction is not marked as private itself."""
+        """Return whether an imported text overlaps a private statement, or is from a file that could not be read.
+
+        A text that was journaled before its extraction is not marked as private itself.
+        """
         data = memory.metadata
         return data["sha256"] in self._unread_files or any(
             span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
@@ -153,18 +174,23 @@ class _VisibleText:
         )
 
     def is_own(self, memory: Memory) -> bool:
-        """A shared page without a first person, such as minutes or a plan, belongs to the group."""
+        """Return whether a memory is the person's own text, and may be read.
+
+        A shared page without a first person, such as minutes or a plan, belongs to the group.
+        """
         data = memory.metadata
         if data.get("whose") != "own" or not self.is_searchable(memory):
             return False
         return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
 
     def read(self, memory: Memory) -> str:
+        """Return a memory's text without hidden paragraphs and withdrawn sentences, or "" if it has a credential."""
         if has_credentials(memory.text):
             return ""
         return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
+        """Yield a memory's paragraphs, except those that repeat something hidden or are too private for this use."""
         data = memory.metadata
         start = data.get("start", 0)
         has_private = data.get("private") and self._use == "value_summary"
@@ -177,11 +203,12 @@ class _VisibleText:
 
 
 def _collect_sentences(entries: Sequence[ProfileEntry]) -> set[str]:
+    """Return the normalised sentences of the entries' quotes."""
     return {_normalise(sentence) for entry in entries for sentence in split_quotable(entry.quote)} - {""}
 
 
 def _repeats(text: str, phrases: set[str]) -> bool:
-    """The phrases must be normalised."""
+    """Return whether a text contains any of the phrases, which must be normalised."""
     if not phrases:
         return False
     plain = _normalise(text)
@@ -189,4 +216,5 @@ def _repeats(text: str, phrases: set[str]) -> bool:
 
 
 def _normalise(text: str) -> str:
+    """Reduce a text to its words, each between spaces, so that a substring matches only whole words."""
     return "".join(f" {word} " for word in split_words(text))

@@ -41,10 +41,11 @@ def assess_total(plan: Plan, total: Candidate, profile: Profile, group_size: int
 
 
 def _covers_plan(limit: PriceLimit, kinds: Sequence[frozenset[str]]) -> bool:
-    if limit.category is None or (limit.category == "travel" and any(each & TRIPS for each in kinds)):
+    """Return whether a price limit applies to a plan's total, given the categories of each of its items."""
+    if limit.category is None or (limit.category == "travel" and any(categories & TRIPS for categories in kinds)):
         return True
     scope = MEALS if limit.category in MEALS else {limit.category}
-    return all(each & scope for each in kinds)
+    return all(categories & scope for categories in kinds)
 
 
 def drop_settled_doubts(
@@ -55,7 +56,7 @@ def drop_settled_doubts(
     Judged alone, a hotel may be too expensive or need a flight. In a plan, the total price and the journey tell.
     """
     values = {entry.id: entry.value for entry in profile.limits}
-    checked_items = dict[str, list[Candidate]]()
+    checked_items: dict[str, list[Candidate]] = {}
     for item, own in checks.items():
         for check in own:
             checked_items.setdefault(check.evidence_id, []).append(item)
@@ -70,15 +71,16 @@ def drop_settled_doubts(
         if not _excludes_only_travel(value):
             return False
         kinds = _categorise(item)
-        return bool(kinds) and "travel" not in kinds and any("travel" in _categorise(each) for each in others)
+        return bool(kinds) and "travel" not in kinds and any("travel" in _categorise(other) for other in others)
 
-    kept = dict[Candidate, list[LimitCheck]]()
+    kept: dict[Candidate, list[LimitCheck]] = {}
     for item, own in checks.items():
         kept[item] = [check for check in own if not is_settled(item, check)]
     return kept
 
 
 def _excludes_only_travel(value: ProfileValue) -> bool:
+    """Return whether a value is a limit in free text that excludes nothing but ways to travel."""
     if not isinstance(value, TextLimit) or not value.excludes:
         return False
     return all(_categorise_text(name) == {"travel"} for name in value.excludes)
@@ -86,16 +88,20 @@ def _excludes_only_travel(value: ProfileValue) -> bool:
 
 def merge_assessments(assessments: Mapping[Candidate, Assessment]) -> Assessment:
     """Assess the whole plan. It is as bad as its most disliked item. Likes from the same evidence count once."""
-    checks = [check for each in assessments.values() for check in each.checks]
-    certain = {each.evidence_id: each for each in checks if each.status == "violated" and not each.question}
-    estimates = [each.estimate for each in assessments.values() if each.estimate and each.estimate.basis != "unknown"]
-    strongest = {frozenset(each.evidence): each for each in sorted(estimates, key=lambda each: abs(each.lean))}
-    whole = add_up(each for each in strongest.values() if each.lean > 0)
-    worst = min(filter(_list_dislikes, estimates), key=lambda each: each.score, default=None)
+    checks = [check for assessment in assessments.values() for check in assessment.checks]
+    certain = {check.evidence_id: check for check in checks if check.status == "violated" and not check.question}
+
+    estimates = [assessment.estimate for assessment in assessments.values() if assessment.estimate]
+    estimates = [estimate for estimate in estimates if estimate.basis != "unknown"]
+    weakest_first = sorted(estimates, key=lambda estimate: abs(estimate.lean))
+    strongest = {frozenset(estimate.evidence): estimate for estimate in weakest_first}
+    whole = add_up(estimate for estimate in strongest.values() if estimate.lean > 0)
+    worst = min(filter(_list_dislikes, estimates), key=lambda estimate: estimate.score, default=None)
     if worst:
         whole = worst._replace(score=min(worst.score, _OPPOSED_BELOW))
+
     return Assessment(
-        checks=tuple(dict.fromkeys(certain.get(each.evidence_id, each) for each in checks)),
+        checks=tuple(dict.fromkeys(certain.get(check.evidence_id, check) for check in checks)),
         estimate=whole,
     )
 
@@ -119,6 +125,7 @@ def list_objections(
         elif is_vetoed and check.status == "violated":
             kind = "hours" if item.owner == profile.person and isinstance(value, Capacity) else "violated"
         yield Objection(candidate=item.id, evidence_id=check.evidence_id, kind=kind)
+
     cited = {check.evidence_id for check in failed if check.evidence_id in values}
     for evidence_id in _list_dislikes(assessment.estimate or NOTHING_KNOWN):
         if evidence_id not in cited:
@@ -126,7 +133,11 @@ def list_objections(
 
 
 def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:
-    """An LLM also cites what it found outweighed, or only guesses from."""
+    """Return the IDs of the evidence against an item.
+
+    An LLM also cites what it found outweighed, or only guesses from. So its citations count only with a clear, low
+    rating.
+    """
     is_clear = estimate.basis == "stated" or estimate.confidence >= MIN_CLEAR_CONFIDENCE
     if estimate.by_llm and (estimate.basis == "unknown" or estimate.score >= _OPPOSED_BELOW or not is_clear):
         return ()
@@ -134,8 +145,10 @@ def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:
 
 
 def _categorise(item: Candidate) -> frozenset[str]:
+    """Return the categories of a plan's item, such as "travel", from its words and its attributes."""
     return _categorise_text(item.description).union(item.attributes.categories) - {"other"}
 
 
 def _categorise_text(text: str) -> frozenset[str]:
+    """Return the categories of the things that the tables recognise in a text."""
     return categorise_terms(read_label(text).terms)

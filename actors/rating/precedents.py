@@ -18,7 +18,8 @@ from parley.text.words import collect_stems, list_content_words, split_words
 _MAX_EARLIER_CHOICES = 3
 _RATED_CONFIDENCE = 0.95
 _PASSED_OVER_CONFIDENCE = 0.7
-_RATED_WEIGHT, _PASSED_OVER_WEIGHT = 0.8, 0.25  # for another question
+_RATED_WEIGHT = 0.8  # of an option that was rated for another question
+_PASSED_OVER_WEIGHT = 0.25  # of one that was passed over there
 _NEGLIGIBLE_WEIGHT = 1e-4  # It cannot move a score, which has three decimals.
 _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passed it over before"}
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
@@ -29,7 +30,9 @@ def list_earlier_choices(profile: Profile, question: str) -> list[str]:
 
     A choice with a date is left out, since it would come back unchecked.
     """
-    labels, kinds = list[str](), find_categories(question) - {"place"}  # "where" names no kind
+    kinds = find_categories(question) - {"place"}  # "where" names no kind
+
+    labels: list[str] = []
     for decision in reversed(profile.precedents.values()):
         if len(labels) == _MAX_EARLIER_CHOICES:
             break
@@ -57,7 +60,10 @@ class _Precedent(NamedTuple):
 
     @property
     def is_passed_over(self) -> bool:
-        """What lost to one thing may well be liked, and beat another."""
+        """Whether the option was merely not picked, rather than rated low.
+
+        What lost to one thing may well be liked, and beat another.
+        """
         return self.score == NOT_CHOSEN_SCORE < self.decision.best.score
 
     @property
@@ -90,13 +96,17 @@ def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, la
 
 
 def _find_precedents(profile: Profile, question: str, label: str, carries_over: bool) -> Iterator[_Precedent]:
-    """Yield those for the same question and then, if the option `carries_over`, the others, each newest first."""
+    """Yield the person's earlier scores for the option with this label, newest first.
+
+    Those for the same question come first. Those for other questions follow only if the option `carries_over`.
+    """
     decisions = profile.precedents
     stems = collect_stems(question)
     words = split_words(question)
-    similar = (id for id, each in reversed(decisions.items()) if collect_stems(each.question) == stems)
+    similar = (id for id, decision in reversed(decisions.items()) if collect_stems(decision.question) == stems)
     same = dict.fromkeys(id for id in similar if split_words(decisions[id].question) == words)
-    others = (id for id, each in reversed(decisions.items()) if each.goal == "take" and id not in same)
+    others = (id for id, decision in reversed(decisions.items()) if decision.goal == "take" and id not in same)
+
     for id in chain(same, others if carries_over else ()):
         for option in decisions[id].options:
             if option.label.casefold() == label.casefold():
@@ -104,33 +114,38 @@ def _find_precedents(profile: Profile, question: str, label: str, carries_over: 
 
 
 def _is_outdated(precedent: _Precedent, estimate: Estimate, profile: Profile) -> bool:
+    """Return whether the person has since stated something that does not agree with an earlier score."""
     if estimate.basis != "stated" or estimate.lean * (precedent.score - NO_OPINION) > 0:
         return False
     return any(entry.id in estimate.evidence and entry.stated_at > precedent.decision.at for entry in profile.current)
 
 
 def _apply_precedent(estimate: Estimate, precedent: _Precedent) -> Estimate:
-    """Take the weighted mean. The words and the basis are those of whichever is on its side."""
+    """Move an estimate towards an earlier score, by that precedent's weight.
+
+    The words and the basis are those of whichever of the two is on the side of the result.
+    """
     own = _cite_precedent(precedent)
     weight = precedent.weight
     score = round(estimate.score + weight * (own.score - estimate.score), 3)
     in_favour = estimate.in_favour + weight * (own.in_favour - estimate.in_favour)
     confidence = in_favour if score > NO_OPINION else 1 - in_favour
 
-    prevailing = [each for each in (own, estimate) if each.lean * (score - NO_OPINION) > 0] or [own]
-    reasons = dict.fromkeys(reason for each in prevailing for reason in each.reasons)
+    prevailing = [side for side in (own, estimate) if side.lean * (score - NO_OPINION) > 0] or [own]
+    reasons = dict.fromkeys(reason for side in prevailing for reason in side.reasons)
     return estimate._replace(
         score=score,
         confidence=round(max(confidence, EVEN_ODDS), 3),
         reasons=tuple(reasons)[:MAX_REASONS],
         evidence=tuple(dict.fromkeys([precedent.id, *estimate.evidence])),
         predicted=False,
-        basis="stated" if any(each.basis == "stated" for each in prevailing) else "inferred",
+        basis="stated" if any(side.basis == "stated" for side in prevailing) else "inferred",
         explanation=prevailing[0].explanation,
     )
 
 
 def _cite_precedent(precedent: _Precedent) -> Estimate:
+    """Express an earlier score as an estimate, with an explanation that recalls the decision."""
     decision = precedent.decision
     if precedent.is_passed_over:
         action = f"chose {quote_briefly(decision.best.label)} instead"
@@ -141,6 +156,7 @@ def _cite_precedent(precedent: _Precedent) -> Estimate:
     else:
         action = f"gave it {precedent.score:g} of 5"
         confidence = _RATED_CONFIDENCE
+
     reason = _REASONS[score_to_polarity(precedent.score)]
     return Estimate(
         score=precedent.score,

@@ -64,11 +64,12 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         asked_at=request.asked_at,
         timezone=timezone,
         project_context=request.project_context,
-        context=tuple(each.quote for each in request.notes),
+        context=tuple(note.quote for note in request.notes),
     )
 
 
 def _build_issue(request: RecommendationRequest) -> Issue:
+    """Build the one issue of a request: yes or no to its plan, or else a choice among its options."""
     candidates = request.suggested.candidates or request.candidates or build_candidates(request.options or ())
     if request.plan:
         return YesNoIssue(name=ISSUE_NAME, candidates=candidates, subject=request.plan)
@@ -93,8 +94,9 @@ def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datet
         chosen: The label of the chosen option. It may be one that was not shown.
         why: The person's reason. May be empty.
     """
-    possible = (each for each in record.advice if all(check.status != "violated" for check in each.context))
-    return record_scores(record, {each.label: NOT_CHOSEN_SCORE for each in possible} | {chosen: CHOSEN_SCORE}, why, at)
+    possible = (advice for advice in record.advice if all(check.status != "violated" for check in advice.context))
+    scores = {advice.label: NOT_CHOSEN_SCORE for advice in possible} | {chosen: CHOSEN_SCORE}
+    return record_scores(record, scores, why, at)
 
 
 def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> OwnChoice:
@@ -105,7 +107,7 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
         scores: Scores from 0 to 5, by option label.
         why: The person's reason. May be empty.
     """
-    ratings = {each.label: each.rating for each in record.advice}
+    ratings = {advice.label: advice.rating for advice in record.advice}
     rated = tuple(rate_option(label, score, ratings.get(label)) for label, score in scores.items())
     return OwnChoice(
         subject=record.subject,
@@ -119,7 +121,8 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
 
 def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOption:
     """Pair the person's own score with the rating that their twin had taken."""
-    expected, confidence = (rating.score, rating.confidence) if rating else (None, EVEN_ODDS)
+    expected = rating.score if rating else None
+    confidence = rating.confidence if rating else EVEN_ODDS
     return RatedOption(label=label, score=score, expected=expected, confidence=confidence)
 
 
@@ -134,7 +137,7 @@ class Adviser:
         """Propose answers to the request's question. Without an LLM, its `issues` say what it asks for."""
         proposal = build_proposal(request, profile.person, profile.timezone)
         profile = await self._select(profile, proposal)
-        profile = profile.replace(busy=[each for each in profile.busy if each.busy.end > request.asked_at])
+        profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
         known = await self._evaluator.build_request(profile, proposal, ())
         if self._model:
             return await SUGGEST.run(self._model, known)
@@ -145,13 +148,15 @@ class Adviser:
         proposal = build_proposal(request, profile.person, profile.timezone)
         proposal = add_facts(proposal.close(proposal.issues))
         evaluation = await self._evaluator.evaluate(await self._select(profile, proposal), proposal)
-        advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
+
+        advice = [_build_advice(evaluation, candidate) for issue in proposal.issues for candidate in issue.candidates]
         if request.options is None:
-            advice = [_add_proposal(each, request) for each in advice if not each.is_ruled_out]
-        advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence))
+            advice = [_add_proposal(option, request) for option in advice if not option.is_ruled_out]
+        advice.sort(key=lambda option: (option.is_ruled_out, -option.rating.score, -option.rating.confidence))
         return RecommendationRecord(request=request, advice=tuple(advice))
 
     async def _select(self, profile: Profile, proposal: RoomQuestion) -> Profile:
+        """Return the profile with the entries that apply to a question's project, occasion and time."""
         return select_for_question(profile, proposal, await judge_occasions(profile, proposal, self._model))
 
     async def check_unused(
@@ -161,28 +166,33 @@ class Adviser:
         unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
         if not unused:
             return []
+
         person = policy.profile.person
         chosen = {choice.issue: choice.candidates for choice in winner.choices}
-        own = (
-            (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
-            for issue in proposal.issues
-        )
-        decided = proposal.close(issue.with_candidates(candidates) for issue, candidates in own)
+        issues = []
+        for issue in proposal.issues:
+            own = tuple(candidate for candidate in chosen.get(issue.name, ()) if issue.commits(person, candidate))
+            issues.append(issue.with_candidates(own))
+        decided = proposal.close(issues)
+
         profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
         evaluation = await Evaluator(self._evaluator.matcher, self._evaluator.fold).evaluate(profile, decided)
-        assessments = chain(*(each.values() for each in evaluation.checks.values()))
-        checks = (check for each in assessments for check in each.checks if check.status != "met")
-        return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]
+        assessments = chain.from_iterable(by_subject.values() for by_subject in evaluation.checks.values())
+        checks = chain.from_iterable(assessment.checks for assessment in assessments)
+        unmet = dict.fromkeys(check.evidence_id for check in checks if check.status != "met")
+        return [unused[id] for id in unmet if id in unused]
 
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
+    """Build the advice on one candidate from its rating and checks. One that breaks a project's rule scores 0."""
     issue = evaluation.issues[ISSUE_NAME]
     rating = evaluation.get_rating(issue, candidate)
     context = check_choices(evaluation.proposal, [Choice(issue=issue.name, candidates=(candidate,))])
-    if reasons := describe_checks(each for each in context if each.status == "violated"):
+    if reasons := describe_checks(check for check in context if check.status == "violated"):
         rating = rating.replace(
             score=0.0, confidence=1.0, basis="stated", reasons=(*reasons, *rating.reasons), explanation=""
         )
+
     commits = issue.commits(evaluation.profile.person, candidate)
     return Advice(
         label=candidate.label,
@@ -194,14 +204,19 @@ def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
 
 
 def _add_proposal(advice: Advice, request: RecommendationRequest) -> Advice:
-    facts = [fact for each in request.suggested.candidates if each.label == advice.label for fact in each.facts]
+    """Add to the advice on a suggested option its worked-out text, and the project's notes that it builds on."""
+    suggested = [candidate for candidate in request.suggested.candidates if candidate.label == advice.label]
+    facts = [fact for candidate in suggested for fact in candidate.facts]
     quotes = request.suggested.notes.get(advice.label, ())
     notes = [note for note in request.notes if any(note.quote.startswith(quote) for quote in quotes)]
     return advice.replace(proposal=" ".join(facts), notes=notes)
 
 
 async def _write_proposals(model: ChatModel, request: MatchRequest) -> Suggestions:
-    """They rest on private evidence, and are for the person alone."""
+    """Have the LLM write up to three worked-out answers to the person's question.
+
+    They rest on private evidence, and are for the person alone.
+    """
     notes = number_items(select_project_notes(request, _MAX_NOTE_CHARS))
     days = TimeIssue(name="day").list_days(request.asked_at - timedelta(days=1), request.timezone, _DAYS_AHEAD)
     ahead = MatchOption(issue="day", candidate=days[0].replace(end=days[-1].end))
@@ -241,16 +256,23 @@ def _describe_days(request: MatchRequest, days: Sequence[Candidate]) -> dict[str
 
 
 def _read_idea(idea: Idea, request: MatchRequest) -> Candidate:
-    """Raise ValueError for a time that is past, or for more work than the person has hours for."""
+    """Convert an LLM's proposal to a candidate.
+
+    Raises ValueError for a time that is malformed or past, or for more work than the person has hours for.
+    """
     attributes = OptionAttributes(categories=idea.categories, contains=idea.contains, prices=idea.prices)
     candidate = build_candidate(idea.label, attributes).replace(facts=(idea.text.strip()[:_MAX_PROPOSAL_CHARS],))
     if not (idea.start or idea.end or idea.own_hours):
         return candidate
+
     if "T" not in idea.start or "T" not in idea.end:
         raise ValueError(f"{idea.label!r} needs `start` and `end` as YYYY-MM-DDTHH:MM")
-    start, end = (datetime.fromisoformat(x).replace(tzinfo=load_zone(request.timezone)) for x in (idea.start, idea.end))
+    zone = load_zone(request.timezone)
+    start = datetime.fromisoformat(idea.start).replace(tzinfo=zone)
+    end = datetime.fromisoformat(idea.end).replace(tzinfo=zone)
     if end <= max(start, request.asked_at):
         raise ValueError(f"{idea.label!r} must end after its start, and in the future")
+
     if idea.own_hours:
         period = Period(start=start.date(), end=(end - timedelta(seconds=1)).date())
         available = compute_working_hours(request.profile, period, may_pack=True).total
@@ -265,19 +287,22 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
 
     The proposals differ in one issue. Each has the best answer to the others as its fact.
     """
-    if not issues or any(each.subject_kind == "task" for each in issues):
+    if not issues or any(issue.subject_kind == "task" for issue in issues):
         return Suggestions(lacking=(_NEEDS_LLM,))
-    parts = dict[str, Sequence[Candidate]]()
-    needs = dict[str, str]()
-    for issue in sorted(issues, key=lambda each: each.subject_kind != "time"):
+
+    parts: dict[str, Sequence[Candidate]] = {}
+    needs: dict[str, str] = {}
+    for issue in sorted(issues, key=lambda issue: issue.subject_kind != "time"):
         if isinstance(issue, TimeIssue):
             days = issue.candidates or issue.list_days(request.asked_at, request.timezone, _DAYS_AHEAD)
             parts[issue.name] = _select_free(request, days)
             needs[issue.name] = _NEEDS_CALENDAR
         else:
             asked = "this question" if len(issues) == 1 else f"the {issue.name}"
-            parts[issue.name], needs[issue.name] = _list_liked(request, issue), _NEEDS_LIKE.format(asked)
-    is_undated = all(each.subject_kind != "time" for each in issues)
+            parts[issue.name] = _list_liked(request, issue)
+            needs[issue.name] = _NEEDS_LIKE.format(asked)
+
+    is_undated = all(issue.subject_kind != "time" for issue in issues)
     if is_undated and find_categories(request.question) & TRIPS and (weeks := _list_weeks(request)):
         parts["dates"] = _select_free(request, weeks)
         needs["dates"] = _NEEDS_CALENDAR
@@ -286,18 +311,20 @@ def suggest_offline(request: MatchRequest, issues: Sequence[Issue]) -> Suggestio
     candidates = list(parts[answered[0]]) if answered else []
     for name in answered[1:]:
         best = parts[name][0]
-        for index, each in enumerate(candidates):
-            facts = (*each.facts, f"{name.capitalize()}: {best.label}.")
-            candidates[index] = each.replace(facts=facts, start=each.start or best.start, end=each.end or best.end)
+        for index, candidate in enumerate(candidates):
+            facts = (*candidate.facts, f"{name.capitalize()}: {best.label}.")
+            candidates[index] = candidate.replace(
+                facts=facts, start=candidate.start or best.start, end=candidate.end or best.end
+            )
     return Suggestions(candidates=tuple(candidates), lacking=tuple(needs[name] for name in parts if not parts[name]))
 
 
 def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
     """Return the options that the question lists, or else earlier choices and likes. A set first gets all likes."""
-    found = find_likes([(each, each.quote) for each in request.profile.current], issue.name, request.question)
+    found = find_likes([(entry, entry.quote) for entry in request.profile.current], issue.name, request.question)
     liked = list(select_candidates(request, issue.name, found, _MAX_LIKES))
     if issue.kind == "subset" and liked:
-        liked.insert(0, build_candidate(", ".join(each.label for each in liked)))
+        liked.insert(0, build_candidate(", ".join(candidate.label for candidate in liked)))
     chosen = map(build_candidate, list_earlier_choices(request.profile, request.question))
     return issue.candidates or select_candidates(request, issue.name, [*chosen, *liked], _MAX_LIKES + 1)
 
@@ -305,20 +332,25 @@ def _list_liked(request: MatchRequest, issue: Issue) -> Sequence[Candidate]:
 def _list_weeks(request: MatchRequest) -> list[Candidate]:
     """List every week of the period that the question names, or all of a shorter one."""
     zone = load_zone(request.timezone)
-    spans = list[Interval]()
+    spans: list[Interval] = []
     for named in parse_times(request.question, request.asked_at.astimezone(zone).date(), zone).intervals:
         window = TimeIssue(name="day", not_before=max(named.start, request.asked_at), not_after=named.end)
-        days = [x.start.date() for x in window.list_days(request.asked_at, request.timezone, _DAYS_AHEAD) if x.start]
+        candidates = window.list_days(request.asked_at, request.timezone, _DAYS_AHEAD)
+        days = [day.start.date() for day in candidates if day.start]
         last_days = days[_TRIP_DAYS - 1 :] or days[-1:]
         spans += [span_days(first, last, zone) for first, last in zip(days, last_days, strict=False)]
-    return [build_candidate(format_period(x.start, x.end, zone)).replace(start=x.start, end=x.end) for x in spans]
+
+    return [
+        build_candidate(format_period(span.start, span.end, zone)).replace(start=span.start, end=span.end)
+        for span in spans
+    ]
 
 
 def _select_free(request: MatchRequest, times: Iterable[Candidate]) -> list[Candidate]:
     """Return the best of the times about which something is known, and which nothing may rule out."""
-    scores = dict[Candidate, float]()
-    for each in times:
-        found = assess_typed(request, MatchOption(issue="day", kind="time", candidate=each))
+    scores: dict[Candidate, float] = {}
+    for time in times:
+        found = assess_typed(request, MatchOption(issue="day", kind="time", candidate=time))
         if found.estimate and all(check.status == "met" for check in found.checks):
-            scores[each] = found.estimate.score
-    return sorted(scores, key=lambda each: -scores[each])[:_MAX_IDEAS]
+            scores[time] = found.estimate.score
+    return sorted(scores, key=lambda time: -scores[time])[:_MAX_IDEAS]

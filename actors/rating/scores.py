@@ -5,7 +5,7 @@ A rating has a score from 0 to 5, an optional veto, and the limits that could no
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 from typing import NamedTuple
 
 from actors.rating import plans
@@ -68,40 +68,50 @@ class Scorer:
         if isinstance(issue, PlanIssue):
             return await run_scoring(self._score_plan, issue, assessments)
         ratings = self._score_drops(issue, assessments)
-        taken = [each for each in issue.candidates if not issue.gives_up(each)]
+        taken = [candidate for candidate in issue.candidates if not issue.gives_up(candidate)]
         if not taken:
             return IssueScores(ratings)
-        found = [assessments[issue.find_subject(candidate)] for candidate in taken]
-        stated = list(map(partial(self._estimate, issue), taken, found))
-        predicted = list(map(partial(self._predict, issue), taken, stated))
-        inconvenient = find_inconvenient(taken, self.profile, self.proposal)
 
-        for candidate, assessment, own, adjusted in zip(taken, found, stated, predicted, strict=True):
-            if not candidate.is_choice:  # only the person abstains
-                ratings[candidate.id] = _build_rating(candidate.id, NOTHING_KNOWN, Obstacles())
-                continue
-            obstacles = Obstacles()
-            unknowns = ()
-            doubts = 0
-            if issue.commits(self.profile.person, candidate):
-                obstacles = self._find_obstacles(issue, candidate, assessment)
-                unknowns = _list_unknowns(issue, candidate, own, obstacles)
-            if issue.judges_candidates or candidate.text:
-                doubts = bool(obstacles.unknown_limits) + candidate.fallback + (candidate.id in inconvenient)
-            is_violated = any(check.status == "violated" for check in assessment.checks)
-            estimate = own if is_violated else adjusted
-            rating = _build_rating(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
-            is_detested = max(own.score, estimate.score) < REFUSED_BELOW and not is_violated
-            if is_detested and own.basis == "stated" and _is_matter_of_taste(issue):
-                rating = rating.replace(refuses=True)
-            ratings[candidate.id] = rating
+        inconvenient = find_inconvenient(taken, self.profile, self.proposal)
+        for candidate in taken:
+            assessment = assessments[issue.find_subject(candidate)]
+            is_inconvenient = candidate.id in inconvenient
+            ratings[candidate.id] = self._rate(issue, candidate, assessment, is_inconvenient=is_inconvenient)
         return IssueScores(ratings)
+
+    def _rate(
+        self, issue: Issue, candidate: Candidate, assessment: Assessment, *, is_inconvenient: bool
+    ) -> PrivateRating:
+        """Rate a candidate that gives nothing up: its score less a penalty for each doubt, and any veto or refusal."""
+        if not candidate.is_choice:  # only the person abstains
+            return _build_rating(candidate.id, NOTHING_KNOWN, Obstacles())
+
+        own = self._estimate(issue, candidate, assessment)
+        is_violated = any(check.status == "violated" for check in assessment.checks)
+        estimate = own if is_violated else self._apply_precedents(issue, candidate, own)
+
+        obstacles = Obstacles()
+        unknowns = ()
+        if issue.commits(self.profile.person, candidate):
+            obstacles = self._find_obstacles(issue, candidate, assessment)
+            unknowns = _list_unknowns(issue, candidate, own, obstacles)
+
+        doubts = 0
+        if issue.judges_candidates or candidate.text:
+            doubts = bool(obstacles.unknown_limits) + candidate.fallback + is_inconvenient
+        rating = _build_rating(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
+
+        is_detested = max(own.score, estimate.score) < REFUSED_BELOW and not is_violated
+        if is_detested and own.basis == "stated" and _is_matter_of_taste(issue):
+            return rating.replace(refuses=True)
+        return rating
 
     @cached_property
     def _builder(self) -> "RatingBuilder":
         return RatingBuilder(self.profile)
 
     def _find_obstacles(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Obstacles:
+        """Find a candidate's veto and unknown limits, and mark whether others may go ahead despite the veto."""
         obstacles = self._builder.find_obstacles(assessment, avoidable=issue.has_avoidable_items)
         if obstacles.veto is None:
             return obstacles
@@ -110,6 +120,7 @@ class Scorer:
         return obstacles._replace(veto=obstacles.veto.replace(skippable=skippable))
 
     def _estimate(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Estimate:
+        """Estimate a candidate by whether it commits the person to its subject, declines it, or gives it to another."""
         own = self._builder.estimate(assessment)
         if issue.commits(self.profile.person, candidate):
             return own
@@ -117,15 +128,19 @@ class Scorer:
             return own.mirror()
         return _estimate_delegation(own)
 
-    def _predict(self, issue: Issue, candidate: Candidate, estimate: Estimate) -> Estimate:
+    def _apply_precedents(self, issue: Issue, candidate: Candidate, estimate: Estimate) -> Estimate:
+        """Adjust an estimate by the person's earlier scores for the same option, if those count here."""
         if not self.uses_choices or issue.subject_kind == "task":
             return estimate
         question = self.proposal.format_question(issue)
         return apply_same_decisions(estimate, self.profile, question, candidate.label)
 
     def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, PrivateRating]:
-        """Giving something up commits nobody, so nothing is vetoed, refused or left to check."""
-        ratings = dict[str, PrivateRating]()
+        """Rate the candidates that give something up, by their IDs.
+
+        Giving something up commits nobody, so nothing is vetoed, refused or left to check.
+        """
+        ratings: dict[str, PrivateRating] = {}
         for candidate in filter(issue.gives_up, issue.candidates):
             subject = issue.find_subject(candidate)
             estimate = NOTHING_KNOWN
@@ -133,11 +148,16 @@ class Scorer:
                 estimate = self._estimate_drop(subject.original, assessments[subject])
             if issue.declines(candidate):
                 estimate = estimate.mirror()
-            ratings[candidate.id] = _build_rating(candidate.id, self._predict(issue, candidate, estimate), Obstacles())
+            ratings[candidate.id] = _build_rating(
+                candidate.id, self._apply_precedents(issue, candidate, estimate), Obstacles()
+            )
         return ratings
 
     def _estimate_drop(self, listed: Candidate, assessment: Assessment) -> Estimate:
-        """What speaks against having it speaks for dropping it. An appointment does not: it may be this very thing."""
+        """Estimate how much the person wants to do without something.
+
+        What speaks against having it speaks for dropping it. An appointment does not: it may be this very thing.
+        """
         if assessment.estimate and assessment.estimate.by_llm:
             return assessment.estimate
         having = assessment.estimate or NOTHING_KNOWN
@@ -149,8 +169,11 @@ class Scorer:
         return having.mirror()
 
     def _score_plan(self, issue: PlanIssue, items: Mapping[Candidate, Assessment]) -> IssueScores:
-        """A twin that could not read the plan, or knows nothing, leaves it to its person."""
-        objections = list[Objection]()
+        """Rate "yes" and "no" to a plan, and list the objections to its items.
+
+        A twin that could not read the plan, or knows nothing, leaves it to its person.
+        """
+        objections: list[Objection] = []
         for item, assessment in items.items():
             is_vetoed = bool(self._builder.find_obstacles(assessment).veto)
             objections += plans.list_objections(item, assessment, self.profile, is_vetoed=is_vetoed)
@@ -161,11 +184,11 @@ class Scorer:
         if issue.plan.unread or self.has_llm_failed or knows_nothing:
             unknown = tuple(sorted([*unknown, "unchecked"]))
         estimate = self._builder.estimate(whole)
-        is_disliked = estimate.score < NO_OPINION and any(each.kind != "unknown" for each in objections)
+        is_disliked = estimate.score < NO_OPINION and any(objection.kind != "unknown" for objection in objections)
         if not (veto or is_disliked) and estimate.in_favour < MIN_CLEAR_CONFIDENCE:
             estimate = NOTHING_KNOWN._replace(evidence=estimate.evidence)
 
-        cited = tuple(dict.fromkeys([*estimate.evidence, *(each.evidence_id for each in objections)]))
+        cited = tuple(dict.fromkeys([*estimate.evidence, *(objection.evidence_id for objection in objections)]))
         declining = Estimate(estimate.mirror().score, estimate.confidence, evidence=cited, basis=estimate.basis)
         yes = _build_rating("yes", estimate._replace(evidence=cited), Obstacles(veto, unknown))
         no = _build_rating("no", declining, Obstacles())
@@ -173,7 +196,7 @@ class Scorer:
 
 
 class RatingBuilder:
-    """Reads one person's assessments."""
+    """Turns one person's assessments into estimates, vetoes and ratings."""
 
     def __init__(self, profile: Profile) -> None:
         self._values = {entry.id: entry.value for entry in profile.entries}
@@ -195,7 +218,7 @@ class RatingBuilder:
         """
         binding = [check for check in self._rank_violations(assessment) if check.evidence_id in self._binding]
         vetoes = (self._build_veto(check) for check in binding if not (avoidable and self.is_avoidable(check)))
-        unknown = set[str]()
+        unknown: set[str] = set()
         for check in assessment.checks:
             if check.status != "met" and (check.question or check not in binding):
                 unknown.add(check.evidence_id)
@@ -222,19 +245,23 @@ class RatingBuilder:
         return Estimate(
             score=0.0,
             confidence=VIOLATION_CONFIDENCE,
-            reasons=tuple(dict.fromkeys(each.reason for each in violated))[:MAX_REASONS],
-            evidence=tuple(dict.fromkeys(each.evidence_id for each in violated)),
+            reasons=tuple(dict.fromkeys(check.reason for check in violated))[:MAX_REASONS],
+            evidence=tuple(dict.fromkeys(check.evidence_id for check in violated)),
             explanation=quote_person(self._quotes.get(violated[0].evidence_id, "")),
         )
 
     def _rank_violations(self, assessment: Assessment) -> list[LimitCheck]:
-        """Undisputed ones come first, and among those the bookings of other rooms."""
+        """List an assessment's violated checks, the firmest first.
+
+        Undisputed ones come first, and among those the bookings of other rooms.
+        """
         return sorted(
-            (each for each in assessment.checks if each.status == "violated"),
-            key=lambda each: (bool(each.question), each.evidence_id not in self._bookings, each.evidence_id),
+            (check for check in assessment.checks if check.status == "violated"),
+            key=lambda check: (bool(check.question), check.evidence_id not in self._bookings, check.evidence_id),
         )
 
     def _build_veto(self, check: LimitCheck) -> Veto:
+        """Build the veto for a violated check: of the kind "calendar" if it is about time, or else "dealbreaker"."""
         return Veto(
             kind="calendar" if self._is_about_time(check) else "dealbreaker",
             evidence_id=check.evidence_id,
@@ -242,6 +269,7 @@ class RatingBuilder:
         )
 
     def _is_about_time(self, check: LimitCheck) -> bool:
+        """Return whether a check rests on an appointment, booked work, the night or stated availability."""
         return check.evidence_id in self._appointments or isinstance(self._values.get(check.evidence_id), Availability)
 
     def is_avoidable(self, check: LimitCheck) -> bool:
@@ -255,6 +283,7 @@ class RatingBuilder:
 def _build_rating(
     option: str, estimate: Estimate, obstacles: Obstacles, unknowns: tuple[str, ...] = (), penalty: float = 0
 ) -> PrivateRating:
+    """Combine an estimate and its obstacles into a rating, with `penalty` points taken off the score."""
     score = round(max(0.0, estimate.score - penalty), 3)
     has_changed_sides = score <= NO_OPINION < estimate.score
     return PrivateRating(
@@ -285,7 +314,7 @@ def _estimate_delegation(own: Estimate) -> Estimate:
 
 
 def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obstacles: Obstacles) -> tuple[str, ...]:
-    """The person would have to be asked about a time on which nothing bears."""
+    """Return `UNKNOWN_TIME` if a candidate has a time on which nothing in the profile bears, or else nothing."""
     if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_limits:
         return ()
     subject = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=issue.find_subject(candidate))
@@ -293,5 +322,8 @@ def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obsta
 
 
 def _is_matter_of_taste(issue: Issue) -> bool:
-    """Disliking a time or a task does not make it impossible, and a set has room for a minority's favourites."""
+    """Return whether a strong dislike of one of this issue's candidates counts as a refusal.
+
+    Disliking a time or a task does not make it impossible, and a set has room for a minority's favourites.
+    """
     return issue.judges_candidates and not (issue.decides_time or issue.picks_several)

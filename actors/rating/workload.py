@@ -34,21 +34,23 @@ def list_capacities(
             yield entry, entry.value
 
 
-# Tasks
-
-
 def add_limits(ballot: Ballot, profile: Profile, proposal: RoomQuestion) -> Ballot:
-    """Return the ballot with the person's limits. Without a period, one week's or month's bounds all the work."""
+    """Add to a ballot how many hours and tasks the person can take on, if the room has tasks.
+
+    Without a period, a weekly or monthly limit bounds all the work.
+    """
     if not proposal.tasks:
         return ballot
+
     period = proposal.period
-    limits = [each for entry, each in list_capacities(profile, period, proposal) if not entry.doubt]
-    binding = [each for each in limits if period or each.per != "day"]
-    hours = min((each.amount for each in binding if each.unit == "hours"), default=None)
-    tasks = min((int(_scale(each, period)) for each in binding if each.unit == "tasks"), default=None)
+    limits = [limit for entry, limit in list_capacities(profile, period, proposal) if not entry.doubt]
+    binding = [limit for limit in limits if period or limit.per != "day"]
+    hours = min((limit.amount for limit in binding if limit.unit == "hours"), default=None)
+    tasks = min((int(_scale(limit, period)) for limit in binding if limit.unit == "tasks"), default=None)
     if period is None:
-        needs_period = any(each.unit == "hours" and each.per != "total" for each in binding)
+        needs_period = any(limit.unit == "hours" and limit.per != "total" for limit in binding)
         return ballot.replace(hours=hours, max_tasks=0 if hours == 0 else tasks, needs_period=needs_period)
+
     working = compute_working_hours(profile, period, 7 * MAX_EXTRA_WEEKS)
     coarse = compute_working_hours(_round_limits_down(profile), period, 7 * MAX_EXTRA_WEEKS)
     most = working.if_need_be and working.if_need_be.replace(evidence=())
@@ -66,11 +68,15 @@ def list_exceeded(
     """Yield the ID of whatever leaves the person too little time for their tasks in `choices`, or may."""
     period = proposal.period
     hours = {task.name: task.hours or 0 for task in proposal.tasks}
-    own = [hours[each.issue] for each in choices if each.issue in hours and each.candidates[0].id == profile.person]
+    assignments = [choice for choice in choices if choice.issue in hours]
+    own = [hours[choice.issue] for choice in assignments if choice.candidates[0].id == profile.person]
+    undated_hours = 0 if period else sum(own)
+
     for entry, capacity in list_capacities(profile, period, proposal):
-        load = len(own) if capacity.unit == "tasks" else 0 if period else sum(own)
+        load = len(own) if capacity.unit == "tasks" else undated_hours
         if load > _scale(capacity, period):
             yield entry.id, "unknown" if entry.doubt else "violated"
+
     if period:
         sure = compute_working_hours(profile, period)
         work = proposal.list_work(choices, profile.person)
@@ -80,6 +86,7 @@ def list_exceeded(
 
 
 def _round_limits_down(profile: Profile, disclosed: Collection[str] = ()) -> Profile:
+    """Return the current entries, with each limit on work that is not `disclosed` rounded down to a fixed scale."""
     entries = []
     for entry in profile.current:
         if isinstance(entry.value, Capacity) and entry.id not in disclosed:
@@ -89,12 +96,10 @@ def _round_limits_down(profile: Profile, disclosed: Collection[str] = ()) -> Pro
 
 
 def _scale(capacity: Capacity, period: Period | None) -> float:
+    """Return how much a limit on work allows over a period, and at least its amount for one day, week or month."""
     if period is None or capacity.per == "total":
         return capacity.amount
     return capacity.amount * max(1, len(period.list_days()) / _DAYS[capacity.per])
-
-
-# Plans
 
 
 def check_workload(
@@ -110,22 +115,24 @@ def check_workload(
     for period, items in _group_by_period(plan, profile.person, proposal.timezone).items():
         findings = _check_hours(items, period, profile) if period else {}
         for entry, limit in list_capacities(profile, period, proposal):
-            finding = (
-                findings.pop(entry.id, "met") if period and limit.unit == "hours" else _compare(items, limit, period)
-            )
+            if period and limit.unit == "hours":
+                finding = findings.pop(entry.id, "met")
+            else:
+                finding = _compare(items, limit, period)
             if finding == "violated" and entry.id not in disclosed:
                 finding = "disputed"
-            counted = [each for each in items if each.has_hours or limit.unit == "tasks" or not limit.amount]
-            yield from ((each, build_check(entry, each, finding)) for each in counted if finding != "met")
+            counted = [item for item in items if item.has_hours or limit.unit == "tasks" or not limit.amount]
+            yield from ((item, build_check(entry, item, finding)) for item in counted if finding != "met")
+
         for id, finding in findings.items():
-            yield from ((each, build_calendar_check(id, each, finding)) for each in items)
+            yield from ((item, build_calendar_check(id, item, finding)) for item in items)
 
 
 def _group_by_period(plan: Plan, person: str, timezone: str) -> dict[Period | None, list[Candidate]]:
     """Return the person's items within each period that the plan names, and all of them. None is an unknown period."""
     periods = plan.date_work(person, load_zone(timezone))
     dated = {item: period for item, period in periods.items() if period}
-    groups = dict[Period | None, list[Candidate]]()
+    groups: dict[Period | None, list[Candidate]] = {}
     for period in dated.values():
         groups[period] = [item for item, own in dated.items() if period.start <= own.start and own.end <= period.end]
     groups[_span(dated.values()) if dated and dated == periods else None] = list(periods)
@@ -133,8 +140,9 @@ def _group_by_period(plan: Plan, person: str, timezone: str) -> dict[Period | No
 
 
 def _span(periods: Collection[Period]) -> Period | None:
-    start = min(each.start for each in periods)
-    end = max(each.end for each in periods)
+    """Return the period from the first start to the last end, or None if it is longer than `SERIES_HORIZON`."""
+    start = min(period.start for period in periods)
+    end = max(period.end for period in periods)
     return Period(start=start, end=end) if end - start <= SERIES_HORIZON else None
 
 
@@ -142,10 +150,11 @@ def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None)
     """Compare a number of tasks, or hours without a period, with a limit."""
     days = len(period.list_days()) if period else FEWEST_DAYS["week"]
     units = days / FEWEST_DAYS.get(limit.per, days)
-    rate = sum(each.weekly_hours or 0 for each in items)
+    rate = sum(item.weekly_hours or 0 for item in items)
     if not limit.amount or (limit.unit == "hours" and rate > limit.amount * units):
         return "violated"
-    needed = len(items) / ceil(units) if limit.unit == "tasks" else rate + sum(each.hours or 0 for each in items)
+
+    needed = len(items) / ceil(units) if limit.unit == "tasks" else rate + sum(item.hours or 0 for item in items)
     if needed <= limit.amount:
         return "met"
     return "violated" if period or limit.per == "total" else "unknown"
@@ -153,14 +162,15 @@ def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None)
 
 def _check_hours(items: Sequence[Candidate], period: Period, profile: Profile) -> dict[str, Finding]:
     """Return what leaves too few hours, by ID. Only a capacity is beyond dispute, since a day's length is assumed."""
-    unlimited = profile.replace(entries=[each for each in profile.entries if not isinstance(each.value, Capacity)])
-    needed = max(_LEAST_HOURS, round(sum(_count_hours(each, period, unlimited) for each in items), 2))
+    unlimited = profile.replace(entries=[entry for entry in profile.entries if not isinstance(entry.value, Capacity)])
+    needed = max(_LEAST_HOURS, round(sum(_count_hours(item, period, unlimited) for item in items), 2))
     sure = compute_working_hours(profile, period, may_pack=True)
     most = sure.if_need_be or sure
     if needed <= sure.total:
         return {}
     if needed <= most.total:
         return dict.fromkeys([id for id in sure.evidence if id not in most.evidence] or sure.evidence, "unknown")
+
     free = compute_working_hours(unlimited, period)
     free = free.if_need_be or free
     limits = [id for id in most.evidence if id not in free.evidence]
@@ -170,9 +180,13 @@ def _check_hours(items: Sequence[Candidate], period: Period, profile: Profile) -
 
 
 def _count_hours(item: Candidate, period: Period, unlimited: Profile) -> float:
-    """Weekly work pauses while its owner is away."""
+    """Return the hours that a plan's item takes: its total, or its weekly rate over the weeks of its period.
+
+    Weekly work pauses while its owner is away. `unlimited` is their profile without its limits on work.
+    """
     if item.hours or not item.weekly_hours:
         return item.hours or 0
+
     rate = Capacity(amount=1, per="week")
     since = datetime.fromtimestamp(0, UTC)
     entry = ProfileEntry(id="rate", value=rate, quote="", origin="form", stated_at=since, valid_from=since)
