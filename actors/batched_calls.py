@@ -58,11 +58,13 @@ class BatchServer:
         return list(map(self._collect, calls))
 
     def _start(self, args: tuple[object, ...]) -> PendingCall:
+        """Start a call as a task, and return the token with which its result is collected."""
         call = PendingCall(uuid4())
         self._tasks[call] = asyncio.create_task(self._run_call(call, args))
         return call
 
     async def _run_call(self, call: PendingCall, args: tuple[object, ...]) -> object:
+        """Run one call, and return its result or its exception. Either is kept for a minute."""
         try:
             return await self._handle(*args)
         except (ServerError, RequestError) as error:
@@ -73,6 +75,7 @@ class BatchServer:
             asyncio.get_running_loop().call_later(_KEEP_S, self._tasks.pop, call, None)
 
     def _collect(self, call: PendingCall) -> object:
+        """Hand over a call's result, the call itself if it is still running, or `ActorUnavailable` if it was lost."""
         if call not in self._tasks or self._tasks[call].cancelled():
             return ActorUnavailable("the call was lost")
         return self._tasks.pop(call).result() if self._tasks[call].done() else call

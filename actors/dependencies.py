@@ -45,6 +45,7 @@ class NoWorkspace(RetrievalError):
 
 
 async def _open_no_workspace() -> Workspace:
+    """Raise `NoWorkspace`. This is the default for a twin without a server."""
     raise NoWorkspace("this twin runs without a server, so it has no rooms")
 
 

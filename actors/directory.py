@@ -75,10 +75,13 @@ class Directory:
         await broadcast(await self._list_hosts(), TwinHost.sleep, person)
 
     async def _call_host(self, person: str, invocation: Invocation) -> Any:
+        """Send one call to the host of a person's twin, placing the twin if necessary. It is not retried."""
         hosts = await self._list_hosts()
         name = self._places.get(person)
         if name is None or name not in hosts:
-            name = self._places[person] = await self._place(person, list(hosts))
+            name = await self._place(person, list(hosts))
+            self._places[person] = name
+
         try:
             if invocation.method not in _BATCHED_NAMES:
                 return await hosts[name].call(TwinHost.ask, person, invocation, get_traceparent())
@@ -87,7 +90,8 @@ class Directory:
             return await self._batches[name, invocation.method].call(person, invocation, get_traceparent())
         except asyncio.CancelledError:
             if invocation.llm_time_s:  # Other work, such as recording a chat message, is wanted even so.
-                self._notices.add(notice := asyncio.create_task(_abandon(hosts[name], invocation)))
+                notice = asyncio.create_task(_abandon(hosts[name], invocation))
+                self._notices.add(notice)
                 notice.add_done_callback(self._notices.discard)
             raise
 
@@ -102,6 +106,7 @@ class Directory:
         """
         error_type = _choose_error_type(method)
         last_error: Exception | None = None
+
         for attempt in range(_BACKOFF.retries + 1):
             try:
                 return await self._call_host(person, Invocation(method.__name__, args, kwargs, find_part(method)))
@@ -109,6 +114,7 @@ class Directory:
                 # A lost node is silent until Ray gives it up. A vote can wait for that: its room has a deadline.
                 if isinstance(error, ActorUnresponsive) and error_type is not VoteError:
                     raise error_type(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
+
                 last_error = error
                 self._places.pop(person, None)
                 if isinstance(error, Fenced) and not attempt:
@@ -117,6 +123,7 @@ class Directory:
                 await asyncio.sleep(_BACKOFF.compute_delay(attempt))
             except ActorFailed as error:
                 raise error_type(f"{person}'s twin failed: {error}", person=person) from error
+
         raise error_type(
             f"{person}'s twin cannot be reached: {last_error}", retryable=True, person=person
         ) from last_error
@@ -130,11 +137,13 @@ def find_part(method: object) -> str | None:
 
 
 async def _abandon(host: Actor[TwinHost], invocation: Invocation) -> None:
+    """Tell a host, if it can be reached, that nobody waits for a call any longer."""
     with suppress(ActorUnavailable):
         await host.call(TwinHost.abandon, invocation.id)
 
 
 def _choose_error_type(method: object) -> type[ServerError]:
+    """Return the error to raise if a twin's method cannot be called, by whether it votes, writes or reads."""
     if method in _VOTING_METHODS:
         return VoteError
     if method in _WRITING_METHODS:

@@ -104,8 +104,10 @@ class TwinHost:
         """
         caller_left = self._abandoned.watch(invocation.id)
         with bind_scope(twin=person), log_unexpected_errors("twin"):
-            if await (await self._factory()).refresh():
+            factory = await self._factory()
+            if await factory.refresh():
                 self._retire_twins()
+
         slot = self._enter(person)
         try:
             with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{invocation.method}", traceparent):
@@ -144,6 +146,7 @@ class TwinHost:
                 self._evict(person, slot)
 
     def _enter(self, person: str) -> _Slot:
+        """Count a new call to a person's twin and stop its idle timer. Return its slot, which may be new."""
         if person not in self._slots:
             self._slots[person] = _Slot(AsyncLazy(partial(self._activate, person)))
         self._slots.move_to_end(person)
@@ -154,19 +157,27 @@ class TwinHost:
         return slot
 
     async def _activate(self, person: str) -> HostedTwin:
+        """Load a person's twin, once all evicted twins have been released."""
         await asyncio.gather(*self._releasing)  # An actor that is being ended may still have the name.
-        return await (await self._factory()).activate(person)
+        factory = await self._factory()
+        return await factory.activate(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:
+        """Count a call as ended. After the last one, evict the twin if it is unusable, or else start its idle timer.
+
+        If the host is over its capacity, the idle twin that was used least recently is evicted.
+        """
         slot.active_calls -= 1
         if slot.active_calls:
             return
         if slot.twin.value is None or slot.is_outdated or self._slots.get(person) is not slot:
             self._evict(person, slot)
             return
+
         slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)
         if len(self._slots) > self._capacity:
-            self._evict(*next((uid, each) for uid, each in self._slots.items() if not each.active_calls))
+            oldest_idle = next(uid for uid, other in self._slots.items() if not other.active_calls)
+            self._evict(oldest_idle, self._slots[oldest_idle])
 
     def _evict(self, person: str, slot: _Slot) -> None:
         """Send the twin no new calls, and release it unless some are in progress."""
@@ -175,10 +186,12 @@ class TwinHost:
         if slot.idle_timer:
             slot.idle_timer.cancel()
         if slot.twin.value is not None and not slot.active_calls:
-            self._releasing.add(task := asyncio.create_task(self._release(slot.twin.value)))
+            task = asyncio.create_task(self._release(slot.twin.value))
+            self._releasing.add(task)
             task.add_done_callback(self._releasing.discard)
 
     async def _release(self, twin: HostedTwin) -> None:
+        """Give up a twin's lease, ignoring a failure."""
         with suppress(ServerError):  # the twin then stays assigned to this host
             await twin.release()
 

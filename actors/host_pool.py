@@ -59,6 +59,7 @@ class TwinHosts:
         """Return the hosts by name, such as "twins/local/0". On a cluster, it blocks while Ray lists the nodes."""
         settings = self._settings
         nodes = list_nodes() if self._is_cluster else {"local": settings.ray.cpus}
+
         hosts: dict[str, Actor[TwinHost]] = {}
         for node, cpus in nodes.items():
             options = place_on_node(node, may_move=False) if self._is_cluster else {}
@@ -69,6 +70,7 @@ class TwinHosts:
         return hosts
 
     def _count_hosts(self, cpus: float) -> int:
+        """Return how many hosts a node with this many CPUs gets. Without Ray, there is one."""
         if not self._settings.on_ray:
             return 1
         return max(1, math.ceil(cpus / _CPUS_PER_HOST))

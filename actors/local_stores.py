@@ -51,6 +51,7 @@ class LocalStores:
         await self.invoke("graph", Invocation.of(FactGraph.list_facts, "person-nobody", long_ago))
 
     async def _open(self) -> dict[StoreName, object]:
+        """Open the memory store, the graph and the embedder, and return them by name."""
         memory_store, graph, embedder = await self._build(self._settings)
         gc.freeze()  # otherwise every full collection walks the imported libraries
         return {"memory_store": memory_store, "graph": graph, "embedder": embedder}

@@ -62,11 +62,13 @@ class ProfileEditor:
         """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
         async with self._edit_lock:
             await self._memory.catch_up()
-            events = {}
+            replanned = {}
             for new in select(new_events, Corrected):
                 again = build_correction(self._fold, new.event.ids, new.event.change, new.key, new.occurred_at)
-                events[new.id] = again[0].event
-            await self._memory.commit([x.replace(event=events.get(x.id, x.event)) for x in new_events], transaction)
+                replanned[new.id] = again[0].event
+
+            events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
+            await self._memory.commit(events, transaction)
 
     async def dismiss_unread(self, ids: Sequence[str]) -> None:
         """Take the unread sentences with these IDs off the person's list. Safe to retry."""
@@ -84,8 +86,6 @@ class ProfileEditor:
             await self._dependencies.journal.append(plan.events, form.transaction, fence=self._memory.fence)
             await self._memory.refresh()
             return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
-
-    # --- the value summary
 
     async def refresh_values(self, *, force: bool = False) -> None:
         """Have the LLM, if any, write the value summary again. Chats and ballots do not wait for it.
@@ -105,10 +105,12 @@ class ProfileEditor:
             if self._fold.is_importing and not force:
                 await dependencies.schedule_values(self._uid)
                 return
+
             writer = ValueSummaryWriter(self._fold, dependencies.clock.now())
             await self._memory.index_backlog()
             material = await writer.gather(self._memory.retrieval.load_namespace)
             written = await WRITE_VALUES.run(dependencies.model, material)
+
             transaction = new_transaction()
             new = writer.build_event(material, written, transaction)
             await dependencies.journal.append([new], transaction, fence=self._memory.fence)
@@ -124,17 +126,15 @@ class ProfileEditor:
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> None:
         """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
         async with self._edit_lock:
-            events = _plan_value_edit(
-                await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
-            )
+            profile = await self._memory.profile()
+            events = _plan_value_edit(profile, remove, add, transaction, self._dependencies.clock.now())
             await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
-
-    # --- audiences and modes
 
     async def get_disclosure(self, project: str) -> DisclosureOut:
         """Return the person's mode in a project, and what each audience may hear there."""
         await self._memory.refresh()
-        return (await self.load_policy(project)).build_overview()
+        policy = await self.load_policy(project)
+        return policy.build_overview()
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
         """Set the person's mode in a project, once per transaction."""
@@ -176,10 +176,12 @@ def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key:
     Raises:
         RequestError: 404 if there is nothing to remove; 422 for a credential, or too many statements.
     """
-    target = next((each for each in profile.value_summary if each.id == remove), None)
-    own = [each.text for each in profile.value_summary if each.origin == "person" and each is not target]
+    summary = profile.value_summary
+    target = next((statement for statement in summary if statement.id == remove), None)
+    own = [statement.text for statement in summary if statement.origin == "person" and statement is not target]
     if remove and target is None and add not in own:
         raise RequestError("Your summary has no such sentence.", 404, "It may have been rewritten: load it again.")
+
     events: list[TwinEvent] = [_take_back(target)] if target else []
     if add and add not in own:
         if len(own) >= MAX_VALUES:
@@ -187,12 +189,14 @@ def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key:
         if has_credentials(add):
             raise RequestError("That seems to contain a password or a key.", 422, "Leave it out.")
         events.append(ValueStated(text=add))
+
     stream = twin_address(profile.person)
     return [NewEvent(stream=stream, key=f"{event.kind}:{key}", occurred_at=at, event=event) for event in events]
 
 
 def _take_back(statement: ValueStatement) -> Retracted | ValueRejected:
+    """Build the event that removes a sentence of the summary: the person's is retracted, and any other rejected."""
     if statement.origin == "person":
         return Retracted(ids=(statement.id,))
-    cited = fingerprint_texts(each.quote for each in statement.evidence)
+    cited = fingerprint_texts(evidence.quote for evidence in statement.evidence)
     return ValueRejected(statement=fingerprint_sentence(statement.text), cited=tuple(sorted(cited)))

@@ -66,20 +66,21 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
         """
         in_either = at_position | at_head
         in_both = at_position & at_head
-        self.missing = [each for each in self.missing if _get_event_id(each) not in in_either]
+        self.missing = [entry for entry in self.missing if _get_event_id(entry) not in in_either]
         self.stray |= {id: event for id, event in self.stored.items() if event in in_both}
 
 
 def _get_event_id(entry: NewMemory | Fact) -> str:
+    """Return the ID of the journal event from which a memory or a fact was derived."""
     return entry.journal_id if isinstance(entry, NewMemory) else entry.evidence_id
 
 
 def _index_memories(person: str, memories: Sequence[Memory]) -> tuple[dict[str, str], ProjectionDifference[NewMemory]]:
     """Return the texts by memory ID, and a difference in which nothing is accounted for yet."""
     placeholders = list_profile_memory_ids(person)
-    events = {each.id: str(each.metadata.get("journal_id") or NO_EVENT) for each in memories}
+    events = {memory.id: str(memory.metadata.get("journal_id") or NO_EVENT) for memory in memories}
     stored = {id: event for id, event in events.items() if event not in placeholders}
-    return {each.id: each.text for each in memories}, ProjectionDifference[NewMemory](stored)
+    return {memory.id: memory.text for memory in memories}, ProjectionDifference[NewMemory](stored)
 
 
 @dataclass(frozen=True)
@@ -112,26 +113,27 @@ class ProjectionAuditor:
         graph = ProjectionDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in rows for pair in row["facts"]})
 
         def account_for(events: Sequence[StoredEvent], due: bool) -> None:
+            """Expect the memories and facts of these events. Only if they are `due` can they count as missing."""
             for memory in build_memories(person, events):
                 id = memory.derive_id(person)
                 is_unexpired = memory.expires_at > self.clock.now()
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
             for fact in build_personal_facts(person, name, events):
-                graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
+                id = derive_fact_id(fact)
+                graph.expect(id, fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
 
         after = 0
-        retractions = list[StoredEvent]()
+        retractions: list[StoredEvent] = []
         while events := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
-            for due in (True, False):
-                await asyncio.to_thread(account_for, [e for e in events if (e.version <= position) is due], due)
+            await asyncio.to_thread(account_for, [stored for stored in events if stored.version <= position], due=True)
+            await asyncio.to_thread(account_for, [stored for stored in events if stored.version > position], due=False)
             retractions += select(events, Retracted, Forgotten)
             after = events[-1].version
-        retracted_ids = (
-            set(list_retracted_ids(each for each in retractions if each.version <= position)),
-            set(list_retracted_ids(retractions)),
-        )
-        mem0.retract(*retracted_ids)
-        graph.retract(*retracted_ids)
+
+        at_position = set(list_retracted_ids(stored for stored in retractions if stored.version <= position))
+        at_head = set(list_retracted_ids(retractions))
+        mem0.retract(at_position, at_head)
+        graph.retract(at_position, at_head)
         return mem0, graph
 
 
@@ -160,6 +162,7 @@ async def repair_projections(
         mem0, graph = await auditor.compare(person, name, position)
         if not (mem0 or graph):
             return True
+
         await dependencies.memory_store.forget(person, sorted(set(mem0.stray.values())))
         await dependencies.graph.retract(person_group(person), sorted(set(graph.stray.values())))
         if passes_left:
@@ -195,6 +198,7 @@ async def write_projections(
                 "an event cannot be projected", extra={"version": events[0].version, "error": type(error).__name__}
             )
             return []
+
     middle = len(events) // 2
     first_half = await write_projections(person, dependencies, events[:middle])
     return first_half + await write_projections(person, dependencies, events[middle:])

@@ -123,9 +123,11 @@ class RayActor[T]:
         remote_class = ray.remote(**class_options)(type(self._class.__name__, (_Worker, self._class), {}))
         options = self._options | ({} if self._turn is None else _place_round_robin(self._turn))
         handle: Any = remote_class.options(**options).remote(*self._arguments)
+
         self._first_ping = handle.ping.options(concurrency_group=_PING_GROUP).remote().future()
         self._start_deadline = time.monotonic() + _START_TIMEOUT_S
-        self._handle = self._last_handle = handle
+        self._handle = handle
+        self._last_handle = handle
         return handle
 
     async def _ping(self) -> None:
@@ -175,11 +177,13 @@ def place_on_this_node() -> dict[str, Any]:
 
 
 def _place_round_robin(turn: int) -> dict[str, Any]:
+    """Return the options that start an actor on the node whose `turn` it is, or elsewhere if that node dies."""
     nodes = sorted(list_nodes())
     return place_on_node(nodes[turn % len(nodes)], may_move=True)
 
 
 async def _invoke(handle: Any, invocation: Invocation) -> Any:
+    """Make a call through a Ray actor handle, and await its result."""
     return await getattr(handle, invocation.method).remote(*invocation.args, **invocation.kwargs)
 
 
@@ -254,7 +258,8 @@ class LocalActor[T]:
             ActorFailed: The actor raised any other exception.
         """
         try:
-            return await asyncio.shield(asyncio.wrap_future(self._submit(Invocation.of(method, *args, **kwargs))))
+            future = self._submit(Invocation.of(method, *args, **kwargs))
+            return await asyncio.shield(asyncio.wrap_future(future))
         except (ServerError, RequestError):
             raise
         except Exception as error:
@@ -265,6 +270,7 @@ class LocalActor[T]:
         self._submit(Invocation.of(method, *args, **kwargs))
 
     def _submit(self, invocation: Invocation) -> Future[Any]:
+        """Schedule a call on the actors' event loop, and return its future."""
         future = asyncio.run_coroutine_threadsafe(invocation.run(self._instance), self._loop)
         self._pending.add(future)
         future.add_done_callback(self._pending.discard)
@@ -273,6 +279,7 @@ class LocalActor[T]:
 
 @cache
 def _get_event_loop() -> asyncio.AbstractEventLoop:
+    """Return the event loop that all local actors share. The first call starts it in a thread."""
     loop = uvloop.new_event_loop()  # as in Ray's actors and in Uvicorn
     threading.Thread(target=loop.run_forever, name="actors", daemon=True).start()
     return loop

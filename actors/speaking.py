@@ -36,7 +36,8 @@ log = logging.getLogger(__name__)
 
 MAX_SOURCES = 30
 MAX_NOTE_ENTRIES = 15
-_MAX_SOURCE_CHARS, _MAX_STATEMENT_CHARS = 8_000, 2_000  # of a prompt, and of a position that code writes
+_MAX_SOURCE_CHARS = 8_000  # of a prompt
+_MAX_STATEMENT_CHARS = 2_000  # of a position that code writes
 _MIN_NAMING_OVERLAP = 0.6
 _SHARED_WORD_WEIGHT = 0.1  # added to a cosine
 
@@ -67,6 +68,7 @@ class Speech(Value):
 
 
 async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entries: Sequence[str]) -> str:
+    """Have the LLM write a position or a reply from numbered entries. The text is empty if it has nothing to say."""
     numbered = dict(enumerate(entries, 1))
 
     def read(speech: Speech) -> str:
@@ -110,21 +112,24 @@ class Speaker:
         opening = Opening(person=self.policy.profile.person, mode=self.policy.mode)
         if opening.mode == "only_vote" or self.proposal.is_secret:
             return opening
+
         opening = opening.replace(note=await self._select_note())
         if self.model is None:
             return await self._compile_position(opening)
+
         sources = await self._select_sources()
-        await self.log_sources([each.id for each in (*sources, *opening.note)])
+        await self.log_sources([source.id for source in (*sources, *opening.note)])
         if not sources:
             return opening
+
         zone = load_zone(self.proposal.timezone)
         options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
-        data = self._present(options=options)
+        data = self._build_prompt_data(options=options)
         try:
             text = await WRITE_POSITION.run(self.model, POSITION_PROMPT, data, self._add_dates(sources))
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
-        return opening.replace(position=self._build_message("position", text, [each.id for each in sources]))
+        return opening.replace(position=self._build_message("position", text, [source.id for source in sources]))
 
     async def write_reply(self) -> Message | None:
         """Reply to the proposal's messages, or offline with likes for its open issues. None if the LLM fails."""
@@ -134,30 +139,34 @@ class Speaker:
             proposed, liked = self._propose_likes()
             await self.log_sources(liked)
             return self._build_message("reply", _word_proposed(proposed), liked, proposed)
-        raised = [each.text for each in self.proposal.messages if each.person != self.policy.profile.person]
+
+        person = self.policy.profile.person
+        raised = [message.text for message in self.proposal.messages if message.person != person]
         sources = await self._select_sources(raised)
         if not (sources and raised):
             return None
-        await self.log_sources([each.id for each in sources])
-        data = self._present(debate=self.proposal.list_heard())
+        await self.log_sources([source.id for source in sources])
+
+        data = self._build_prompt_data(debate=self.proposal.list_heard())
         try:
             text = await WRITE_REPLY.run(self.model, REPLY_PROMPT, data, self._add_dates(sources))
         except LlmError as error:
             log.warning("a twin does not reply", extra={"error": type(error).__name__})
             return None
-        return self._build_message("reply", text, [each.id for each in sources])
+        return self._build_message("reply", text, [source.id for source in sources])
 
     async def quote_for_plan(self, cited: Collection[str]) -> list[Source]:
         """Return the wordings that may bear on a plan, first those whose IDs the twin's objections have `cited`."""
         if not (self.proposal.plan and self._speaks_freely):
             return []
-        named = [each for each in self._entries if self.model or each.id in cited or self._names_topic(each)]
-        quotes = await self._select(list(map(_word_entry, named)), MAX_SOURCES, first=cited)
-        await self.log_sources([each.id for each in quotes])
+        named = [entry for entry in self._entries if self.model or entry.id in cited or self._names_topic(entry)]
+        quotes = await self._select_relevant(list(map(_word_entry, named)), MAX_SOURCES, first=cited)
+        await self.log_sources([quote.id for quote in quotes])
         return quotes
 
     @property
     def _speaks_freely(self) -> bool:
+        """Whether the twin may speak without its person's approval. It never may in a secret vote."""
         return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
 
     def _build_message(
@@ -167,7 +176,7 @@ class Speaker:
         sources: Collection[str],
         proposed: Mapping[str, tuple[Candidate, ...]] | None = None,
     ) -> Message | None:
-        """The room gives it its ID."""
+        """Build a message of the twin, or return None for an empty text. The room gives it its ID."""
         if not text:
             return None
         person = self.policy.profile.person
@@ -175,46 +184,57 @@ class Speaker:
         text = text[:MAX_MESSAGE_LENGTH]
         return Message(kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, proposed=proposed or {})
 
-    # What may bear on the question
-
     @cached_property
     def _entries(self) -> list[ProfileEntry]:
+        """The entries that the group may hear."""
         return self.policy.list_entries("group")
 
     @cached_property
     def _labels(self) -> list[str]:
-        return [each.original.label for issue in self.proposal.issues for each in issue.list_subjects()]
+        """The labels of all that the room's issues offer to choose from."""
+        return [subject.original.label for issue in self.proposal.issues for subject in issue.list_subjects()]
 
     async def _select_sources(self, raised: Sequence[str] = ()) -> list[Source]:
-        return await self._select([*map(_word_entry, self._entries), *self.policy.posts], MAX_SOURCES, raised)
+        """Choose the entries and posts to speak from, by their relevance to the question and to what was `raised`."""
+        return await self._select_relevant([*map(_word_entry, self._entries), *self.policy.posts], MAX_SOURCES, raised)
 
     async def _select_note(self) -> list[Source]:
-        """Code cannot tell what a wish bears on. Only a choice without food or an outing surely needs no diet."""
-        may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
-        entries = [x for x in self.policy.list_entries("mediator") if may_have_food or x.value.disclosure != "food"]
-        limits = {each.id for each in entries if each.value.is_hard}
-        note = await self._select(list(map(_word_entry, entries)), MAX_NOTE_ENTRIES, first=limits)
-        return sorted(note, key=lambda each: each.id not in limits)
+        """Choose the wordings that only the mediator is told, hard limits first.
 
-    async def _select(
+        Code cannot tell what a wish bears on. Only a choice without food or an outing surely needs no diet.
+        """
+        may_have_food = bool(self.proposal.open_issues or find_topics(self.proposal))
+        confidential = self.policy.list_entries("mediator")
+        entries = [entry for entry in confidential if may_have_food or entry.value.disclosure != "food"]
+        limits = {entry.id for entry in entries if entry.value.is_hard}
+        note = await self._select_relevant(list(map(_word_entry, entries)), MAX_NOTE_ENTRIES, first=limits)
+        return sorted(note, key=lambda source: source.id not in limits)
+
+    async def _select_relevant(
         self, sources: Sequence[Source], limit: int, raised: Sequence[str] = (), first: Collection[str] = ()
     ) -> list[Source]:
-        """Keep all, or else the `first` and those closest to the question, an option or what was `raised`, in order."""
+        """Return up to `limit` sources that fit into a prompt, in their given order.
+
+        Those whose IDs are in `first` are preferred, then those closest to the question, an option or what was
+        `raised`.
+        """
         topics = [self.proposal.question, *self._labels, *raised]
-        texts = [each.text for each in sources]
+        texts = [source.text for source in sources]
         stems = collect_stems(" ".join(topics))
         closeness = {text: _SHARED_WORD_WEIGHT * len(stems & collect_stems(text)) for text in texts}
         if self.similarity and (len(texts) > limit or sum(map(len, texts)) > _MAX_SOURCE_CHARS):
             with suppress(RetrievalError):
-                for text, cosines in zip(closeness, await self.similarity.compare([*closeness], topics), strict=True):
+                similarities = await self.similarity.compare(list(closeness), topics)
+                for text, cosines in zip(closeness, similarities, strict=True):
                     closeness[text] += float(cosines.max())
-        ranked = sorted(sources, key=lambda each: (each.id in first, closeness[each.text]))[::-1]  # the later of equals
+
+        ranked = sorted(sources, key=lambda source: (source.id in first, closeness[source.text]))
+        ranked.reverse()  # Of equals, the later one comes first.
         kept = set(_fit(ranked, _MAX_SOURCE_CHARS)[:limit])
-        return [each for each in sources if each in kept]
+        return [source for source in sources if source in kept]
 
-    # With an LLM
-
-    def _present(self, **more: object) -> dict[str, object]:
+    def _build_prompt_data(self, **more: object) -> dict[str, object]:
+        """Return a prompt's day, project, question, person and `more`, without the empty fields."""
         proposal = self.proposal
         data = {
             "today": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
@@ -226,40 +246,47 @@ class Speaker:
         return {name: value for name, value in data.items() if value}
 
     def _add_dates(self, sources: Sequence[Source]) -> list[str]:
-        """The day of an upload is no date: it would make an old view the latest."""
-        zone = load_zone(self.policy.profile.timezone)
-        dates = {each.id: f"{each.stated_at.astimezone(zone):%Y-%m-%d}: " for each in self._entries if each.is_dated}
-        return [dates.get(each.id, "") + each.text for each in sources]
+        """Return the sources' texts, each after the day on which it was stated, if that is known.
 
-    # Without an LLM
+        The day of an upload is no date: it would make an old view the latest.
+        """
+        zone = load_zone(self.policy.profile.timezone)
+        dated = [entry for entry in self._entries if entry.is_dated]
+        dates = {entry.id: f"{entry.stated_at.astimezone(zone):%Y-%m-%d}: " for entry in dated}
+        return [dates.get(source.id, "") + source.text for source in sources]
 
     @cached_property
     def _request(self) -> MatchRequest:
+        """The request, still without options, with which the offline matcher judges for this room."""
         return build_bare_request(self.policy.profile, self.proposal)
 
     async def _compile_position(self, opening: Opening) -> Opening:
-        rated = set[str]()
-        refused = dict[str, list[tuple[str, str]]]()
+        """Add a position and its red lines to an opening without an LLM, by joining the relevant entries' wordings."""
+        rated: set[str] = set()
+        refused: dict[str, list[tuple[str, str]]] = {}  # issue names and candidate IDs, by entry ID
         for issue, candidate, estimate in self._rate_listed():
             rated.update(estimate.evidence)
             is_firm = estimate.basis == "stated" and estimate.score < REFUSED_BELOW
             is_imposed = issue.commits(opening.person, candidate) and not issue.has_avoidable_items
             if is_firm and is_imposed and issue.subject_kind == "option":
                 refused.setdefault(estimate.evidence[0], []).append((issue.name, candidate.id))
-        proposed, liked = self._propose_likes()
-        entries = [each for each in self._entries if each.id in rated or each.id in liked or self._names_topic(each)]
-        entries = [each for each in entries if not self._is_given_up(each)]
-        entries.sort(key=lambda each: (each.id not in refused, each.id not in rated))
-        said = _fit(list(map(_word_entry, entries)), _MAX_STATEMENT_CHARS)
-        sources = [*(each.id for each in said), *liked]
-        await self.log_sources([*sources, *(each.id for each in opening.note)])
 
-        sentences = dict.fromkeys(f"{each.text}." if each.text[-1] not in ".!?…" else each.text for each in said)
+        proposed, liked = self._propose_likes()
+        used = {*rated, *liked}
+        entries = [entry for entry in self._entries if entry.id in used or self._names_topic(entry)]
+        entries = [entry for entry in entries if not self._is_given_up(entry)]
+        entries.sort(key=lambda entry: (entry.id not in refused, entry.id not in rated))
+
+        said = _fit(list(map(_word_entry, entries)), _MAX_STATEMENT_CHARS)
+        sources = [*(source.id for source in said), *liked]
+        await self.log_sources([*sources, *(source.id for source in opening.note)])
+
+        sentences = dict.fromkeys(source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said)
         text = " ".join([*sentences, _word_proposed(proposed)]).strip()
         red_lines = [
-            RedLine(person=opening.person, message="", words=each.text, parts=tuple(refused[each.id]))
-            for each in said
-            if each.id in refused
+            RedLine(person=opening.person, message="", words=source.text, parts=tuple(refused[source.id]))
+            for source in said
+            if source.id in refused
         ]
         return opening.replace(position=self._build_message("position", text, sources, proposed), red_lines=red_lines)
 
@@ -269,15 +296,17 @@ class Speaker:
         for issue in self.proposal.issues:
             found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
             for candidate in issue.candidates:
-                yield from ((issue, candidate, each) for each in found.get(issue.find_subject(candidate), ()))
+                for estimate in found.get(issue.find_subject(candidate), ()):
+                    yield issue, candidate, estimate
 
     def _is_given_up(self, entry: ProfileEntry) -> bool:
-        """A twin does not ask for what its person likes but cannot have."""
+        """Return whether an entry is a like that the person's own limits rule out, so the twin must not ask for it."""
         if not (isinstance(entry.value, Preference) and entry.value.score > 0 and self.policy.profile.limits):
             return False
         return not select_candidates(self._request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
 
     def _names_topic(self, entry: ProfileEntry) -> bool:
+        """Return whether an entry shares a word with the question's topic, or names one of the options."""
         topic = collect_stems(self.proposal.question) - collect_stems(" ".join(self._labels))
         if collect_stems(entry.value.to_edge().object) & topic:
             return True
@@ -290,24 +319,28 @@ class Speaker:
         for issue in self.proposal.open_issues:
             if issue.subject_kind != "option":
                 continue
-            listed = [each for one in self.proposal.issues for each in list_match_options(one).values()]
+
+            listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
             request = self._request.replace(options=listed)
-            liked = find_likes([(each, each.wording) for each in self._entries], issue.name, self.proposal.question)
+            wordings = [(entry, entry.wording) for entry in self._entries]
+            liked = find_likes(wordings, issue.name, self.proposal.question)
             if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
                 proposed[issue.name] = candidates
-                sources += [liked[each] for each in candidates]
+                sources += [liked[candidate] for candidate in candidates]
         return proposed, sources
 
 
 def _word_entry(entry: ProfileEntry) -> Source:
+    """Return an entry as a source, in the words that others may hear."""
     return Source(id=entry.id, text=entry.wording)
 
 
 def _word_proposed(proposed: Mapping[str, Sequence[Candidate]]) -> str:
-    labels = dict.fromkeys(each.label for candidates in proposed.values() for each in candidates)
+    """Return a sentence such as "I propose sushi, tapas.", or an empty text without candidates."""
+    labels = dict.fromkeys(candidate.label for candidates in proposed.values() for candidate in candidates)
     return f"I propose {', '.join(labels)}." if labels else ""
 
 
 def _fit(sources: Sequence[Source], space: int) -> list[Source]:
-    """Return as many as fit into this many characters, preferring the first."""
-    return take_fitting((each for each in sources if each.text), lambda each: len(each.text), space)
+    """Return as many non-empty sources as fit into `space` characters, preferring the first."""
+    return take_fitting((source for source in sources if source.text), lambda source: len(source.text), space)

@@ -48,7 +48,7 @@ class Stores:
 
 
 def choose_host(hosts: Collection[str], partition: str) -> str:
-    """Choose by rendezvous hashing, so that a new or lost host moves only its own partitions."""
+    """Choose a partition's host by rendezvous hashing, so that a new or lost host moves only its own partitions."""
     return max(hosts, key=lambda host: hashlib.sha256(f"{host} {partition}".encode(errors="replace")).digest())
 
 
@@ -70,6 +70,7 @@ class _RemoteStore[T]:
         self._local = local
 
     async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Call a method of the store: a read in this host if there is one, and all else in its partition's host."""
         invocation = Invocation.of(method, *args, **kwargs)
         try:
             with call_span(f"{self._store}.{method.__name__}"):
@@ -82,7 +83,10 @@ class _RemoteStore[T]:
             raise RetrievalError(f"{self._store}.{error}") from error
 
     async def _invoke_with_retries(self, invocation: Invocation) -> Any:
-        """Retry if the host died, which starts a new one. Ray's own slow restart would look like a hang."""
+        """Make a call, and repeat it if its host has died, which starts a new one.
+
+        Ray's own slow restart would look like a hang.
+        """
         for attempt in range(_BACKOFF.retries):
             try:
                 return await self._invoke(invocation)
@@ -93,6 +97,7 @@ class _RemoteStore[T]:
         return await self._invoke(invocation)
 
     async def _invoke(self, invocation: Invocation) -> Any:
+        """Make a call once, in the host that its partition hashes to."""
         hosts = await self._list_hosts()
         name = choose_host(hosts, _find_partition(invocation))
         if self._local is not None and name == self._local.host:
@@ -100,10 +105,14 @@ class _RemoteStore[T]:
         return await hosts[name].call(TwinHost.call_store, self._store, invocation)
 
     async def _invoke_locally(self, local: LocalStores, invocation: Invocation) -> Any:
-        """Like a remote call, it continues if the caller is cancelled: a write must keep its lock to the end."""
+        """Make a call on this host's own store.
+
+        Like a remote call, it continues if the caller is cancelled: a write must keep its lock to the end.
+        """
         return await asyncio.shield(local.invoke(self._store, invocation))
 
     async def _invoke_everywhere(self, invocation: Invocation) -> None:
+        """Make a call on the store of every host."""
         await broadcast(await self._list_hosts(), TwinHost.call_store, self._store, invocation)
 
 

@@ -71,9 +71,14 @@ def call_span(name: str) -> Generator[Span]:
 
 @contextmanager
 def _record_span(name: str, parent: str, kind: SpanKind, root: bool) -> Generator[Span]:
+    """Record a span around the block, with the type of any error.
+
+    Nothing is recorded if tracing is off, or if the span has no `parent` and may not be a `root`.
+    """
     if _tracer is None or not (parent or root):
         yield INVALID_SPAN
         return
+
     current = _tracer.start_span(name, _W3C.extract({"traceparent": parent}, Context()), kind)
     try:
         yield current

@@ -30,12 +30,12 @@ _MAX_ENTRIES = 60
 _MAX_BACKGROUND = 10
 _MAX_CHOICES = 20
 _MAX_QUERIES = 8
-_MAX_NEW_STATEMENTS = 5
-SYSTEM_PROMPT = f"""\
+MAX_NEW_VALUES = 5
+VALUE_SUMMARY_PROMPT = f"""\
 A digital twin judges new proposals as its person would. Write a short account of this person for it: who they are, \
 what they value, and what they would give up for what. They will read it below a list of their hard limits, and \
 confirm or correct each sentence.
-- Write at most {_MAX_NEW_STATEMENTS} statements that read well in a row. Write fewer, or none, if the evidence shows \
+- Write at most {MAX_NEW_VALUES} statements that read well in a row. Write fewer, or none, if the evidence shows \
 no more.
 - Each is one plain sentence of at most 25 words, in the first person and in their language, such as "I would rather \
 ship something small than wait for a big launch, unless safety is at stake."
@@ -85,14 +85,16 @@ type CitedTexts = dict[str, tuple[Evidence, ...]]
 
 
 async def _write_with_llm(model: ChatModel, material: ValuesMaterial) -> CitedTexts:
+    """Have the LLM write statements of the person's values, each with its evidence. Without remarks, return none."""
     if not material.remarks:
         return {}
     return await ask_and_read(model, _build_prompt(material), WrittenValues, partial(_read_values, material.remarks))
 
 
 def _read_values(remarks: Sequence[OwnWords], written: WrittenValues) -> CitedTexts:
+    """Map the LLM's statements to the evidence that they cite. Raises ValueError for a bad text or citation."""
     checked: CitedTexts = {}
-    for value in written.values[:_MAX_NEW_STATEMENTS]:
+    for value in written.values[:MAX_NEW_VALUES]:
         text = " ".join(value.text.split())
         cites = sorted(set(value.cites))
         if not (0 < len(text) <= MAX_VALUE_CHARS and cites):
@@ -102,13 +104,14 @@ def _read_values(remarks: Sequence[OwnWords], written: WrittenValues) -> CitedTe
 
 
 def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
+    """Build the messages that ask for a value summary, with the remarks as numbered evidence."""
     evidence = []
     for number, remark in enumerate(material.remarks, 1):
         day = remark.evidence.valid_from and f"{remark.evidence.valid_from:%Y-%m-%d}"
         fields = {"n": number, "date": day, "context": remark.context, "said": remark.evidence.quote}
         evidence.append({name: value for name, value in fields.items() if value})
     data = {"evidence": evidence, "own": material.own, "rejected": material.rejected}
-    return compose_prompt(SYSTEM_PROMPT, data)
+    return compose_prompt(VALUE_SUMMARY_PROMPT, data)
 
 
 WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)
@@ -122,41 +125,46 @@ class ValueSummaryWriter:
         self._fold = fold
         self._now = now
         self._state = fold.state.value_summary.model_copy()
-        self._confirmed = [each for each in fold.profile.value_summary if each.confirmed]
+        self._confirmed = [statement for statement in fold.profile.value_summary if statement.confirmed]
 
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
-        """Collect what counts in rooms, less all that is private."""
+        """Collect the passages, entries and choices to write from: what counts in rooms, less all that is private."""
         policy = DisclosurePolicy(self._fold, "")
         whole = self._fold.profile
-        hidden = [*policy.unused, *(each for each in whole.entries if each.private)]
+        hidden = [*policy.unused, *(entry for entry in whole.entries if entry.private)]
+
         entries = _select_entries(policy.profile.current)
-        queries = ["what matters to me, and why", *(each.quote for each in entries[:_MAX_QUERIES])]
+        queries = ["what matters to me, and why", *(entry.quote for entry in entries[:_MAX_QUERIES])]
         passages = await retrieve_passages(
             load_namespace, self._fold, queries, self._now, use="value_summary", unused=hidden
         )
-        choices = [OwnWords(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
+
+        telling = {id: choice for id, choice in whole.decisions.items() if choice.shows_values}
+        choices = [OwnWords(cite_decision(id, choice)) for id, choice in telling.items()]
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 
         excluded = self._state.misread | self._fold.state.silenced | fingerprint_statements(hidden)
-        remarks = list[OwnWords]()
-        covered = set[str]()
+        remarks: list[OwnWords] = []
+        covered: set[str] = set()
         for remark in found:
             sentences = fingerprint_texts([remark.evidence.quote])
             if sentences - covered and sentences.isdisjoint(excluded) and not has_credentials(remark.evidence.quote):
                 remarks.append(remark)
                 covered |= sentences
-        return ValuesMaterial(remarks, [each.text for each in self._confirmed], self._state.rejected_texts)
+        return ValuesMaterial(remarks, [statement.text for statement in self._confirmed], self._state.rejected_texts)
 
     def build_event(self, material: ValuesMaterial, written: CitedTexts, transaction: str) -> NewEvent[ValuesWritten]:
         """Build the event for the statements that were `written` from the material, with a key from `transaction`."""
         stream = twin_address(self._fold.person)
         key = f"values:{transaction}"
         event_id = derive_event_id(stream, key)
-        kept = {each.text: each.evidence for each in self._confirmed if each.origin == "llm"}
+
+        kept = {statement.text: statement.evidence for statement in self._confirmed if statement.origin == "llm"}
         statements = [
             ValueStatement(id=f"{event_id}:{part}", text=text, origin="llm", evidence=evidence, confirmed=text in kept)
             for part, (text, evidence) in enumerate((kept | written).items())
         ]
+
         seen = {remark.evidence.id.partition(":")[0] for remark in material.remarks}
         if kept and self._state.written:
             seen.update(self._state.written.seen)
@@ -169,20 +177,26 @@ class ValueSummaryWriter:
         return NewEvent(stream=stream, key=key, occurred_at=self._now, event=event)
 
     def _present_entry(self, entry: ProfileEntry) -> OwnWords:
+        """Return an entry's quote, with its description as context where that adds something."""
         context = "" if entry.origin == "form" and not entry.is_narrow else describe_entry(entry, self._fold.profile)
         return OwnWords(cite_entries([entry])[0], context)
 
 
 def _select_entries(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     """Choose tastes, opinions and soft limits, those with a reason first and then the newest; then skills and facts."""
-    wishes = [each for each in entries if isinstance(each.value, Leaning) or each.value.is_soft_limit]
-    wishes.sort(key=lambda each: (each.reason is not None, each.stated_at, each.quote, each.value.key), reverse=True)
-    background = [each for each in reversed(entries) if isinstance(each.value, Skill | PersonalFact)]
+    wishes = [entry for entry in entries if isinstance(entry.value, Leaning) or entry.value.is_soft_limit]
+    wishes.sort(
+        key=lambda entry: (entry.reason is not None, entry.stated_at, entry.quote, entry.value.key), reverse=True
+    )
+    background = [entry for entry in reversed(entries) if isinstance(entry.value, Skill | PersonalFact)]
     return wishes[:_MAX_ENTRIES] + background[:_MAX_BACKGROUND]
 
 
 def _split_passages(passages: Sequence[Passage]) -> Iterator[OwnWords]:
-    """Each sentence is cited alone, so that the person can see at a glance what a statement rests on."""
+    """Yield the passages sentence by sentence. The first of each comes with the question that it answers.
+
+    Each sentence is cited alone, so that the person can see at a glance what a statement rests on.
+    """
     for passage in passages:
         question = passage.question
         for sentence in split_quotable(passage.evidence.quote):
