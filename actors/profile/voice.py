@@ -7,6 +7,7 @@ from datetime import datetime
 from statistics import median
 from typing import NamedTuple
 
+from actors.profile.prompts import MANNER_INSTRUCTIONS
 from actors.profile.sentence_types import keep_statements
 from parley.events.base import Event
 from parley.events.chat import MessageSent
@@ -30,11 +31,6 @@ _REQUESTED_CHANGES: dict[VoiceRequest, Manner] = {
     "longer": Manner(length=1),
     "more_formal": Manner(formality=1),
     "more_casual": Manner(formality=-1),
-}
-MANNER_INSTRUCTIONS = {
-    "length": ("Say it in as few words as you can.", "Use all three sentences."),
-    "formality": ("Be casual.", "Be formal."),
-    "greeting": ("Do not greet.", "Greet when a conversation begins."),
 }
 _CONTRACTIONS = {"I am": "I'm", "I would": "I'd", "do not": "don't", "cannot": "can't", "That is": "That's"}
 _GREETINGS_WITH_NAME = frozenset({"dear", "liebe", "lieber", "sehr geehrte"})

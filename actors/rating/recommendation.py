@@ -8,11 +8,12 @@ from itertools import chain, groupby
 from actors.matching.context import build_messages, number_items, select_evidence, select_project_notes
 from actors.matching.occasions import judge_occasions
 from actors.matching.offline import find_likes, select_candidates
-from actors.matching.prompts import PROPOSE_PROMPT, Idea, Ideas
+from actors.matching.prompts import Idea, Ideas
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.precedents import list_earlier_choices
+from actors.rating.prompts import PROPOSE_PROMPT
 from parley.attributes import OptionAttributes
 from parley.context import describe_checks
 from parley.identity import derive_id

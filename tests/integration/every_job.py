@@ -10,8 +10,9 @@ from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH
 from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
+from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
 from actors.rating.recommendation import SUGGEST
-from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
+from actors.speaking import WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT

@@ -10,7 +10,7 @@ import pytest
 from actors.chat.interface import AnswerRequest, CommandTarget, discard_text
 from actors.chat.job import build_answerer, check_ability
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm
-from actors.chat.prompt import build_messages, select_evidence
+from actors.chat.rendering import build_messages, select_evidence
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
