@@ -6,38 +6,33 @@ exactly like one that does not know.
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
-from functools import partial
 from typing import NamedTuple, Self
 
 from pydantic import Field
 
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
-from actors.prompts import COMPARISON_PROMPT, INQUIRY_PROMPT
-from parley.decisions import LoggedDecision
-from parley.iterables import interleave, take_fitting
+from actors.prompts import INQUIRY_PROMPT
+from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
-from parley.profile.tastes import Leaning, Preference
+from parley.profile.tastes import Leaning
 from parley.profile.values import ProfileValue
 from parley.profile.wording import word_statement
 from parley.profile.work import Capacity, Skill
 from parley.records import Value
 from parley.rooms.debate import Source, SpeakingMode
-from parley.rooms.public import PublicQuote
 from parley.schedule import Period
-from parley.text.words import measure_overlap, split_words, stem
+from parley.text.words import measure_overlap
 
 MAX_WANTS = 40
 _MAX_OFFLINE_QUOTES = 3
 _MIN_COSINE = 0.35
 _MIN_OVERLAP = 0.5
 _MAX_INQUIRY_CHARS = 12_000
-_MAX_COMPARISON_CHARS = 60_000
 
 
 class BriefEntry(Value):
@@ -218,163 +213,3 @@ def _quote_closest(question: str, cosines: Mapping[Source, float]) -> _Reply:
 
 
 ANSWER_INQUIRY = Job("answer", llm=_answer_with_llm, cached=False)
-
-
-class BriefSide(Value):
-    """A position, and the words of those who hold it."""
-
-    view: str
-    quotes: tuple[PublicQuote, ...]
-
-
-class BriefPoint(Value):
-    """A subject on which several members have spoken. It has one side if they agree."""
-
-    subject: str
-    sides: tuple[BriefSide, ...]
-    question: str = Field(default="", description="With an LLM: the question for a room that would settle it.")
-    settled_by: str | None = Field(default=None, description="With an LLM: the ID of a decision that answers it.")
-
-
-@dataclass(frozen=True)
-class ComparisonRequest:
-    """What is compared. Every member may read all of it."""
-
-    goal: str
-    description: str
-    members: Sequence[MemberBrief]
-    decisions: Sequence[LoggedDecision] = ()
-
-
-@dataclass(frozen=True)
-class Comparison:
-    """The points, and the words that an LLM found unrelated to the goal."""
-
-    points: Sequence[BriefPoint] = ()
-    unrelated: frozenset[str] = frozenset()
-
-
-class SideOutput(Value):
-    """One position."""
-
-    cites: tuple[int, ...]
-    view: str
-
-
-class PointOutput(Value):
-    """One subject."""
-
-    subject: str
-    sides: tuple[SideOutput, ...]
-    question: str = ""
-    settled_by: int | None = None
-
-
-class ComparedViews(Value):
-    """Where the members agree and differ."""
-
-    points: tuple[PointOutput, ...]
-    unrelated: tuple[int, ...] = ()
-
-
-async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Comparison:
-    """Have the LLM find the points on which the members' briefs agree or differ."""
-    quotes = dict(enumerate(_select_quotes(request.members), 1))
-    if not quotes:
-        return Comparison()
-
-    binding = [decision for decision in request.decisions if decision.binding]
-    decisions = dict(enumerate(binding, 1))
-    names = {member.person: member.name for member in request.members}
-    shown = {"question", "result", "items"}
-    data = {
-        "goal": request.goal,
-        "project": request.description,
-        "decisions": {number: decision.model_dump(include=shown) for number, decision in decisions.items()},
-        "statements": {number: {"by": names[quote.person], "words": quote.text} for number, quote in quotes.items()},
-    }
-
-    messages = compose_prompt(COMPARISON_PROMPT, data)
-    return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, decisions))
-
-
-def _read_views(
-    quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision], output: ComparedViews
-) -> Comparison:
-    """Resolve the numbers in the LLM's comparison, and keep the points of several people. Raises ValueError."""
-    require_numbers(output.unrelated, quotes, "statement")
-    require_numbers((point.settled_by for point in output.points if point.settled_by), decisions, "decision")
-    points = [_resolve_point(point, quotes, decisions) for point in output.points]
-    unrelated = frozenset(quotes[number].text for number in output.unrelated)
-    return Comparison(list(filter(_has_several_people, points)), unrelated)
-
-
-def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
-    """Choose as many of the members' statements as fit into the prompt.
-
-    Members take turns to fill the prompt, so that nobody crowds out the others.
-    """
-    in_turns = dict.fromkeys(interleave(map(_list_quotes, members)))
-    return take_fitting(in_turns, lambda quote: len(quote.text), _MAX_COMPARISON_CHARS)
-
-
-def _list_quotes(member: MemberBrief) -> list[PublicQuote]:
-    """Return every statement of a member's brief as a quote by them."""
-    return [PublicQuote(person=member.person, text=source.text) for source in member.list_sources()]
-
-
-def _resolve_point(
-    point: PointOutput, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
-) -> BriefPoint:
-    """Replace the numbers in an LLM's point with their quotes and decision. Raises ValueError for bad citations."""
-    sides = []
-    for side in point.sides:
-        require_numbers(side.cites, quotes, "statement")
-        cited = tuple(quote for number, quote in quotes.items() if number in side.cites)
-        if not cited:
-            raise ValueError("each side must cite a statement")
-        sides.append(BriefSide(view=side.view, quotes=cited))
-
-    settled_by = next((decision.id for number, decision in decisions.items() if number == point.settled_by), None)
-    return BriefPoint(subject=point.subject, sides=tuple(sides), question=point.question, settled_by=settled_by)
-
-
-def _has_several_people(point: BriefPoint) -> bool:
-    return len({quote.person for side in point.sides for quote in side.quotes}) > 1
-
-
-def compare_offline(request: ComparisonRequest) -> Comparison:
-    """Compare only the tastes and opinions whose subjects have the same words."""
-    spellings: dict[tuple[str, ...], str] = {}
-
-    def unify_spelling(text: str) -> str:
-        """Return the first text that was seen with the same stems."""
-        stems = tuple(map(stem, split_words(text)))
-        return spellings.setdefault(stems, text)
-
-    views: dict[str, dict[str, list[PublicQuote]]] = defaultdict(dict)
-    for member in request.members:
-        for want in member.wants:
-            position = want.value and _read_position(want.value)
-            if position:
-                subject, view = map(unify_spelling, position)
-                views[subject].setdefault(view, []).append(PublicQuote(person=member.person, text=want.words))
-
-    points = []
-    for subject, by_view in sorted(views.items()):
-        sides = tuple(BriefSide(view=view, quotes=tuple(quotes)) for view, quotes in by_view.items())
-        points.append(BriefPoint(subject=subject, sides=sides))
-    return Comparison(list(filter(_has_several_people, points)))
-
-
-def _read_position(value: ProfileValue) -> tuple[str, str] | None:
-    """Return a subject and the view of it, such as ("jazz", "Against"), or None if the value takes no side."""
-    if isinstance(value, Preference) and value.over and value.score > 0:
-        return " or ".join(sorted((value.subject, value.over), key=str.casefold)), f"For {value.subject}"
-    edge = value.to_edge()
-    if isinstance(value, Leaning) and edge.polarity:
-        return edge.object, "For" if edge.polarity > 0 else "Against"
-    return None
-
-
-COMPARE_VIEWS = Job("answer", llm=_compare_with_llm, cached=False)

@@ -11,7 +11,7 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.profile.memories import as_stored
-from actors.profile.recording import hide_successors
+from actors.profile.rereading import hide_successors
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.claims import ClaimHistory

@@ -17,7 +17,8 @@ from actors.chat.interface import (
     discard_text,
 )
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm
-from actors.chat.offline.generator import OfflineAnswerGenerator, match_targets
+from actors.chat.offline.commands import match_targets
+from actors.chat.offline.generator import OfflineAnswerGenerator
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmError
 from parley.llm.job import Job

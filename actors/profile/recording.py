@@ -4,32 +4,29 @@ Each is pending until an `ExtractionFinished` event names it. That event and the
 are appended in one commit, so a crash can repeat the extractor's work but never its result.
 """
 
-from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Collection, Sequence
 from functools import partial
-from typing import NamedTuple
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.citations import spans_overlap
-from actors.profile.corrections import build_correction, drop_forgotten_turns
+from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.plain_views import release_plain_view
+from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
-from parley.errors import Fenced, RequestError
+from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
-from parley.events.project import CONVERSATION, MessagePosted
+from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
-from parley.identity import derive_event_id, new_transaction, parse_owner, twin_address
+from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.posts import PLANNER, make_withdrawal_key
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials
-from parley.text.quotation import name_or_default, remove_quotations, split_quotable
+from parley.text.quotation import remove_quotations, split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
@@ -38,8 +35,6 @@ _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
 _SET_ASIDE = ":set-aside"  # in keys, which leaves the usual ones to a redrive
 
 type _Message = StoredEvent[MessageSent | ChoiceMade | WordsPosted]
-_POST_CONTEXT_CHARS = 300
-_QUESTION_CHARS = 1000
 
 
 class Recorder:
@@ -297,118 +292,3 @@ def _make_report_key(event_id: str) -> str:
 
 def _make_statement_key(event_id: str, number: int) -> str:
     return f"preference:{event_id}:{number}"
-
-
-class _Line(NamedTuple):
-    """A message that comes before a post. `speaker` is a person's ID, or empty for a planner."""
-
-    speaker: str
-    name: str
-    text: str
-
-
-class PostContext:
-    """Reads the context of a batch of posts, each line once."""
-
-    def __init__(self, dependencies: TwinDependencies) -> None:
-        self._journal = dependencies.journal
-        self._people = dependencies.people
-        self._lines: dict[str, _Line | None] = {}
-
-    async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:
-        """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
-        source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
-        source = source.replace(project=post.event.project, is_post=True)
-
-        for id in post.event.context:
-            if id not in self._lines:
-                self._lines[id] = await self._load_line(id)
-        lines = [self._lines[id] for id in post.event.context]
-        answered = lines[-1] if lines else None
-        if answered is None:
-            return source
-
-        if answered.speaker != parse_owner(post.stream):
-            source = source.replace(question=answered.text[-_QUESTION_CHARS:])
-            lines.pop()
-        context = (f"{line.name}: {' '.join(line.text[-_POST_CONTEXT_CHARS:].split())}" for line in lines if line)
-        return source.replace(context="\n".join(context))
-
-    async def _load_line(self, id: str) -> _Line | None:
-        """Load a project's message with its author's name, or return None if it was withdrawn or erased."""
-        stored = await self._journal.find_by_id(id)
-        if stored is None or not isinstance(stored.event, MessagePosted):
-            return None
-        if await self._journal.find(stored.stream, make_withdrawal_key(id)):
-            return None
-        by = stored.event.by
-        name = await self._load_name(by) if by else PLANNER
-        return _Line(by or "", name, stored.event.text)
-
-    async def _load_name(self, uid: str) -> str:
-        """Return a person's name, or "Somebody" if they were erased."""
-        try:
-            return name_or_default((await self._people.get_person(uid)).name, uid)
-        except RequestError:  # erased meanwhile
-            return "Somebody"
-
-
-def merge_readings(
-    old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
-) -> tuple[list[Statement], list[str]]:
-    """Return the statements to add for one text, and the IDs of its `old` ones to retract, except `corrected` ones."""
-    entries = [statement for statement in old.values() if not statement.is_unread]
-    new = []
-    for statement in found:
-        overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
-        new.append(statement.inherit_privacy(overlapping))
-
-    added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
-    replaced = (id for id, statement in old.items() if statement.is_unread or _is_replaced(statement, entries, new))
-    return added, [id for id in replaced if id not in corrected or old[id].is_unread]
-
-
-def _is_same(first: Statement, second: Statement) -> bool:
-    """Return whether two statements are equal readings of the same place in a file."""
-    fields = {"value", "valid_until", "supersedes", "private", "confidential", "audience", "wording", "reason", "scope"}
-    if first.begins_later or second.begins_later:
-        fields.add("valid_from")
-    is_same_place = spans_overlap(first.span, second.span)
-    return is_same_place and first.model_dump(include=fields) == second.model_dump(include=fields)
-
-
-def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[Statement]) -> bool:
-    """Return whether an entry of a text's `old` reading must go because of its `new` one.
-
-    The LLM's reading replaces the offline one, but an omission never removes a hard limit.
-    """
-
-    def list_similar(statements: Iterable[Statement]) -> list[str]:
-        overlapping = (statement.value for statement in statements if spans_overlap(statement.span, entry.span))
-        return [value.key for value in overlapping if type(value) is type(entry.value) and not value.is_soft_limit]
-
-    if any(_is_same(entry, statement) for statement in new):
-        return False
-    successors = list_similar(new)
-    return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
-
-
-def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
-    """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
-    secrets = [statement for statement in found if statement.private]
-    for id, known in fold.statements.items():
-        is_settled = known.private or known.origin == "form" or id in fold.state.corrected
-        if not is_settled and any(_reveals(known, secret) for secret in secrets):
-            yield from build_correction(fold, [id], "private", f"inherited:{id}", now)
-
-
-def _reveals(later: Statement, secret: Statement) -> bool:
-    """Return whether a later statement gives a secret away by ending or contradicting it.
-
-    An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit.
-    """
-    if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
-        return False
-    if secret.key in (later.key, *later.supersedes):
-        return later.is_ending or contradicts(later, secret)
-    return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard

@@ -8,7 +8,8 @@ from typing import Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.brief import COMPARE_VIEWS, BriefPoint, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
+from actors.brief import MemberBrief, TwinAnswer
+from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.config import RoomRequest

@@ -18,7 +18,7 @@ from zoneinfo import ZoneInfo
 
 from actors.directory import TwinHandle
 from actors.profile.fold import ProfileFold
-from actors.profile.recording import hide_successors, merge_readings
+from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.statements import read_offline

@@ -4,14 +4,15 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from actors.brief import ANSWER_INQUIRY, COMPARE_VIEWS, ComparisonRequest
+from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
+from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.matching.job import MATCH
 from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.prompts import POSITION_PROMPT, REPLY_PROMPT
-from actors.rating.recommendation import SUGGEST
+from actors.rating.suggestions import SUGGEST
 from actors.speaking import WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name

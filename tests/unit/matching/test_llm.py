@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from actors.matching.job import build_matcher, check_ability
 from actors.matching.judgement import BATCH_SIZE
-from actors.rating.recommendation import SUGGEST
+from actors.rating.suggestions import SUGGEST
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy

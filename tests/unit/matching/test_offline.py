@@ -10,7 +10,7 @@ import pytest
 from actors.matching import similarity
 from actors.matching.offline import OfflineMatcher
 from actors.matching.similarity import SimilarityService
-from actors.rating.recommendation import suggest_offline
+from actors.rating.suggestions import suggest_offline
 from parley.issues.choice import ChoiceIssue
 from parley.profile.food import Allergy
 from parley.profile.tastes import Opinion, Preference

@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from actors.brief import COMPARE_VIEWS, BriefPoint, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
+from actors.brief import MemberBrief, TwinAnswer
+from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events

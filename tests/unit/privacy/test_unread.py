@@ -3,7 +3,7 @@
 import pytest
 
 from actors.profile.fold import ProfileFold
-from actors.profile.recording import merge_readings
+from actors.profile.rereading import merge_readings
 from parley.identity import twin_address
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed

@@ -6,7 +6,8 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
-from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, SEARCH_LABEL, OfflineAnswerGenerator
+from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
+from actors.chat.offline.passages import SEARCH_LABEL
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextLimit

@@ -1,0 +1,72 @@
+"""Reconcile a late or repeated reading of a text with the entries that the twin has already."""
+
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
+
+from actors.profile.citations import spans_overlap
+from actors.profile.corrections import build_correction
+from actors.profile.fold import ProfileFold
+from actors.profile.validity import contradicts
+from parley.journal import NewEvent
+from parley.profile.entries import Statement
+
+
+def merge_readings(
+    old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
+) -> tuple[list[Statement], list[str]]:
+    """Return the statements to add for one text, and the IDs of its `old` ones to retract, except `corrected` ones."""
+    entries = [statement for statement in old.values() if not statement.is_unread]
+    new = []
+    for statement in found:
+        overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
+        new.append(statement.inherit_privacy(overlapping))
+
+    added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
+    replaced = (id for id, statement in old.items() if statement.is_unread or _is_replaced(statement, entries, new))
+    return added, [id for id in replaced if id not in corrected or old[id].is_unread]
+
+
+def _is_same(first: Statement, second: Statement) -> bool:
+    """Return whether two statements are equal readings of the same place in a file."""
+    fields = {"value", "valid_until", "supersedes", "private", "confidential", "audience", "wording", "reason", "scope"}
+    if first.begins_later or second.begins_later:
+        fields.add("valid_from")
+    is_same_place = spans_overlap(first.span, second.span)
+    return is_same_place and first.model_dump(include=fields) == second.model_dump(include=fields)
+
+
+def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[Statement]) -> bool:
+    """Return whether an entry of a text's `old` reading must go because of its `new` one.
+
+    The LLM's reading replaces the offline one, but an omission never removes a hard limit.
+    """
+
+    def list_similar(statements: Iterable[Statement]) -> list[str]:
+        overlapping = (statement.value for statement in statements if spans_overlap(statement.span, entry.span))
+        return [value.key for value in overlapping if type(value) is type(entry.value) and not value.is_soft_limit]
+
+    if any(_is_same(entry, statement) for statement in new):
+        return False
+    successors = list_similar(new)
+    return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
+
+
+def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
+    """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
+    secrets = [statement for statement in found if statement.private]
+    for id, known in fold.statements.items():
+        is_settled = known.private or known.origin == "form" or id in fold.state.corrected
+        if not is_settled and any(_reveals(known, secret) for secret in secrets):
+            yield from build_correction(fold, [id], "private", f"inherited:{id}", now)
+
+
+def _reveals(later: Statement, secret: Statement) -> bool:
+    """Return whether a later statement gives a secret away by ending or contradicting it.
+
+    An LLM links a statement to its successor only by ending it then, which is too vague to hide a limit.
+    """
+    if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
+        return False
+    if secret.key in (later.key, *later.supersedes):
+        return later.is_ending or contradicts(later, secret)
+    return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard
