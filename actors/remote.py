@@ -55,7 +55,7 @@ class AbandonedCalls:
     """The invocations, by ID, for which nobody waits any longer."""
 
     def __init__(self) -> None:
-        self._events = WeakValueDictionary[UUID, asyncio.Event]()
+        self._events: WeakValueDictionary[UUID, asyncio.Event] = WeakValueDictionary()
 
     def watch(self, call: UUID) -> asyncio.Event:
         """Return an event that is set when the caller has left."""

@@ -91,7 +91,8 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
             continue
         subjects = list(_list_subjects(entry))
         for subject in subjects:
-            if subject.weight and (fit := _measure_fit(subject, option)):
+            fit = _measure_fit(subject, option) if subject.weight else 0
+            if fit:
                 matches.append((fit, subject))
         if not subjects and (estimate := _rate_by_opinion(entry, option)):
             estimates.append(estimate)

@@ -4,7 +4,7 @@ What an option names can always break a limit. Where the tables cannot tell, the
 on the option.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
@@ -96,7 +96,7 @@ class _Checker:
         self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
 
         # Three sources tell the option's categories: what its issue asks for, what it names, and what is stated.
-        self._topics = request.topics.get(option.issue, TOPICS)
+        self._topics: Collection[Topic] = request.topics.get(option.issue, TOPICS)
         self._asked = find_issue_categories(option.issue, request.question)
         if self._is_task or self._is_time:
             self._topics = ()

@@ -77,7 +77,7 @@ class ConflictChecker:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = replace(evaluator, uses_choices=False, load_namespace=None)
         self._evaluations: dict[str, Evaluation] = {}
-        self._locks = WeakValueDictionary[str, asyncio.Lock]()
+        self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
     async def find_causes(self, profile: Profile, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against the candidates that ask something of the person. Raises RetrievalError."""

@@ -90,7 +90,8 @@ async def retrieve_passages(
     passages: list[Passage] = []
     size = 0
     for memory in islice(filter(visible.is_own, memories), max_passages):
-        if size < max_chars and (quote := visible.read(memory)):
+        quote = visible.read(memory) if size < max_chars else ""
+        if quote:
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else ""
             passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))

@@ -73,7 +73,7 @@ SUGGEST = Job("match", llm=_write_proposals)
 def _describe_days(request: MatchRequest, days: Sequence[Candidate]) -> dict[str, str]:
     """Say for each run of like days whether the person is free."""
     zone = load_zone(request.timezone)
-    described = {}
+    described: dict[str, str] = {}
     spans = [span for day in days for span in day.list_times(zone)]
     for status, run in groupby(spans, lambda span: check_interval(request.profile, span).status):
         alike = list(run)
