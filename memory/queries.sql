@@ -699,9 +699,11 @@ WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND versio
 UPDATE upload_file SET version = %(version)s, code = NULL, reason = NULL
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
 
+-- Does nothing if the file is being read again, or has gained events, since it was listed.
 -- name: file_ingested
 UPDATE upload_file f SET state = 'ingested', reason = NULL FROM upload u
-WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND u.id = f.upload
+WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND f.version = %(version)s
+  AND u.id = f.upload
 RETURNING u.person;
 
 -- Returns a row if any of the person's files is queued or being read.

@@ -176,15 +176,15 @@ class DocumentStore:
         """List the files that may have a question for a person, among this many of their latest uploads."""
         return await self._postgres.fetch_records(FileRecord, "doubtful_files", person=person, uploads=uploads)
 
-    async def mark_ingested(self, file: FileKey) -> bool:
+    async def mark_ingested(self, file: JournalledFile) -> bool:
         """Mark a file as fully projected. After a person's last, queue the search for named entities.
 
         Returns:
-            False if the file was not being read.
+            False if the file has changed since `list_unprojected_files` returned it.
         """
 
         async def work(connection: Connection) -> bool:
-            where = {"upload": file.upload, "place": file.place}
+            where = {"upload": file.upload, "place": file.place, "version": file.version}
             cursor = await connection.execute(SQL["file_ingested"], where)
             row = await cursor.fetchone()
             if row is None:

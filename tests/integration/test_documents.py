@@ -88,6 +88,21 @@ async def test_file_state_transitions(documents: DocumentStore) -> None:
     assert id not in [file.upload for file in await documents.list_unprojected_files()]
 
 
+async def test_a_file_that_is_read_again_is_not_marked_as_ingested(
+    documents: DocumentStore, postgres: Postgres
+) -> None:
+    id = await documents.create_upload(upload([note("read twice")]))
+    job = await start_file(documents, id)
+    await documents.mark_read(job, version=7)
+    (listed,) = [file for file in await documents.list_unprojected_files() if file.upload == id]
+
+    await postgres.execute("read_again", person="mira", files=[job.sha256])
+    await start_file(documents, id)
+
+    assert not await documents.mark_ingested(listed)
+    assert not (await documents.get_upload(id)).is_done
+
+
 async def test_jobs_commit_with_their_upload(documents: DocumentStore, postgres: Postgres) -> None:
     request = upload([note("1", "1"), note("2", "2")])
     id = await documents.create_upload(request)
@@ -148,7 +163,8 @@ async def test_counts_by_source_and_state(documents: DocumentStore, postgres: Po
     job = await start_file(documents, id, 1)
     await documents.report_progress(job, "whatsapp", items=10, done=10)
     await documents.mark_read(job, version=1)
-    await documents.mark_ingested(job)
+    (read,) = [file for file in await documents.list_unprojected_files() if file.upload == id]
+    await documents.mark_ingested(read)
     progress = [
         (row.source, row.state, row.files, row.items, row.done) for row in await documents.count_by_source("counted")
     ]
