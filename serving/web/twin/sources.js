@@ -47,7 +47,9 @@ export async function createSources(me, open, onChange, signal) {
   const element = h("details.card", { open, ontoggle: () => refresh() }, h("summary", h("h2", "Sources"), " ", status));
   /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
-  let [limit, busy, reviewed] = [PAGE_SIZE, false, ""];
+  let limit = PAGE_SIZE;
+  let busy = false;
+  let reviewed = "";
   /** @type {string} */
   let imported;
   const refresh = () => {
@@ -61,6 +63,7 @@ export async function createSources(me, open, onChange, signal) {
   };
   const load = async () => {
     const { uploads, connections, connectors } = await get("/people/{uid}/ingestion", { uid: me.uid, limit });
+    busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
     const state = describeState(uploads, connections);
     redraw(status, state, () => state && tag(state, "fair"));
     redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, reload)));
