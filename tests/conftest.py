@@ -7,15 +7,21 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import hypothesis
 import pytest
 
 from parley.settings.model_choice import LLM_VARIABLES  # Its package turns telemetry off before any vendor is imported.
 
-for name in [each for each in os.environ if each.startswith(LLM_VARIABLES)]:
+for name in [variable for variable in os.environ if variable.startswith(LLM_VARIABLES)]:
     del os.environ[name]  # No test may spend a developer's key.
 
 pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
 
+# Neither a busy machine nor chance may fail a property test. `--hypothesis-profile=default` tries new examples.
+hypothesis.settings.register_profile(
+    "repeatable", deadline=None, derandomize=True, suppress_health_check=[hypothesis.HealthCheck.too_slow]
+)
+hypothesis.settings.load_profile("repeatable")
 
 SHARED_SERVERS = ("server", "ingestion_env", "ray_startup")
 """Fixtures of tests/e2e/conftest.py: servers that many files share.

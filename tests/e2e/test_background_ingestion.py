@@ -36,6 +36,7 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
         ingestion_env.watched / uid, {"photo.psd": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
     )
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
+    wait_for(lambda: client.api.get_ingestion_status(uid).dead_letters, "the picture is rejected")
     result = client.http.get(f"/people/{uid}/ingestion").json()
     assert sum(source["failed"] for source in result["sources"].values()) == 1
 
@@ -50,7 +51,7 @@ def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv
     assert (created["kind"], created["name"], created["every_s"]) == ("website", home, 86_400)
     client.api.connect(uid, "website", home, every_s=7200)
     wait_for(lambda: client.list_preferences(uid) == ["like sourdough bread"], "the page is read")
-    assert get_connection(client, uid)["polled_at"]
+    wait_for(lambda: get_connection(client, uid)["polled_at"], "the crawl has ended")
     assert get_connection(client, uid)["code"] is None
     assert "sourdough" in client.ask(uid, "What do you think about sourdough bread?")["answer"]
     ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread any more.")
