@@ -11,21 +11,25 @@ _HIDDEN_QUOTE = "shown to members only"
 
 def hide_context(config: RoomConfig) -> RoomConfig:
     """Return a configuration without the project's notes and rules, but with the options that they supplied."""
-    revisited = [each for each in config.proposal.project_context.precedents if each.is_revisited and each.is_binding]
+    precedents = config.proposal.project_context.precedents
+    revisited = [precedent for precedent in precedents if precedent.is_revisited and precedent.is_binding]
     asked = fill_shortlists(config.proposal)
-    listed = {each.label for issue in asked.issues for each in (*issue.candidates, *issue.list_subjects())}
-    context = ProjectContext(precedents=tuple(_hide_precedent(each, listed) for each in revisited))
+    listed = {candidate.label for issue in asked.issues for candidate in (*issue.candidates, *issue.list_subjects())}
+    context = ProjectContext(precedents=tuple(_hide_precedent(precedent, listed) for precedent in revisited))
     return config.replace(proposal=asked.replace(context=(), description="", project_context=context))
 
 
 def _hide_precedent(precedent: Precedent, listed: set[str]) -> Precedent:
-    """Only `listed` labels are named, because others may come from an unchecked draft or be withdrawn."""
+    """Return a precedent without its words or its source.
+
+    Only `listed` labels are named, because others may come from an unchecked draft or be withdrawn.
+    """
     return Precedent(
         source="",
         quote="",
         decision="",
         issues=precedent.issues,
-        judgements=tuple(each for each in precedent.judgements if each.label in listed),
+        judgements=tuple(judgement for judgement in precedent.judgements if judgement.label in listed),
         is_confirmed=precedent.is_confirmed,
         is_protected=precedent.is_protected,
         is_by_few=precedent.is_by_few,
@@ -34,6 +38,6 @@ def _hide_precedent(precedent: Precedent, listed: set[str]) -> Precedent:
 
 def hide_citations(checks: Iterable[ContextCheck]) -> tuple[ContextCheck, ...]:
     """Return which options the context rules out or puts in doubt, without its words."""
-    adverse = [each for each in checks if each.status in ("violated", "unknown")]
-    hidden = [ContextCheck(source="", quote=_HIDDEN_QUOTE, status=each.status, label=each.label) for each in adverse]
+    adverse = [check for check in checks if check.status in ("violated", "unknown")]
+    hidden = [ContextCheck(source="", quote=_HIDDEN_QUOTE, status=check.status, label=check.label) for check in adverse]
     return tuple(dict.fromkeys(hidden))

@@ -49,7 +49,10 @@ _MAX_PROMPT_CHARACTERS = 24_000
 
 @dataclass(frozen=True)
 class ContextReader:
-    """Makes one LLM call per method, or several if that is too large. A failure is reported, not raised."""
+    """Finds the project's rules and decisions that bear on a question.
+
+    Each method makes one LLM call, or several if that is too large. A failure is reported in the result, not raised.
+    """
 
     model: ChatModel | None = None
 
@@ -67,50 +70,59 @@ class ContextReader:
         context = proposal.project_context
         new = {label: key for label, key in _hash_labels(proposal).items() if key not in (context.judged or ())}
         asked = [rule for rule in context.rules if _needs_judgement(rule, proposal, set(new))]
-        asked += [each for each in context.precedents if each.judgements and new]
+        asked += [precedent for precedent in context.precedents if precedent.judgements and new]
         if self.model is None or context.judged is None or not asked:
             return context
+
         judged = (*context.judged, *new.values())
         try:
             outputs = await READ_CONTEXT.run(self.model, proposal, asked)
         except LlmError as error:
             return context.replace(llm_failure=error.failure)
 
-        def extend(rule: ContextRule) -> ContextRule:
+        def add_judgements(rule: ContextRule) -> ContextRule:
             judge = judge_answers if isinstance(rule, Precedent) else _list_judgements
-            own = (output for output in outputs if rule in asked and output.source == asked.index(rule) + 1)
-            added = (each for output in own for each in judge(output, proposal) if each.label in new)
+            added: list[RuleJudgement] = []
+            for output in outputs:
+                if rule in asked and output.source == asked.index(rule) + 1:
+                    added += [judgement for judgement in judge(output, proposal) if judgement.label in new]
             return rule.replace(judgements=(*rule.judgements, *added))
 
-        rules = tuple(map(extend, context.rules))
-        precedents = tuple(map(extend, context.precedents))
+        rules = tuple(map(add_judgements, context.rules))
+        precedents = tuple(map(add_judgements, context.precedents))
         return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
-async def _output_rules(
+async def _read_with_llm(
     model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource]
 ) -> Sequence[RuleOutput]:
+    """Ask the model for the rules in the sources, judged against all of the question's options."""
     return await _request_in_parts(model, proposal, sources, list(_hash_labels(proposal)))
 
 
 async def _request_in_parts(
     model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
-    """Halve the sources or the options of a request that is too large, whichever take more space."""
+    """Ask the model for the rules in the sources, in as many calls as it takes.
+
+    A request that is too large is halved by its sources or by its options, whichever take more space.
+    """
     ask = partial(_request_in_parts, model, proposal)
     try:
         return await _request_rules(model, proposal, sources, labels)
     except LlmTooLarge:
         if len(sources) == 1 and len(labels) <= 1:
             raise
+
     is_mostly_options = len(_write_input(proposal, (), labels)) > len(_write_input(proposal, sources, ()))
     if len(sources) == 1 or (is_mostly_options and len(labels) > 1):
         half = len(labels) // 2
         return _join_judgements([*await ask(sources, labels[:half]), *await ask(sources, labels[half:])])
+
     half = len(sources) // 2
     earlier = await ask(sources[:half], labels)
     later = await ask(sources[half:], labels)
-    return [*earlier, *(each.replace(source=each.source + half) for each in later)]
+    return [*earlier, *(output.replace(source=output.source + half) for output in later)]
 
 
 def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
@@ -126,12 +138,14 @@ def _join_judgements(outputs: Sequence[RuleOutput]) -> list[RuleOutput]:
 async def _request_rules(
     model: ChatModel, proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[RuleOutput]:
+    """Ask the model, in one request, for the rules in the sources and how the options with these labels fare."""
     prompt = PLAN_CONTEXT_PROMPT if proposal.plan else QUESTION_CONTEXT_PROMPT
     messages = compose_prompt(prompt, _write_input(proposal, sources, labels))
 
     def read(output: ContextOutput) -> Sequence[RuleOutput]:
+        """Return the answer's rules. Raises ValueError for a wrong citation, or an item that the plan lacks."""
         check_citations(output.context, sources, len(proposal.issues))
-        items = [split_words(each.label) for each in proposal.plan.items] if proposal.plan else []
+        items = [split_words(item.label) for item in proposal.plan.items] if proposal.plan else []
         for label in (label for rule in output.context for label in rule.violated):
             if items and split_words(label) not in items:
                 raise ValueError(f"{label!r} is not the label of an option")
@@ -140,13 +154,13 @@ async def _request_rules(
     return await ask_and_read(model, messages, ContextOutput, read)
 
 
-READ_CONTEXT = Job("parse", llm=_output_rules, cached=False)
+READ_CONTEXT = Job("parse", llm=_read_with_llm, cached=False)
 
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
     """Return the sources that the LLM is given, in order. Later ones take precedence."""
-    newest_first = (each for each in reversed(sources) if each != UNCHECKED_DECISIONS)
-    kept = take_fitting(newest_first, lambda each: len(each.quote), _MAX_PROMPT_CHARACTERS)
+    newest_first = (source for source in reversed(sources) if source != UNCHECKED_DECISIONS)
+    kept = take_fitting(newest_first, lambda source: len(source.quote), _MAX_PROMPT_CHARACTERS)
     return tuple(reversed(kept))
 
 
@@ -162,36 +176,41 @@ def build_context(
     """
     given = () if outputs is None else fit_prompt(sources)
 
-    def find_events(source: ContextSource) -> list[RuleOutput] | None:
+    def find_outputs(source: ContextSource) -> list[RuleOutput] | None:
+        """Return what the LLM found in a source, or None if it has not read it."""
         if outputs is None or source not in given:
             return None
         number = given.index(source) + 1
-        return [each for each in outputs if each.source == number]
+        return [output for output in outputs if output.source == number]
 
-    precedents = find_precedents(proposal, {x: find_events(x) for x in sources if isinstance(x, DecisionSource)})
-    rules = list[ContextRule]()
-    unread = list[ContextCitation]()
+    readings = {source: find_outputs(source) for source in sources if isinstance(source, DecisionSource)}
+    precedents = find_precedents(proposal, readings)
+
+    rules: list[ContextRule] = []
+    unread: list[ContextCitation] = []
     for source in sources:
         is_unsettled = isinstance(source, DecisionSource) and not source.entry.decision.binding
-        if is_unsettled or any(each.covers(source) for each in precedents):
+        if is_unsettled or any(precedent.covers(source) for precedent in precedents):
             continue
-        own = find_events(source)
-        found = list[ContextRule]()
+
+        own = find_outputs(source)
+        found: list[ContextRule] = []
         is_unread = own is None and _is_worth_showing(source, proposal)
         for output in own or ():
             try:
                 found.append(_verify_rule(output, source, proposal))
             except ValueError:
                 is_unread = True
+
         if source.value and (not found or _binds_everything(source.value)):
-            judgements = tuple(each for rule in found for each in rule.judgements)
-            rules.append(
-                ContextRule(**dict(source), issues=_find_issues(source.value, proposal), judgements=judgements)
-            )
+            judgements = tuple(judgement for rule in found for judgement in rule.judgements)
+            issues = _find_issues(source.value, proposal)
+            rules.append(ContextRule(**dict(source), issues=issues, judgements=judgements))
             continue
         rules += (rule for rule in found if rule.issues)
         if is_unread:
             unread.append(source.to_citation())
+
     context = ProjectContext(
         supersedes=proposal.project_context.supersedes,
         checked=list_decision_ids(sources),
@@ -210,56 +229,61 @@ def build_context(
 
 def list_decision_ids(sources: Sequence[ContextSource]) -> tuple[str, ...]:
     """Return the IDs of the decisions among these sources."""
-    return tuple(dict.fromkeys(each.source for each in sources if each.origin == "result"))
+    return tuple(dict.fromkeys(source.source for source in sources if source.origin == "result"))
 
 
 def compute_digest(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> str:
     """Hash what a reading depends on. Of decisions it notes only whether there are any."""
-    texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "result"]
+    texts = [f"{source.source} {source.quote}" for source in sources if source.origin != "result"]
     names = (issue.name for issue in proposal.issues)
     return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if sources else ""
 
 
 def _is_worth_showing(source: ContextSource, proposal: RoomQuestion) -> bool:
-    """Without an LLM, show notes, and a decision against the very option that a plan has as an item."""
+    """Return whether people should be shown a source that no LLM has read.
+
+    That holds for notes, and for a decision against the very option that a plan has as an item.
+    """
     if not isinstance(source, DecisionSource):
         return source.origin == "entry"
     if proposal.plan is None or source.item is not None:
         return False
+
     decision = source.entry.decision
-    chosen = {
-        collect_name_stems(part) for each in (decision.result, *decision.items) for part in (each, *each.split(": "))
-    }
+    decided = (decision.result, *decision.items)
+    chosen = {collect_name_stems(part) for text in decided for part in (text, *text.split(": "))}
     rejected = set(map(collect_name_stems, source.entry.options)) - chosen
     return any(collect_name_stems(item.label) in rejected for item in proposal.plan.contents)
 
 
 def _needs_judgement(rule: ContextRule, proposal: RoomQuestion, new: set[str]) -> bool:
-    """Code alone decides on prices, and on the options that a rule names exactly."""
-    bound = {each.label for one in proposal.issues if one.name in rule.issues for each in list_options(proposal, one)}
+    """Return whether the LLM has to judge any of the `new` labels against a rule.
+
+    Code alone decides on prices, and on the options that a rule names exactly.
+    """
+    issues = [issue for issue in proposal.issues if issue.name in rule.issues]
+    bound = {option.label for issue in issues for option in list_options(proposal, issue)}
     unnamed = (bound & new).difference(getattr(rule.value, "options", ()))
     return bool(unnamed) and not isinstance(rule.value, ProjectBudget)
 
 
 def _hash_labels(proposal: RoomQuestion) -> dict[str, str]:
-    labels = (each.label for issue in proposal.issues for each in list_options(proposal, issue))
+    """Return a short hash for the label of each option that the LLM judges, by label."""
+    labels = (option.label for issue in proposal.issues for option in list_options(proposal, issue))
     return {label: derive_id("label", label).hex[:12] for label in labels}
 
 
 def _write_input(proposal: RoomQuestion, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:
-    issues = [
-        {
-            **issue.model_dump(include={"name", "unit"}),
-            "options": [
-                each.replace(owner=each.owner and proposal.get_name(each.owner)).model_dump(
-                    mode="json", exclude={"id"}, exclude_defaults=True
-                )
-                for each in list_options(proposal, issue)
-                if each.label in labels
-            ],
-        }
-        for issue in proposal.issues
-    ]
+    """Write the model's input as JSON: the question, its options with these labels, and the sources."""
+    issues = []
+    for issue in proposal.issues:
+        options = []
+        for option in list_options(proposal, issue):
+            if option.label in labels:
+                named = option.replace(owner=option.owner and proposal.get_name(option.owner))
+                options.append(named.model_dump(mode="json", exclude={"id"}, exclude_defaults=True))
+        issues.append({**issue.model_dump(include={"name", "unit"}), "options": options})
+
     today = f"{proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)):%A %Y-%m-%d}"
     content = {"today": today, "question": proposal.question, "issues": issues, "context": write_sources(sources)}
     return json.dumps(content, ensure_ascii=False)
@@ -275,13 +299,17 @@ def _find_issues(value: ContextValue, proposal: RoomQuestion) -> tuple[str, ...]
     issues = proposal.shared_issues
     if isinstance(value, ProjectExclusion | ProjectFact) or _binds_everything(value):
         return tuple(issue.name for issue in issues)
+
     topic = collect_name_stems(value.topic or value.type)
     question = collect_name_stems(proposal.question)
     named = [issue for issue in issues if topic <= collect_name_stems(issue.name)]
     if isinstance(value, ProjectBudget):
         return tuple(issue.name for issue in named or (issues if topic <= question else ()))
+
     listed = set(map(collect_name_stems, value.options))
-    found = named or [one for one in issues if any(collect_name_stems(x.label) in listed for x in one.candidates)]
+    found = named or [
+        issue for issue in issues if any(collect_name_stems(option.label) in listed for option in issue.candidates)
+    ]
     if not found and not isinstance(value, ProjectDecision) and {value.type, *topic} <= question:
         found = [issue for issue in issues if issue.subject_kind != "time"][:1]
     return tuple(issue.name for issue in found if issue.judges_candidates)
@@ -296,6 +324,7 @@ def _verify_rule(output: RuleOutput, source: ContextSource, proposal: RoomQuesti
     if source.value is None:
         quote = " ".join(copy_quote(output.quote, source.quote).split())
         source = source.replace(quote=quote, value=_convert_value(output.replace(quote=quote), source.quote))
+
     issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in output.issues)
     return ContextRule(
         **dict(source.to_citation()),
@@ -314,20 +343,27 @@ def list_options(proposal: RoomQuestion, issue: Issue) -> tuple[Candidate, ...]:
 
 def _list_judgements(output: RuleOutput, proposal: RoomQuestion) -> tuple[RuleJudgement, ...]:
     """Return the output's findings on options that exist."""
-    violated, met = ([split_words(label) for label in labels] for labels in (output.violated, output.met))
-    return tuple(
-        RuleJudgement(label=each.label, status="violated" if words in violated else "met")
-        for issue in proposal.issues
-        for each in list_options(proposal, issue)
-        if (words := split_words(each.label)) in violated + met
-    )
+    violated = [split_words(label) for label in output.violated]
+    met = [split_words(label) for label in output.met]
+
+    judgements = []
+    for issue in proposal.issues:
+        for option in list_options(proposal, issue):
+            words = split_words(option.label)
+            if words in violated:
+                judgements.append(RuleJudgement(label=option.label, status="violated"))
+            elif words in met:
+                judgements.append(RuleJudgement(label=option.label, status="met"))
+    return tuple(judgements)
 
 
 def _convert_value(output: RuleOutput, text: str) -> ContextValue | None:
+    """Return a rule's typed value, or None if its type has none. Raises ValueError if `text` does not back it."""
     if output.type in ("requirement", "revisited"):
         return None
     if not all(word in fold_text(text) for name in output.names for word in split_words(name)):
         raise ValueError("a name is not in its source")
+
     match output.type:
         case "budget":
             return ProjectBudget(limit=_convert_price(output))
@@ -342,9 +378,13 @@ def _convert_value(output: RuleOutput, text: str) -> ContextValue | None:
 
 
 def _convert_price(output: RuleOutput) -> Price:
-    """An amount is taken on trust only if the quote has no number that code can read."""
+    """Return the price in a rule. Raises ValueError if its amount is missing or is not in the quote.
+
+    An amount is taken on trust only if the quote has no number that code can read.
+    """
     if output.amount is None:
         raise ValueError("the amount is missing")
+
     amount = Decimal(f"{output.amount:.15g}")
     numbers = (f"€{word}" for word in COMPOUND.findall(digitise_numbers(output.quote.lower())))
     written = {price.amount for text in (output.quote, *numbers) for price in parse_prices(text)}
@@ -371,23 +411,27 @@ async def read_plan_context(
     seen = set(earlier.judged or ())
     if not seen.issuperset(map(_hash_source, sources)):
         seen.clear()
-    changed = [each for each in plan.items if _hash_item(each) not in seen]
+
+    changed = [item for item in plan.items if _hash_item(item) not in seen]
     context = ProjectContext(checked=list_decision_ids(sources))
     if changed or not seen:
         context = await reader.read(proposal.with_issues([issue.replace(plan=Plan(items=tuple(changed)))]), sources)
 
-    unchanged = {each.label for each in plan.items if each not in changed}
+    unchanged = {item.label for item in plan.items if item not in changed}
     kept = []
     for rule in earlier.rules:
         if seen and _is_standing(rule, sources):
-            judgements = [each for each in rule.judgements if each.label in unchanged]
+            judgements = [judgement for judgement in rule.judgements if judgement.label in unchanged]
             kept.append(rule.replace(judgements=judgements, issues=rule.issues and (issue.name,)))
+
     judged = None
     if reader.model and not (context.llm_failure or context.unread):
         judged = (*map(_hash_item, plan.items), *map(_hash_source, fit_prompt(sources)))
+
     answered = [] if judged else list(_match_questions(plan, issue.name, sources))
+    cited = [rule.to_citation() for rule in answered]
     return context.replace(
-        unread=[each for each in context.unread if all(each != rule.to_citation() for rule in answered)],
+        unread=[citation for citation in context.unread if citation not in cited],
         rules=_merge_rules([*kept, *context.rules, *answered]),
         judged=judged if sources else None,
         digest=compute_digest(proposal, sources),
@@ -396,8 +440,11 @@ async def read_plan_context(
 
 
 def _match_questions(plan: Plan, issue: str, sources: Sequence[ContextSource]) -> Iterator[ContextRule]:
-    """Without an LLM, "no" to "Should we X?", with any one word for "we", rules out an item that is exactly X."""
-    labels = {tuple(split_words(f"Should {each.description}")): each.label for each in plan.contents}
+    """Yield a violated rule for each item of a plan that an earlier yes/no decision refused.
+
+    Without an LLM, "no" to "Should we X?", with any one word for "we", rules out an item that is exactly X.
+    """
+    labels = {tuple(split_words(f"Should {item.description}")): item.label for item in plan.contents}
     for source in sources:
         if isinstance(source, DecisionSource) and source.entry.decision.result == "no":
             words = split_words(source.entry.decision.question)
@@ -408,12 +455,14 @@ def _match_questions(plan: Plan, issue: str, sources: Sequence[ContextSource]) -
 
 
 def _is_standing(rule: ContextRule, sources: Sequence[ContextSource]) -> bool:
-    texts = " ".join(each.quote for each in sources if each.source == rule.source)
+    """Return whether a rule's quote is still in its source, ignoring case and spacing."""
+    texts = " ".join(source.quote for source in sources if source.source == rule.source)
     return fold_text("".join(rule.quote.split())) in fold_text("".join(texts.split()))
 
 
 def _merge_rules(rules: Sequence[ContextRule]) -> list[ContextRule]:
-    merged = dict[str, ContextRule]()
+    """Join rules that differ only in their judgements and issues, keeping all judgements."""
+    merged: dict[str, ContextRule] = {}
     for rule in rules:
         key = rule.model_dump_json(exclude={"judgements", "issues"})
         first = merged.get(key, rule.replace(judgements=()))

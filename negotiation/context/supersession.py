@@ -34,6 +34,7 @@ def list_effects(context: ProjectContext, result: Result) -> dict[Precedent, Eff
     for precedent in context.precedents:
         if precedent.is_revisited is not False:
             effects[precedent] = _find_effect(precedent, result)
+
     if "too_few" in effects.values():
         for precedent, effect in effects.items():
             if effect == "replaced":
@@ -58,10 +59,15 @@ def list_warnings(asked: RoomQuestion) -> list[DecisionWarning]:
     Only listed options are named: one from the debate may be unchecked, or be withdrawn later.
     """
     context = asked.project_context
-    listed = {each.label for issue in fill_shortlists(asked).issues for each in issue.candidates}
+    listed = {candidate.label for issue in fill_shortlists(asked).issues for candidate in issue.candidates}
     warnings = [
-        DecisionWarning(decision=each.decision, item=each.item, text=_warn(each, listed), replaces=each.is_revisited)
-        for each in context.precedents
+        DecisionWarning(
+            decision=precedent.decision,
+            item=precedent.item,
+            text=_write_warning(precedent, listed),
+            replaces=precedent.is_revisited,
+        )
+        for precedent in context.precedents
     ]
     if context.lacks_decisions:
         warnings.append(DecisionWarning(decision="", text=UNCHECKED_DECISIONS.quote, replaces=False))
@@ -71,22 +77,26 @@ def list_warnings(asked: RoomQuestion) -> list[DecisionWarning]:
 def write_ballot_notice(config: RoomConfig) -> str:
     """Tell a voter who will see their vote, and that it may overturn a decision. A guest may read this too."""
     warnings = list_warnings(hide_context(config).proposal)
-    return " ".join([*(each.text for each in warnings), config.poll_notice])
+    return " ".join([*(warning.text for warning in warnings), config.poll_notice])
 
 
 def _find_effect(precedent: Precedent, result: Result) -> Effect:
+    """Return what a result does to one earlier decision: whether it replaces it, and if not, why."""
     if result.winner is None:
         return "kept"
-    judged = {each.label: each.status for each in precedent.judgements}
-    statuses = set[str]()
+
+    judged = {judgement.label: judgement.status for judgement in precedent.judgements}
+    statuses: set[str] = set()
     for choice in result.winner.choices:
         if choice.issue in precedent.issues:
-            statuses.update(judged.get(each.label, "unknown") for each in choice.candidates)
+            statuses.update(judged.get(candidate.label, "unknown") for candidate in choice.candidates)
     if statuses == {"met"}:
         return "kept"
+
     is_unjudged = bool(judged) and "violated" not in statuses and not precedent.is_confirmed
     if precedent.is_revisited is None or is_unjudged:
         return "undetermined"
+
     if not precedent.is_binding:
         return "kept" if precedent.is_protected else "replaced"
     if not result.is_firm:
@@ -96,13 +106,16 @@ def _find_effect(precedent: Precedent, result: Result) -> Effect:
     return "replaced"
 
 
-def _warn(precedent: Precedent, listed: set[str]) -> str:
+def _write_warning(precedent: Precedent, listed: set[str]) -> str:
+    """Tell voters how the question bears on an earlier decision. Only `listed` labels are named."""
     quote = _quote(precedent)
     if precedent.is_revisited is None:
         return (_RELATED if precedent.is_binding else _RELATED_RESULT).format(quote=quote)
     if not precedent.is_revisited:
         return f"The organiser says that this does not replace a related decision{quote}."
-    against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated" and each.label in listed]
+
+    violated = [judgement.label for judgement in precedent.judgements if judgement.status == "violated"]
+    against = [f"“{label}”" for label in violated if label in listed]
     conflict = "This question revisits"
     effect = "A firm result will supersede it."
     if against:
@@ -114,6 +127,7 @@ def _warn(precedent: Precedent, listed: set[str]) -> str:
 
 
 def _quote(precedent: Precedent) -> str:
+    """Return a precedent's words in quotation marks after a colon, or "" if it has none."""
     return f": “{precedent.quote}”" if precedent.quote else ""
 
 
@@ -127,9 +141,10 @@ def find_precedents(
     """
     if proposal.plan:
         return []
-    repeated = dict[str, Precedent]()
-    judged = list[Precedent]()
-    unread = list[DecisionSource]()
+
+    repeated: dict[str, Precedent] = {}
+    judged: list[Precedent] = []
+    unread: list[DecisionSource] = []
     for source, outputs in readings.items():
         is_named = source.source in proposal.project_context.supersedes
         is_repeated = not proposal.is_new_matter and _is_repeated(source.entry, proposal, is_read=outputs is not None)
@@ -139,10 +154,11 @@ def find_precedents(
             unread.append(source)
         else:
             judged += _read_outputs(source, outputs, proposal)
-    partial = {each.decision for each in judged if each.item is not None}
-    judged = [each for each in judged if each.item is not None or each.decision not in partial]
+
+    partial = {precedent.decision for precedent in judged if precedent.item is not None}
+    judged = [precedent for precedent in judged if precedent.item is not None or precedent.decision not in partial]
     others = judged if proposal.is_new_matter else [*judged, *_list_related(unread, proposal)]
-    return [*repeated.values(), *(each for each in others if each.decision not in repeated)]
+    return [*repeated.values(), *(precedent for precedent in others if precedent.decision not in repeated)]
 
 
 def judge_answers(output: RuleOutput, proposal: RoomQuestion) -> list[RuleJudgement]:
@@ -150,7 +166,9 @@ def judge_answers(output: RuleOutput, proposal: RoomQuestion) -> list[RuleJudgem
     violated = [split_words(label) for label in output.violated]
     judgements = []
     for number, issue in enumerate(proposal.issues, 1):
-        for answer in issue.candidates if number in output.issues else ():
+        if number not in output.issues:
+            continue
+        for answer in issue.candidates:
             names = [answer.label, answer.original.label]
             if answer.is_choice and not issue.declines(answer):
                 names.append(issue.find_outcome(answer).label)
@@ -160,11 +178,14 @@ def judge_answers(output: RuleOutput, proposal: RoomQuestion) -> list[RuleJudgem
 
 
 def _read_outputs(source: DecisionSource, outputs: Sequence[RuleOutput], proposal: RoomQuestion) -> list[Precedent]:
-    """If the LLM names only answers that do not exist, people are asked."""
+    """Return the decision as a precedent if the LLM found that the question may overturn it, or else nothing.
+
+    If the LLM names only answers that do not exist, people are asked.
+    """
     for output in outputs:
         issues = [issue.name for number, issue in enumerate(proposal.issues, 1) if number in output.issues]
         judgements = judge_answers(output, proposal)
-        if any(each.status == "violated" for each in judgements):
+        if any(judgement.status == "violated" for judgement in judgements):
             return [_build_precedent(source).replace(issues=issues, judgements=judgements)]
         if output.type == "revisited" and issues:
             return [_build_precedent(source).replace(is_revisited=None if output.violated else True)]
@@ -186,34 +207,47 @@ def _build_precedent(source: DecisionSource) -> Precedent:
 
 
 def _is_repeated(entry: LogEntry, proposal: RoomQuestion, *, is_read: bool) -> bool:
-    """Whether it is the same question or, offline, has the same options and no other topic: a logo is not a button."""
+    """Return whether the question asks again what a logged decision settled.
+
+    It does if its words are the same, unless all options differ. If no LLM has read the decision (`is_read`), the same
+    options suffice, provided that the topic is no other: the colour of a logo is not that of a button.
+    """
     if entry.first_version or _is_over(entry, proposal):
         return False
+
     old = set(map(collect_name_stems, entry.options))
     new = set(map(collect_name_stems, proposal.list_labels()))
     if proposal.tasks and not old <= new:  # The other tasks keep their owners.
         return False
+
     if split_words(entry.decision.question) == split_words(proposal.question):
         return bool(old & new) or not (old and new)
-    before, now = (collect_stems(text).difference(*new) for text in (entry.decision.question, proposal.question))
+    before = collect_stems(entry.decision.question).difference(*new)
+    now = collect_stems(proposal.question).difference(*new)
     return not is_read and len(new) > 1 and old == new and (before <= now or now <= before)
 
 
 def _is_over(entry: LogEntry, proposal: RoomQuestion) -> bool:
+    """Return whether what a decision arranged was over when the question was asked."""
     return entry.over_at is not None and entry.over_at <= proposal.asked_at
 
 
 def _list_related(sources: Sequence[DecisionSource], proposal: RoomQuestion) -> list[Precedent]:
-    """Without an LLM, a decision is related only if what it decided is among the options. The newest come first."""
-    related = [each for each in reversed(sources) if _is_offered(each, proposal) and not _is_over(each.entry, proposal)]
-    related.sort(key=lambda each: not each.entry.decision.binding)
-    return [_build_precedent(each).replace(is_revisited=None) for each in related[:_MAX_RELATED]]
+    """Return a few decisions that the question may revisit: binding ones first, and then the newest.
+
+    Without an LLM, a decision is related only if what it decided is among the options.
+    """
+    offered = [source for source in reversed(sources) if _is_offered(source, proposal)]
+    related = [source for source in offered if not _is_over(source.entry, proposal)]
+    related.sort(key=lambda source: not source.entry.decision.binding)
+    return [_build_precedent(source).replace(is_revisited=None) for source in related[:_MAX_RELATED]]
 
 
 def _is_offered(source: DecisionSource, proposal: RoomQuestion) -> bool:
+    """Return whether what was decided earlier is among the question's options."""
     decision = source.entry.decision
     if source.entry.first_version and (source.item is None or proposal.tasks):
         return False  # Only a revision replaces a whole plan, and tasks carry it out.
     decided = decision.result if source.item is None else decision.items[source.item]
-    names = {collect_name_stems(each) for each in (decided, *decided.split(": "))}  # an item may be "task: owner"
+    names = {collect_name_stems(name) for name in (decided, *decided.split(": "))}  # an item may be "task: owner"
     return not names.isdisjoint(map(collect_name_stems, proposal.list_labels()))
