@@ -25,7 +25,7 @@ def fill_issues(
         mediated: The mediator's proposal. It lapses if an issue has come or gone, or a listed part of it has gone.
     """
     by_proposer = list(added)
-    issues = list[Issue]()
+    issues: list[Issue] = []
     for issue in asked.issues:
         if isinstance(issue, ListIssue):
             if any(issue.name in own for own in by_proposer) and _takes_additions(issue, asked):
@@ -33,6 +33,7 @@ def fill_issues(
             if issue.budget is not None:
                 issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
         issues.append(issue)
+
     if mediated is None or _has_lapsed(mediated, issues):
         return asked.close(issues)
     filled = asked.close(_add_mediated(issue, mediated) for issue in issues)
@@ -50,7 +51,7 @@ def resolve_option(option: Option, proposal: RoomQuestion) -> Option | None:
     """Return an option with its parts as the question has them now, or None if one is missing."""
     choices = []
     for choice in option.choices:
-        candidates = [proposal.find_candidate(choice.issue, each.id) for each in choice.candidates]
+        candidates = [proposal.find_candidate(choice.issue, candidate.id) for candidate in choice.candidates]
         if not all(candidates):
             return None
         choices.append(choice.replace(candidates=candidates))
@@ -58,58 +59,77 @@ def resolve_option(option: Option, proposal: RoomQuestion) -> Option | None:
 
 
 def _takes_additions(issue: ListIssue, asked: RoomQuestion) -> bool:
-    """In a deadlock, twins may also add to a listed choice, unless it is the choice of a budget."""
+    """Return whether proposed candidates may be added to an issue.
+
+    In a deadlock, twins may also add to a listed choice, unless it is the choice of a budget.
+    """
     if issue.is_open(asked.rules):
         return True
-    sets_budget = any(each.ceiling is not None for each in issue.candidates)
+    sets_budget = any(candidate.ceiling is not None for candidate in issue.candidates)
     return issue.takes_ideas and issue.is_swappable and not (asked.rules.options_closed or sets_budget)
 
 
 def _has_lapsed(mediated: Option, issues: Iterable[Issue]) -> bool:
+    """Return whether the mediator's proposal no longer fits: the issues differ, or a part of it is not on offer."""
     by_name = {issue.name: issue for issue in issues}
     if by_name.keys() != {choice.issue for choice in mediated.choices}:
         return True
-    return not all(_is_offered(part, by_name[each.issue]) for each in mediated.choices for part in each.candidates)
+    return not all(
+        _is_offered(part, by_name[choice.issue]) for choice in mediated.choices for part in choice.candidates
+    )
 
 
 def _is_offered(part: Candidate, issue: Issue) -> bool:
+    """Return whether a part of the mediator's proposal can still be chosen.
+
+    An invented part needs a list from which something is taken. A listed one must still be there, at the same time.
+    """
     if part.is_mediated:
         return isinstance(issue, ListIssue) and issue.goal == "take"
-    same = (each for each in issue.candidates if each.id == part.id)
-    return any(each.timing == part.timing or not each.is_dated for each in same)
+    same = (candidate for candidate in issue.candidates if candidate.id == part.id)
+    return any(candidate.timing == part.timing or not candidate.is_dated for candidate in same)
 
 
 def _add_mediated(issue: Issue, mediated: Option) -> Issue:
+    """Return the issue with the candidates that the mediator invented for it, with their time and price set."""
     if not isinstance(issue, ListIssue):
         return issue
-    [choice] = (each for each in mediated.choices if each.issue == issue.name)
-    new = (_set_price(_set_time(each, issue), issue) for each in choice.candidates if each.is_mediated)
+    [choice] = (choice for choice in mediated.choices if choice.issue == issue.name)
+    new = (_set_price(_set_time(part, issue), issue) for part in choice.candidates if part.is_mediated)
     return issue.with_candidates([*issue.candidates, *new])
 
 
 def _set_time(new: Candidate, issue: ListIssue) -> Candidate:
-    """Without the time of the occasion, it would escape everybody's calendar."""
+    """Give an undated new candidate the time of the issue's occasion. It would otherwise escape every calendar."""
     if new.is_dated:
         return new
     if isinstance(issue.occasion, Interval):
         return new.replace(start=issue.occasion.start, end=issue.occasion.end)
     if issue.occasion:
         return new.with_attributes(recurrence=issue.occasion)
-    listed = next((each for each in issue.candidates if each.is_dated), None)
+
+    listed = next((candidate for candidate in issue.candidates if candidate.is_dated), None)
     if listed and not issue.decides_time:
         return new.replace(start=listed.start, end=listed.end).with_attributes(recurrence=listed.series)
     return new
 
 
 def _set_price(new: Candidate, issue: ListIssue) -> Candidate:
-    """A budget has no unit, so convert as for a listed price in the same unit. Failing that, the price is unknown."""
+    """Give a new candidate the amount that counts against the budget, or its ceiling in a choice of budgets.
+
+    A budget has no unit, so convert as for a listed price in the same unit. Failing that, the price is unknown.
+    """
     if not new.attributes.prices:
         return new
+
     price = new.attributes.prices[0]
-    if any(each.ceiling is not None for each in issue.candidates):
+    if any(candidate.ceiling is not None for candidate in issue.candidates):
         return new.replace(ceiling=float(price.amount))
+
     priced = [
-        (each.price, each.attributes.prices[0]) for each in issue.candidates if each.price and each.attributes.prices
+        (candidate.price, candidate.attributes.prices[0])
+        for candidate in issue.candidates
+        if candidate.price and candidate.attributes.prices
     ]
     for counted, listed in priced:
         has_same_unit = listed.per in (None, price.per or listed.per)
@@ -122,22 +142,28 @@ def _set_price(new: Candidate, issue: ListIssue) -> Candidate:
 def _merge_candidates(
     issue: ListIssue, timezone: str, added: Iterable[Mapping[str, tuple[Candidate, ...]]]
 ) -> tuple[Candidate, ...]:
+    """Merge what was proposed for an issue, and return the best-backed candidates, sorted by ID.
+
+    Those with the same ID or label count as one. The order of the proposers makes no difference.
+    """
     proposed = [_normalise(issue, own.get(issue.name, ()), timezone) for own in added]
     by_id: dict[str, Candidate] = {}
-    for candidate in sorted(chain(*proposed), key=lambda each: (each.id, len(each.label), each.label, str(each.start))):
+    for candidate in sorted(chain(*proposed), key=lambda new: (new.id, len(new.label), new.label, str(new.start))):
         by_id.setdefault(candidate.id, candidate)
     by_label: dict[str, Candidate] = {}
     for candidate in by_id.values():
         by_label.setdefault(candidate.label.casefold(), candidate)
-    backers = Counter[str]()
-    rank_points = Counter[str]()
+
+    backers: Counter[str] = Counter()
+    rank_points: Counter[str] = Counter()
     for own in proposed:
         for place, candidate in enumerate(own):
             identity = by_label[by_id[candidate.id].label.casefold()].id
             backers[identity] += 1
             rank_points[identity] += 1000 * (len(own) - place) // len(own)
-    ranked = sorted(by_label.values(), key=lambda each: (-backers[each.id], -rank_points[each.id], each.id))
-    return tuple(sorted(ranked[: issue.max_proposed], key=lambda each: each.id))
+
+    ranked = sorted(by_label.values(), key=lambda new: (-backers[new.id], -rank_points[new.id], new.id))
+    return tuple(sorted(ranked[: issue.max_proposed], key=lambda new: new.id))
 
 
 def _normalise(issue: ListIssue, proposed: Iterable[Candidate], timezone: str) -> list[Candidate]:

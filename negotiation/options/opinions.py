@@ -53,9 +53,10 @@ class Opinions:
         self.unrated = unrated
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(ballots))
+
         self._ratings = {person: index_targets(ballot) for person, ballot in ballots.items()}
-        self._vetoes = defaultdict[Target, dict[str, Veto]](dict)
-        self._refusers = defaultdict[Target, set[str]](set)
+        self._vetoes: defaultdict[Target, dict[str, Veto]] = defaultdict(dict)
+        self._refusers: defaultdict[Target, set[str]] = defaultdict(set)
         for person in self.people:
             for target, rating in self._ratings[person].items():
                 if rating.veto:
@@ -66,8 +67,11 @@ class Opinions:
     @cached_property
     def voters(self) -> list[str]:
         """The people whose scores count and who have answered, in person or through a twin with an opinion."""
-        answered = {person for person, own in self._ratings.items() if any(each.is_opinion for each in own.values())}
-        answered.update(person for person, each in self.ballots.items() if each.scored_by == "person")
+        answered: set[str] = set()
+        for person, ratings in self._ratings.items():
+            if any(rating.is_opinion for rating in ratings.values()):
+                answered.add(person)
+        answered.update(person for person, ballot in self.ballots.items() if ballot.scored_by == "person")
         answered.intersection_update(self.proposal.participants)
         return [person for person in sorted(answered) if self.ballots[person].scored_by != "nobody"]
 
@@ -104,7 +108,7 @@ class Opinions:
     def get_weight(self, person: str, issue: Issue) -> float:
         """Return the issue's importance to the person. Their weights sum to 1, and are equal by default."""
         importance = self.get_ballot(person).importance
-        stated = {each.name: max(0.0, importance.get(each.name, 0.0)) for each in self.proposal.issues}
+        stated = {other.name: max(0.0, importance.get(other.name, 0.0)) for other in self.proposal.issues}
         total = sum(stated.values())
         return stated[issue.name] / total if total > 0 else 1 / len(stated)
 
@@ -127,7 +131,7 @@ class Eligibility:
     def __init__(self, opinions: Opinions, options: Sequence[Option], ballots: Sequence[CountedBallot]) -> None:
         self.options: list[Option] = []
         self.ineligible = list(_list_ineligible_candidates(opinions))
-        barred = {(each.issue, each.id) for each in self.ineligible}
+        barred = {(part.issue, part.id) for part in self.ineligible}
         for option in options:
             if option.parts & barred or not option.is_choice:
                 continue
@@ -152,6 +156,7 @@ def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> I
         return "unrated"
     if issue.subject_kind == "task" or issue.declines(candidate):
         return None
+
     voters = _list_voters(issue, opinions)
     refusals = sum(opinions.refuses(person, issue.name, candidate.id) for person in voters)
     if 2 * refusals > len(voters) or _loses_to_none(issue, candidate, voters, opinions):
@@ -172,16 +177,19 @@ def list_acceptable(issue: Issue, opinions: Opinions) -> tuple[Candidate, ...]:
     """
 
     def measure_distance(candidate: Candidate) -> tuple[bool, bool, int]:
+        """Return a sort key: whether it cannot win, whether a veto cannot be skipped, and the number of vetoes."""
         is_barred = not candidate.is_choice or judge_candidate(issue, candidate, opinions) is not None
         vetoes = opinions.collect_vetoes(issue, candidate.id).values()
         return is_barred, not all(veto.skippable for veto in vetoes), len(vetoes)
 
     distances = {candidate.id: measure_distance(candidate) for candidate in issue.candidates}
     least = min(distances.values(), default=None)
-    return tuple(sorted((each for each in issue.candidates if distances[each.id] == least), key=lambda each: each.id))
+    closest = [candidate for candidate in issue.candidates if distances[candidate.id] == least]
+    return tuple(sorted(closest, key=lambda candidate: candidate.id))
 
 
 def _list_ineligible_candidates(opinions: Opinions) -> Iterator[Ineligible]:
+    """Yield each candidate that cannot win, with the reason. Abstentions are left out."""
     for issue in opinions.proposal.issues:
         for candidate in issue.candidates:
             reason = judge_candidate(issue, candidate, opinions)
@@ -191,16 +199,21 @@ def _list_ineligible_candidates(opinions: Opinions) -> Iterator[Ineligible]:
 
 
 def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBallot]) -> IneligibleReason | None:
-    """Refusals of different parts do not add up: with many issues, most people refuse a part of any compromise."""
+    """Return why an option as a whole cannot win, or None: it is past, or most refuse it or one and the same part.
+
+    Refusals of different parts do not add up: with many issues, most people refuse a part of any compromise.
+    """
     if has_passed(option, opinions):
         return "past"
-    refusers = set[str]()
+
+    refusers: set[str] = set()
     for ballot in ballots:
         rating = ballot.find_rating(option.id)
         if rating and rating.refuses:
             refusers.add(ballot.person)
     if not refusers:
         return None
+
     for issue, candidate in opinions.proposal.list_parts(option):
         voters = _list_voters(issue, opinions)
         refusals = sum(person in refusers or opinions.refuses(person, issue.name, candidate.id) for person in voters)
@@ -219,25 +232,30 @@ def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:
 
 
 def _loses_to_none(issue: Issue, candidate: Candidate, voters: Sequence[str], opinions: Opinions) -> bool:
-    """Whether more people want a listed "none of these" than the candidate, as with Debian's default option."""
-    none = next((each for each in issue.candidates if each.attributes.stands_for == "none"), None)
+    """Return whether more people want a listed "none of these" than the candidate, as with Debian's default option."""
+    none = next((listed for listed in issue.candidates if listed.attributes.stands_for == "none"), None)
     if none is None:
         return False
+
     lead = 0
     for person in voters:
-        score, rival = (max(NO_OPINION, opinions.get_score(person, issue.name, each.id)) for each in (candidate, none))
+        score = max(NO_OPINION, opinions.get_score(person, issue.name, candidate.id))
+        rival = max(NO_OPINION, opinions.get_score(person, issue.name, none.id))
         lead += (score > rival) - (score < rival)
     return lead < 0
 
 
 def _has_passed(issue: Issue, candidate: Candidate, option: Option | None, opinions: Opinions) -> bool:
-    """A time passes when it starts, whole days when they end, and a series with its last occurrence.
+    """Return whether it is too late for a candidate, at the hour that `option` may give it.
+
+    A time passes when it starts, whole days when they end, and a series with its last occurrence.
 
     The details of a fixed occasion can be settled until it ends. Its mere date, such as a deadline, never passes.
     """
     subject = issue.find_booked(candidate)
     if not subject.is_dated:
         return False
+
     zone = ZoneInfo(opinions.proposal.timezone)
     now = opinions.now
     for interval in subject.list_times(zone, now):

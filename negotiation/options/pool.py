@@ -46,56 +46,73 @@ def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]
 
     A vetoed or ineligible item is never in. The next best items fill any requested seats, or one seat of an empty set.
     """
-    items = sorted((each for each in issue.candidates if each.is_choice), key=lambda each: each.id)
-    barred = {each.id: judge_candidate(issue, each, opinions) for each in items}
-    members = [_assess_member(issue, each, opinions, barred[each.id]) for each in items]
-    allowed = [each for each in members if not (each.vetoed_by or barred[each.id])]
+    items = [candidate for candidate in issue.candidates if candidate.is_choice]
+    items.sort(key=lambda item: item.id)
+    barred = {item.id: judge_candidate(issue, item, opinions) for item in items}
+    members = [_assess_member(issue, item, opinions, barred[item.id]) for item in items]
+    allowed = [member for member in members if not (member.vetoed_by or barred[member.id])]
+
     if issue.goal == "give_up":
         dropped = _select_unwanted(allowed, issue.seats)
-        return tuple(each.replace(status="in" if each in dropped else "out") for each in members)
+        return tuple(member.replace(status="in" if member in dropped else "out") for member in members)
+
     selected = _select_supported(allowed, issue, opinions.people)
     if issue.seats is None and not issue.personal:
         selected = _add_acceptable_items(selected, allowed, issue)
+
     unselected = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
     return tuple(
-        each.replace(status="in" if each.id in selected else unselected.get(each.status, "out")) for each in members
+        member.replace(status="in" if member.id in selected else unselected.get(member.status, "out"))
+        for member in members
     )
 
 
 def _select_unwanted(allowed: Sequence[Member], seats: int | None) -> list[Member]:
-    """What is dropped is lost to everybody, so no minority gets a share of its own."""
+    """Select the items to give up: as many as there are seats, or else all that a majority drops, and at least one.
+
+    What is dropped is lost to everybody, so no minority gets a share of its own.
+    """
     ranked = sorted(allowed, key=_sum_net_score, reverse=True)
     if seats:
         return ranked[:seats]
-    return [each for each in ranked if each.status == "in"] or ranked[:1]
+    return [member for member in ranked if member.status == "in"] or ranked[:1]
 
 
 def _select_supported(allowed: Sequence[Member], issue: SubsetIssue, voters: Sequence[str]) -> set[str]:
-    wanted = [each for each in allowed if each.status == "in"]
+    """Return the IDs of a set's items: all that are wanted if they fit, and otherwise those bought by equal shares."""
+    wanted = [member for member in allowed if member.status == "in"]
     if not issue.personal:
         wanted = _add_minority_favourites(wanted, allowed)
+
     costs = _compute_costs(issue)
-    liked = [each for each in allowed if each in wanted or (costs[each.id] and _list_supporters(each.scores))]
+    liked = [member for member in allowed if member in wanted or (costs[member.id] and _list_supporters(member.scores))]
     if issue.personal and issue.seats is None:  # a contested item is offered as optional instead
         liked = wanted
-    if len(wanted) < _count_seats(issue) and issue.seats is None and _is_affordable({each.id for each in liked}, issue):
-        return _complete({each.id for each in wanted}, allowed, (), issue)
-    bought = select_by_equal_shares(voters, {each.id: _compute_utilities(each) for each in liked}, costs)
-    return _complete(set(bought), allowed, liked, issue)
+
+    has_spare_seats = len(wanted) < _count_seats(issue) and issue.seats is None
+    if has_spare_seats and _is_affordable({member.id for member in liked}, issue):
+        return _fill_seats({member.id for member in wanted}, allowed, (), issue)
+
+    bought = select_by_equal_shares(voters, {member.id: _compute_utilities(member) for member in liked}, costs)
+    return _fill_seats(set(bought), allowed, liked, issue)
 
 
 def _assess_member(
     issue: SubsetIssue, candidate: Candidate, opinions: Opinions, barred: IneligibleReason | None
 ) -> Member:
+    """Judge one item of a set by its supporters, opponents and vetoes alone, ignoring seats and budget."""
     ratings = {person: opinions.find_rating(person, issue.name, candidate.id) for person in opinions.people}
-    held = {person: each for person, each in ratings.items() if each and each.is_opinion}
-    clear = {person: each for person, each in held.items() if each.is_clear}  # faint guesses never outvote these
-    scores = {person: 0.0 if each.veto else each.score for person, each in (clear or held).items()}
+    held = {person: rating for person, rating in ratings.items() if rating and rating.is_opinion}
+    # Faint guesses never outvote clear opinions.
+    clear = {person: rating for person, rating in held.items() if rating.is_clear}
+    scores = {person: 0.0 if rating.veto else rating.score for person, rating in (clear or held).items()}
+
     vetoers = opinions.collect_vetoes(issue, candidate.id)
     supporters = len(_list_supporters(scores))
     opponents = {person for person, score in scores.items() if score <= NO_OPINION - _OPINION_MARGIN}
     against = len(opponents.union(vetoers))
     is_outvoted = len(opponents.difference(vetoers)) > supporters  # a vetoer may only be staying away
+
     if barred == "past" or not all(veto.skippable for veto in vetoers.values()):
         status = "out"
     elif supporters and against and issue.personal and not is_outvoted:
@@ -104,6 +121,7 @@ def _assess_member(
         status = "out"
     else:
         status = "in" if supporters > against else "optional"
+
     return Member(
         issue=issue.name,
         id=candidate.id,
@@ -117,20 +135,20 @@ def _assess_member(
 
 def _add_minority_favourites(wanted: Sequence[Member], members: Sequence[Member]) -> list[Member]:
     """For each person who likes none of `wanted`, add the most popular item that they do like."""
-    served = {person for each in wanted for person in _list_supporters(each.scores)}
+    served = {person for member in wanted for person in _list_supporters(member.scores)}
     ranked = sorted(members, key=_sum_net_score, reverse=True)
-    favourites = {person: each for each in reversed(ranked) for person in _list_supporters(each.scores)}
+    favourites = {person: member for member in reversed(ranked) for person in _list_supporters(member.scores)}
     added = {favourites[person].id: favourites[person] for person in sorted(favourites.keys() - served)}
     return [*wanted, *added.values()]
 
 
 def _add_acceptable_items(selected: set[str], members: Sequence[Member], issue: SubsetIssue) -> set[str]:
     """For each person who scores every selected item 0, add the item that they score highest."""
-    totals = {each.id: _sum_net_score(each) for each in members}
-    for person in sorted({person for each in members for person in each.scores}):
-        if any(each.scores.get(person, NO_OPINION) for each in members if each.id in selected):
+    totals = {member.id: _sum_net_score(member) for member in members}
+    for person in sorted({person for member in members for person in member.scores}):
+        if any(member.scores.get(person, NO_OPINION) for member in members if member.id in selected):
             continue
-        own = {each.id: (each.scores.get(person, NO_OPINION), totals[each.id]) for each in members}
+        own = {member.id: (member.scores.get(person, NO_OPINION), totals[member.id]) for member in members}
         possible = [id for id, (score, _) in own.items() if score and _is_affordable({*selected, id}, issue)]
         if possible:
             selected = {*selected, max(possible, key=own.__getitem__)}
@@ -138,21 +156,27 @@ def _add_acceptable_items(selected: set[str], members: Sequence[Member], issue: 
 
 
 def _list_supporters(scores: Mapping[str, float]) -> list[str]:
+    """Return the people whose score is clearly above neutral."""
     return [person for person, score in scores.items() if score >= NO_OPINION + _OPINION_MARGIN]
 
 
 def _sum_net_score(member: Member) -> float:
+    """Sum how far an item's scores are above or below neutral."""
     return round(sum(score - NO_OPINION for score in member.scores.values()), 9)
 
 
 def _is_affordable(ids: set[str], issue: SubsetIssue) -> bool:
-    total = sum(each.price or 0 for each in issue.candidates if each.id in ids)
+    """Return whether the items with these IDs fit the issue's budget together."""
+    total = sum(candidate.price or 0 for candidate in issue.candidates if candidate.id in ids)
     return issue.budget is None or round(total, 9) <= issue.budget
 
 
 def _count_seats(issue: SubsetIssue) -> float:
-    """A budget replaces the default limit on the number of items, if they have prices."""
-    is_budgeted = issue.budget is not None and any(each.price for each in issue.candidates)
+    """Return the most items that a set may have, which can be infinity.
+
+    A budget replaces the default limit on the number of items, if they have prices.
+    """
+    is_budgeted = issue.budget is not None and any(candidate.price for candidate in issue.candidates)
     return issue.seats or (inf if is_budgeted else _DEFAULT_SEATS)
 
 
@@ -160,7 +184,7 @@ def _compute_costs(issue: SubsetIssue) -> dict[str, float]:
     """Return the fraction of the seats or of the budget that each item takes, whichever is larger."""
     seats = _count_seats(issue)
     budget = inf if issue.budget is None else max(issue.budget, _EPSILON)
-    return {each.id: max(1 / seats, (each.price or 0) / budget) for each in issue.candidates}
+    return {candidate.id: max(1 / seats, (candidate.price or 0) / budget) for candidate in issue.candidates}
 
 
 def _compute_utilities(member: Member) -> dict[str, float]:
@@ -170,25 +194,31 @@ def _compute_utilities(member: Member) -> dict[str, float]:
     """
     support = {person: member.scores[person] - NO_OPINION for person in _list_supporters(member.scores)}
     total = sum(support.values())
-    opposition = sum(max(0.0, NO_OPINION - each) for each in member.scores.values())
-    return {person: each * total / (total + opposition) for person, each in support.items()}
+    opposition = sum(max(0.0, NO_OPINION - score) for score in member.scores.values())
+    return {person: utility * total / (total + opposition) for person, utility in support.items()}
 
 
-def _complete(selected: set[str], allowed: Sequence[Member], liked: Sequence[Member], issue: SubsetIssue) -> set[str]:
+def _fill_seats(selected: set[str], allowed: Sequence[Member], liked: Sequence[Member], issue: SubsetIssue) -> set[str]:
     """Add `liked` items while they fit and do more good than harm, and any items until the seats are filled.
 
     People weigh less the more items they already have.
     """
-    served = Counter(who for each in allowed if each.id in selected for who in _list_supporters(each.scores))
+    seated = [member for member in allowed if member.id in selected]
+    served = Counter(person for member in seated for person in _list_supporters(member.scores))
 
     def gain(member: Member) -> float:
-        return round(sum((score - NO_OPINION) / (1 + served[who]) for who, score in member.scores.items()), 9)
+        """Return an item's net score, with each person weighted down by the items that they already have."""
+        return round(sum((score - NO_OPINION) / (1 + served[person]) for person, score in member.scores.items()), 9)
 
     while len(selected) < _count_seats(issue):
-        eligible = allowed if len(selected) < (issue.seats or 1) else [each for each in liked if gain(each) > 0]
-        fitting = (each for each in eligible if each.id not in selected and _is_affordable({*selected, each.id}, issue))
-        if (best := max(fitting, key=gain, default=None)) is None:
+        must_fill = len(selected) < (issue.seats or 1)
+        eligible = allowed if must_fill else [member for member in liked if gain(member) > 0]
+        remaining = [member for member in eligible if member.id not in selected]
+        fitting = [member for member in remaining if _is_affordable({*selected, member.id}, issue)]
+        if not fitting:
             break
+
+        best = max(fitting, key=gain)
         selected = {*selected, best.id}
         served.update(_list_supporters(best.scores))
     return selected
@@ -213,26 +243,29 @@ def select_by_equal_shares(
     """
     balances = {voter: 1 / len(voters) for voter in voters}
     bought: list[str] = []
-    while rates := {
-        item: rate
-        for item in utilities
-        if item not in bought and (rate := _find_rate(costs[item], utilities[item], balances)) is not None
-    }:
-        best = min(rates, key=lambda item: round(rates[item], 12))
+    while True:
+        rates = {item: _find_rate(costs[item], utilities[item], balances) for item in utilities if item not in bought}
+        affordable = {item: rate for item, rate in rates.items() if rate is not None}
+        if not affordable:
+            return bought
+
+        best = min(affordable, key=lambda item: round(affordable[item], 12))
         for voter, utility in utilities[best].items():
-            balances[voter] = max(0.0, balances[voter] - rates[best] * utility)
+            balances[voter] = max(0.0, balances[voter] - affordable[best] * utility)
         bought.append(best)
-    return bought
 
 
 def _find_rate(cost: float, utilities: Mapping[str, float], balances: Mapping[str, float]) -> float | None:
-    """Return the lowest payment per unit of utility that covers the cost. Whoever has less pays all they have."""
+    """Return the lowest payment per unit of utility that covers the cost, or None if the supporters cannot afford it.
+
+    Whoever has less pays all that they have.
+    """
     total = sum(utilities.values())
     for voter in sorted(utilities, key=lambda voter: balances[voter] / utilities[voter]):
         if cost / total * utilities[voter] <= balances[voter] + _EPSILON:
             return cost / total
-        cost = cost - balances[voter]
-        total = total - utilities[voter]
+        cost -= balances[voter]
+        total -= utilities[voter]
     return None
 
 
@@ -250,22 +283,29 @@ def build_pool(opinions: Opinions, rng: Random, earlier: Sequence[Pool] = ()) ->
     proposal = opinions.proposal
     if not proposal.issues:
         return Pool(options=())
+
     pool = _compose_with_tasks(opinions, earlier) if proposal.tasks else Pool(options=tuple(_compose(opinions)))
-    options = sorted((each for each in pool.options if keeps_context(proposal, each.choices)), key=lambda each: each.id)
+    options = [option for option in pool.options if keeps_context(proposal, option.choices)]
+    options.sort(key=lambda option: option.id)
     rng.shuffle(options)
     return pool.replace(options=options)
 
 
-def overlaps(one: Choice, other: Choice) -> bool:
+def overlaps(first: Choice, second: Choice) -> bool:
     """Return whether two choices overlap in time. Ranges that only touch do not."""
-    pairs = product(one.candidates, other.candidates)
-    return any(a.start < b.end and b.start < a.end for a, b in pairs if a.start and a.end and b.start and b.end)
+    for left, right in product(first.candidates, second.candidates):
+        if not (left.start and left.end and right.start and right.end):
+            continue
+        if left.start < right.end and right.start < left.end:
+            return True
+    return False
 
 
-def exceeds_ceiling(one: Choice, other: Choice) -> bool:
+def exceeds_ceiling(first: Choice, second: Choice) -> bool:
     """Return whether one of the choices sets a budget that a price in them exceeds."""
-    both = (*one.candidates, *other.candidates)
-    return any((each.price or 0) > limit.ceiling for limit in both if limit.ceiling is not None for each in both)
+    candidates = (*first.candidates, *second.candidates)
+    ceilings = [candidate.ceiling for candidate in candidates if candidate.ceiling is not None]
+    return any((candidate.price or 0) > ceiling for ceiling in ceilings for candidate in candidates)
 
 
 def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
@@ -275,19 +315,22 @@ def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
     if proposal.shared_issues:
         shared = proposal.with_issues(proposal.shared_issues)
         rests = _compose(Opinions(shared, opinions.ballots, opinions.now, opinions.unrated))
+
     splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, _MAX_COMPOSED // max(1, len(rests))), earlier)
-    place = {issue.name: at for at, issue in enumerate(proposal.issues)}
+    place = {issue.name: index for index, issue in enumerate(proposal.issues)}
     resolved = ((*split, *rest.choices) for split in splits.found for rest in rests)
-    options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
+    options = tuple(make_option(sorted(choices, key=lambda choice: place[choice.issue])) for choices in resolved)
     return Pool(options=options, exact=splits.exact, tasks=splits.report)
 
 
 def _compose(opinions: Opinions) -> list[Option]:
+    """Return every feasible combination of one choice per issue, or the best 16 if there are more."""
     issues = opinions.proposal.issues
     choices = [_list_choices(issue, opinions, with_losers=True) for issue in issues]
     if prod(map(len, choices)) <= _MAX_COMPOSED:
         combined = _combine_choices(opinions, choices)
         return list(map(combined.build_option, range(len(combined))))
+
     if not opinions.people:
         return []
     choices = _shortlist_choices(opinions, [_list_choices(issue, opinions, with_losers=False) for issue in issues])
@@ -295,15 +338,18 @@ def _compose(opinions: Opinions) -> list[Option]:
 
 
 def _list_choices(issue: Issue, opinions: Opinions, *, with_losers: bool) -> list[Choice]:
-    """A set has one choice, which no other may beat by a mere majority."""
+    """Return an issue's choices. Only `with_losers` are those that cannot win included beside those that can.
+
+    A set has one choice, which no other may beat by a mere majority.
+    """
     if isinstance(issue, SubsetIssue):
-        candidates = {each.id: each for each in issue.candidates}
-        selected = [candidates[each.id] for each in select_members(issue, opinions) if each.status == "in"]
+        candidates = {candidate.id: candidate for candidate in issue.candidates}
+        selected = [candidates[member.id] for member in select_members(issue, opinions) if member.status == "in"]
         if selected:
             return [issue.choose(*selected)]
     elif with_losers:
-        return [issue.choose(each) for each in sorted(issue.candidates, key=lambda each: each.id)]
-    return [issue.choose(each) for each in list_acceptable(issue, opinions)]
+        return [issue.choose(candidate) for candidate in sorted(issue.candidates, key=lambda listed: listed.id)]
+    return [issue.choose(candidate) for candidate in list_acceptable(issue, opinions)]
 
 
 @dataclass(frozen=True)
@@ -328,33 +374,36 @@ def _combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) ->
     sizes = [len(issue_choices) for issue_choices in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)
+
     issues = opinions.proposal.issues
-    is_timed = [any(each.start for each in issue.candidates) for issue in issues]
-    is_budget = [any(each.ceiling is not None for each in issue.candidates) for issue in issues]
+    is_timed = [any(candidate.start for candidate in issue.candidates) for issue in issues]
+    is_budget = [any(candidate.ceiling is not None for candidate in issue.candidates) for issue in issues]
     for i, j in combinations(range(len(issues)), 2):
         if (is_timed[i] and is_timed[j]) or is_budget[i] or is_budget[j]:
             clash = np.array([[overlaps(a, b) or exceeds_ceiling(a, b) for b in choices[j]] for a in choices[i]])
             possible &= ~clash[grid[:, i], grid[:, j]]
+
     if has_joint_rules(opinions.proposal):
         for row in np.flatnonzero(possible):
-            possible[row] = keeps_context(opinions.proposal, [choices[i][at] for i, at in enumerate(grid[row])])
+            possible[row] = keeps_context(opinions.proposal, [choices[i][index] for i, index in enumerate(grid[row])])
     return Combinations(tuple(tuple(issue_choices) for issue_choices in choices), grid[possible])
 
 
 def _avoid_clashes(opinions: Opinions, combined: Combinations) -> Combinations:
     """Drop the combinations that somebody vetoes as such and has not voted for, unless that leaves none."""
-    vetoed = set[tuple[tuple[str, str], ...]]()
+    vetoed: set[tuple[tuple[str, str], ...]] = set()
     for person, ballot in opinions.ballots.items():
         for clash in ballot.clashes:
             ratings = (opinions.get_rating(person, *part) for part in clash.parts)
-            if clash.veto and not all(each.is_own and each.score > NO_OPINION for each in ratings):
+            if clash.veto and not all(rating.is_own and rating.score > NO_OPINION for rating in ratings):
                 vetoed.add(clash.parts)
+
     possible = np.ones(len(combined), dtype=bool)
     for parts in vetoed:
         found = np.zeros(len(combined))
-        for at, choices in enumerate(combined.choices):
-            counts = [sum((choice.issue, each.id) in parts for each in choice.candidates) for choice in choices]
-            found += np.array(counts)[combined.picks[:, at]]
+        for index, choices in enumerate(combined.choices):
+            counts = [sum((choice.issue, part.id) in parts for part in choice.candidates) for choice in choices]
+            found += np.array(counts)[combined.picks[:, index]]
         possible &= found < len(parts)
     return Combinations(combined.choices, combined.picks[possible]) if possible.any() else combined
 
@@ -366,11 +415,12 @@ def _shortlist_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) 
 
 
 def _shortlist(opinions: Opinions, choices: Sequence[Choice], limit: int) -> tuple[Choice, ...]:
+    """Keep at most `limit` choices, taking in turn the best by total, by lowest score, and for each person."""
     if len(choices) <= limit:
         return tuple(choices)
     points = _score_choices(opinions, choices)
     rankings = [_rank(row, limit=limit) for row in (points.sum(axis=0), points.min(axis=0), *points)]
-    return tuple(choices[at] for at in sorted(_interleave(rankings, limit)))
+    return tuple(choices[index] for index in sorted(_interleave(rankings, limit)))
 
 
 def _compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
@@ -378,7 +428,7 @@ def _compose_options(opinions: Opinions, combined: Combinations) -> list[Option]
     if not len(combined):
         return []
     points = _score_combinations(opinions, combined).round(9)
-    return [combined.build_option(at) for at in _select_best(points)]
+    return [combined.build_option(index) for index in _select_best(points)]
 
 
 def _select_best(points: FloatArray) -> list[int]:
@@ -387,6 +437,7 @@ def _select_best(points: FloatArray) -> list[int]:
     total = points.sum(axis=0)
     criteria = np.vstack([total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), points])
     criteria.round(9, out=criteria)
+
     leaders = np.where(criteria == criteria.max(axis=1, keepdims=True), criteria[0], -np.inf).argmax(axis=1)
     chosen = dict.fromkeys([*_rank(_compute_welfare(points), total, _MAX_COMPROMISES), *leaders.tolist()])
     if len(chosen) < _MAX_COMPOSED:  # The leaders are usually enough, and need no sorting.
@@ -412,6 +463,7 @@ def _score_combinations(opinions: Opinions, combined: Combinations) -> FloatArra
 
 
 def _score_choices(opinions: Opinions, choices: Sequence[Choice]) -> FloatArray:
+    """Return scores from 0 to 5, with shape (people, choices)."""
     return np.array([[opinions.score_choice(person, choice) for choice in choices] for person in opinions.people])
 
 
@@ -428,8 +480,8 @@ def _interleave(rankings: Sequence[Sequence[int]], limit: int) -> list[int]:
     """Merge rankings round-robin into at most `limit` distinct indices."""
     chosen: dict[int, None] = {}
     for row in zip(*rankings, strict=True):
-        for at in row:
-            chosen.setdefault(at)
+        for index in row:
+            chosen.setdefault(index)
             if len(chosen) == limit:
                 return list(chosen)
     return list(chosen)

@@ -49,6 +49,7 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     widest = build_problem(opinions, proposal, asked=problem.workers)
     digest = derive_id("tasks", repr((problem, widest.workers, proposal.tasks, keep))).hex
     report = TaskReport(digest=digest, assumed=_list_assumed(problem, opinions))
+
     known = [(pool, _list_splits(pool, problem)) for pool in earlier]
     for pool, splits in known:
         if pool.tasks.digest == digest and (splits or pool.tasks.shortfall):
@@ -58,17 +59,18 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
         problem = _favour(problem, _read_owners(standing))
 
     best = Search(problem).run()
-    plans = list[DatedSplit]()
     if best.plan is None and widest.workers != problem.workers:
         problem = _add_doubtful_time(problem, widest)
         best = Search(problem).run()
     if best.is_impossible:
         report = report.replace(shortfall=Diagnosis(opinions, problem).explain())
+
+    plans: list[DatedSplit] = []
     plan = best.plan
     while plan:
         plans.append(_spread(plan, problem, opinions))
         plan = Search(problem, excluded=plans).run().plan if len(plans) < keep else None
-    return Splits([_build_choices(each, proposal) for each in plans], Search(problem).is_settled(best), report)
+    return Splits([_build_choices(split, proposal) for split in plans], Search(problem).is_settled(best), report)
 
 
 def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, ...] | None:
@@ -77,6 +79,7 @@ def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, .
     owners = _read_owners(choices)
     fixed = {name: replace(task, fit={owners[name]: 0.0}) for name, task in problem.tasks.items()}
     problem = replace(problem, tasks=fixed)
+
     if (plan := Search(problem, is_scored=False).run().plan) is None:
         problem = _add_doubtful_time(problem, build_problem(opinions, opinions.proposal, asked=problem.workers))
         plan = Search(problem, is_scored=False).run().plan
@@ -86,7 +89,7 @@ def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, .
 def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
     owners = _read_owners(choices)
-    taken = dict[str, float]()
+    taken: dict[str, float] = {}
     for task in proposal.tasks:
         if task.hours and task.name in owners:
             taken[owners[task.name]] = taken.get(owners[task.name], 0.0) + task.hours
@@ -94,24 +97,29 @@ def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, fl
 
 
 def _list_splits(pool: Pool, problem: Problem) -> list[tuple[Choice, ...]]:
+    """Return the distinct ways in which a pool's listed options share out the problem's tasks."""
     splits = {}
     for option in pool.options:
         if not option.wording:
-            split = tuple(each for each in option.choices if each.issue in problem.tasks)
+            split = tuple(choice for choice in option.choices if choice.issue in problem.tasks)
             splits[derive_option_id(split)] = split
     return list(splits.values())
 
 
 def _read_owners(choices: Iterable[Choice]) -> Owners:
+    """Return the ID of the person chosen for each task, by its name."""
     return {choice.issue: choice.candidates[0].id for choice in choices if choice.candidates}
 
 
 def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
+    """Return the people whose working hours in the room's period are only assumed."""
     period = opinions.proposal.period
     given = opinions.proposal.hours
     if period is None:
         return ()
-    return tuple(x for x in problem.workers if x not in given and find_working_hours(x, opinions, period).assumed)
+
+    unstated = [person for person in problem.workers if person not in given]
+    return tuple(person for person in unstated if find_working_hours(person, opinions, period).assumed)
 
 
 def _add_doubtful_time(problem: Problem, widest: Problem) -> Problem:
@@ -125,13 +133,17 @@ def _add_doubtful_time(problem: Problem, widest: Problem) -> Problem:
 
 
 def _spread(plan: DatedSplit, problem: Problem, opinions: Opinions) -> DatedSplit:
-    """A task's hours and days may give its owner's pace, so round secret hours down if there is time for that."""
+    """Stretch a plan's dates over its period.
+
+    A task's hours and days may reveal its owner's pace, so secret hours are rounded down if there is time for that.
+    """
     coarse = build_problem(opinions, opinions.proposal, is_coarse=True)
     dated = date_tasks(coarse, plan.owners, narrow_windows(coarse, plan.owners))
     return spread_tasks(coarse, dated) if dated else spread_tasks(problem, plan)
 
 
 def _favour(problem: Problem, owners: Owners) -> Problem:
+    """Return the problem with a small bonus for leaving each task with its present owner."""
     tasks = dict(problem.tasks)
     for name, owner in owners.items():
         fit = tasks[name].fit
@@ -141,8 +153,9 @@ def _favour(problem: Problem, owners: Owners) -> Problem:
 
 
 def _build_choices(plan: DatedSplit, proposal: RoomQuestion) -> tuple[Choice, ...]:
+    """Convert a plan into one choice for each task, with its owner and any calendar dates."""
     period = proposal.period
-    choices = list[Choice]()
+    choices: list[Choice] = []
     for task in proposal.tasks:
         dates = None
         if period and task.name in plan.dates:
@@ -150,6 +163,6 @@ def _build_choices(plan: DatedSplit, proposal: RoomQuestion) -> tuple[Choice, ..
             dates = Period(start=start, end=end)
         elif period:
             dates = task.find_fixed_days(load_zone(proposal.timezone))
-        owner = next(each for each in task.candidates if each.id == plan.owners[task.name])
+        owner = next(candidate for candidate in task.candidates if candidate.id == plan.owners[task.name])
         choices.append(Choice(issue=task.name, candidates=(owner,), dates=dates))
     return tuple(choices)

@@ -20,6 +20,8 @@ from parley.rooms.ballots import round_down_to_scale
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, load_zone
 
+_WHOLE_DAY = timedelta(hours=20)
+
 LOAD_PENALTY = 0.3
 """Points for the square of a load, in average tasks: a second task needs a fit that is 0.6 better, a third 1.2."""
 
@@ -94,7 +96,7 @@ class Problem:
     @cached_property
     def predecessors(self) -> dict[str, list[str]]:
         """What each task waits for. Every task is listed after those."""
-        waits_for = {name: list[str]() for name in self.tasks}
+        waits_for: dict[str, list[str]] = {name: [] for name in self.tasks}
         for earlier, later in self.order:
             waits_for[later].append(earlier)
         return {name: waits_for[name] for name in TopologicalSorter(waits_for).static_order()}
@@ -127,11 +129,6 @@ class Problem:
         return fit - sum(map(self.price_load, loads.values()))
 
 
-# From a room to a problem
-
-_WHOLE_DAY = timedelta(hours=20)
-
-
 def build_problem(
     opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool = False, asked: Collection[str] = ()
 ) -> Problem:
@@ -144,17 +141,22 @@ def build_problem(
     """
     issues = {issue.name: issue for issue in proposal.tasks}
     period = opinions.proposal.period
-    tasks = dict[str, Task]()
-    order = list[tuple[str, str]]()
+    tasks: dict[str, Task] = {}
+    order: list[tuple[str, str]] = []
     for name, issue in issues.items():
-        tasks[name] = Task(issue.hours or 0.0, _rate_owners(issue, opinions))
+        fit = _rate_owners(issue, opinions)
         if period and not issue.is_fixed:
-            tasks[name] = Task(
-                issue.hours or ASSUMED_TASK_HOURS, tasks[name].fit, _find_window(issue, proposal, period)
-            )
-            order += [(each, name) for each in issue.after if each in issues and not issues[each].is_fixed]
+            tasks[name] = Task(issue.hours or ASSUMED_TASK_HOURS, fit, _find_window(issue, proposal, period))
+            order += [(earlier, name) for earlier in issue.after if earlier in issues and not issues[earlier].is_fixed]
+        else:
+            tasks[name] = Task(issue.hours or 0.0, fit)
+
     people = sorted({person for issue in issues.values() for person in issue.assignees})
-    workers = {x: _build_worker(x, opinions, proposal, is_coarse=is_coarse, is_asked=x in asked) for x in people}
+    workers = {
+        person: _build_worker(person, opinions, proposal, is_coarse=is_coarse, is_asked=person in asked)
+        for person in people
+    }
+
     problem = Problem(tasks, workers, tuple(order), tuple(_list_apart(issues)), proposal.rules.min_tasks_each or 0)
     if proposal.period and _measure_depth(problem) > len(proposal.period.list_days()):
         return replace(problem, handover=0)
@@ -171,19 +173,24 @@ def find_working_hours(person: str, opinions: Opinions, period: Period, *, is_co
 
 
 def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]:
+    """Return the fit of each person who may do a task: the sum of all scores for that, measured from neutral."""
     voters = opinions.people
-    fit = dict[str, float]()
+    fit: dict[str, float] = {}
     for owner in list_acceptable(issue, opinions):
-        fit[owner.id] = sum(opinions.get_score(each, issue.name, owner.id) - NO_OPINION for each in voters)
+        fit[owner.id] = sum(opinions.get_score(voter, issue.name, owner.id) - NO_OPINION for voter in voters)
     return fit
 
 
 def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) -> Days:
-    """Keep within the task's own days, from the day of the question, and on the right side of any fixed task."""
+    """Return the days on which a task may be done, counted from the start of the `whole` period.
+
+    They lie within the task's own days, from the day of the question, and on the right side of any fixed task.
+    """
     zone = load_zone(proposal.timezone)
     own = issue.period or whole
     first = max(own.start, proposal.asked_at.astimezone(zone).date())
     last = min(own.end, issue.due or own.end)
+
     for other in proposal.tasks:
         fixed = other.find_fixed_days(zone)
         if fixed and other.name in issue.after:
@@ -196,17 +203,21 @@ def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) 
 def _build_worker(
     person: str, opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool, is_asked: bool
 ) -> Worker:
+    """Combine a person's hours and limits with the organiser's. The flags are those of `build_problem`."""
     ballot = opinions.get_ballot(person)
     period = opinions.proposal.period
+
     daily = ()
     limit = ballot.hours
     if period and proposal.period:  # The total also covers tasks at a fixed time, which may be on a day off.
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
-        hours = hours.if_need_be if is_asked and hours.if_need_be else hours
+        if is_asked and hours.if_need_be:
+            hours = hours.if_need_be
         daily = hours.daily
         limit = hours.replace(period=period.replace(end=proposal.period.end)).total
     elif is_coarse and ballot.hours:
         limit = round_down_to_scale(ballot.hours)
+
     return Worker(
         daily,
         _find_lowest(proposal.hours.get(person), limit),
@@ -215,34 +226,37 @@ def _build_worker(
 
 
 def _find_lowest(*limits: float | None) -> float:
-    return min((each for each in limits if each is not None), default=inf)
+    """Return the lowest limit that is set, or infinity."""
+    return min((limit for limit in limits if limit is not None), default=inf)
 
 
 def _list_apart(issues: Mapping[str, AssignmentIssue]) -> Iterator[tuple[str, str]]:
-    for one, other in combinations(issues.values(), 2):
-        if one.name in other.not_same_person or other.name in one.not_same_person or _are_simultaneous(one, other):
-            yield one.name, other.name
+    """Yield the pairs of tasks that need different owners, by a rule or because they are simultaneous."""
+    for task, other in combinations(issues.values(), 2):
+        if task.name in other.not_same_person or other.name in task.not_same_person or _are_simultaneous(task, other):
+            yield task.name, other.name
 
 
-def _are_simultaneous(one: AssignmentIssue, other: AssignmentIssue) -> bool:
-    """A task that is dated only by its day can be done before or after another."""
-    first = one.time
+def _are_simultaneous(task: AssignmentIssue, other: AssignmentIssue) -> bool:
+    """Return whether two tasks take place at overlapping times.
+
+    A task that is dated only by its day can be done before or after another.
+    """
+    first = task.time
     second = other.time
     if not (first and second and first.start < second.end and second.start < first.end):
         return False
-    has_given_times = bool(one.candidates[0].start and other.candidates[0].start)
+    has_given_times = bool(task.candidates[0].start and other.candidates[0].start)
     return has_given_times or max(first.end - first.start, second.end - second.start) < _WHOLE_DAY
 
 
 def _measure_depth(problem: Problem) -> int:
     """Return the most tasks that follow one another."""
-    depths = dict[str, int]()
+    depths: dict[str, int] = {}
     for name, earlier in problem.predecessors.items():
-        depths[name] = 1 + max((depths[each] for each in earlier), default=0)
+        depths[name] = 1 + max((depths[task] for task in earlier), default=0)
     return max(depths.values())
 
-
-# Dates
 
 type Windows = Mapping[str, Days]
 
@@ -254,9 +268,11 @@ def narrow_windows(problem: Problem, owners: Owners | None = None) -> Windows:
     """
 
     def count_days(name: str, days: range) -> int:
+        """Return the fewest days from the start of a task until the next one can start, working on `days` in order."""
         task = problem.tasks[name]
         people = [owners[name]] if owners else task.fit
-        return min(count_days_needed(problem.workers[each], task.hours, days) for each in people) - 1 + problem.handover
+        fewest = min(count_days_needed(problem.workers[person], task.hours, days) for person in people)
+        return fewest - 1 + problem.handover
 
     windows = dict(problem.windows)
     for name, (first, last) in problem.windows.items():
@@ -264,6 +280,7 @@ def narrow_windows(problem: Problem, owners: Owners | None = None) -> Windows:
             start, end = windows[earlier]
             first = max(first, start + count_days(earlier, range(start, end + 1)))
         windows[name] = Days(first, last)
+
     for name in reversed(problem.windows):
         start, end = windows[name]
         for earlier in problem.predecessors[name]:
@@ -290,17 +307,19 @@ def separate_windows(problem: Problem, windows: Windows) -> Windows:
         remaining[name] += problem.tasks[name].hours
         for earlier in problem.predecessors[name]:
             remaining[earlier] = max(remaining[earlier], remaining[name])
+
     chain_ends = {name: window.last for name, window in windows.items()}
     for name in reversed(problem.windows):
         for earlier in problem.predecessors[name]:
             chain_ends[earlier] = max(chain_ends[earlier], chain_ends[name])
 
-    separate = dict[str, Days]()
+    separate: dict[str, Days] = {}
     for name, (first, last) in windows.items():
-        first = max([first, *(separate[each].last + problem.handover for each in problem.predecessors[name])])
+        first = max([first, *(separate[earlier].last + problem.handover for earlier in problem.predecessors[name])])
         task = problem.tasks[name]
         share = round((chain_ends[name] + 1 - first) * task.hours / remaining[name])
-        fewest = min(count_days_needed(problem.workers[x], task.hours, range(first, last + 1)) for x in task.fit)
+        days = range(first, last + 1)
+        fewest = min(count_days_needed(problem.workers[person], task.hours, days) for person in task.fit)
         separate[name] = Days(first, min(last, first + max(share, fewest) - 1))
     return separate
 
@@ -311,10 +330,10 @@ def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> DatedSplit
     If the targets keep the order and can be met at all, this meets them (Horn 1974).
     """
     free = {person: list(worker.daily) for person, worker in problem.workers.items()}
-    dates = dict[str, Days]()
-    for name in sorted(problem.windows, key=lambda each: targets[each].last):
+    dates: dict[str, Days] = {}
+    for name in sorted(problem.windows, key=lambda task: targets[task].last):
         first, last = problem.windows[name]
-        first = max([first, *(dates[each].last + problem.handover for each in problem.predecessors[name])])
+        first = max([first, *(dates[earlier].last + problem.handover for earlier in problem.predecessors[name])])
         days = _take_hours(free[owners[name]], problem.tasks[name].hours, range(first, last + 1))
         if days is None:
             return None
@@ -339,9 +358,11 @@ def spread_tasks(problem: Problem, plan: DatedSplit) -> DatedSplit:
 
 
 def _take_hours(free: list[float], hours: float, days: range) -> Days | None:
-    """Take the earliest free hours on these days out of `free`, and return when they are."""
+    """Take the earliest free hours on these days out of `free`, and return when they are. None if there are too few."""
     first = days.stop
-    for day in (each for each in days if free[each] > EPSILON):
+    for day in days:
+        if free[day] <= EPSILON:
+            continue
         first = min(first, day)
         taken = min(hours, free[day])
         free[day] -= taken

@@ -91,6 +91,7 @@ class Program:
         self._highs.setOptionValue("mip_max_nodes", MAX_NODES)
         self._highs.setOptionValue("time_limit", max(0.0, seconds))
         self._highs.run()
+
         if self._highs.getModelStatus() == self._infeasible:
             return Solution((), inf)
         found = self._highs.getSolution()
@@ -116,12 +117,14 @@ class TaskModel:
         self.program = Program()
         self._problem = problem
         self._windows = windows
-        self._owns = dict[tuple[str, str], int]()
-        self._progress = dict[tuple[str, int], int]()
+        self._owns: dict[tuple[str, str], int] = {}
+        self._progress: dict[tuple[str, int], int] = {}
+
         for name, task in problem.tasks.items():
             for person, fit in task.fit.items():
                 self._owns[name, person] = self.program.add_binary(-fit if is_scored else 0)
             self.program.require({self._owns[name, person]: 1 for person in task.fit}, least=1, most=1)
+
         for person in problem.workers:
             own = {name: variable for (name, owner), variable in self._owns.items() if owner == person}
             self._limit_work(person, own)
@@ -137,12 +140,13 @@ class TaskModel:
         """Also decide who works how long on which task on each day, which makes the model exact but large."""
         problem = self._problem
         program = self.program
-        days_work = defaultdict[tuple[str, int], dict[int, float]](dict)
+        days_work: defaultdict[tuple[str, int], dict[int, float]] = defaultdict(dict)
         for name in self._windows:
             for key, share in self._spread_task(name).items():
                 days_work[key][share] = problem.tasks[name].hours
         for (person, day), work in days_work.items():
             program.require(work, most=problem.workers[person].daily[day])
+
         for earlier, later in problem.order:
             for day in range(self._windows[later].first - problem.handover, self._windows[earlier].last):
                 is_done = program.add_binary()
@@ -162,18 +166,23 @@ class TaskModel:
         return windows
 
     def _limit_work(self, person: str, own: dict[str, int]) -> None:
+        """Constrain a person's number of tasks, total hours and hours in each window, and keep separated tasks apart.
+
+        `own` has the variable for their doing each task, by its name.
+        """
         problem = self._problem
         program = self.program
         worker = self._problem.workers[person]
         program.require(dict.fromkeys(own.values(), 1), least=problem.min_tasks)
         program.require(dict.fromkeys(own.values(), 1), most=worker.max_tasks)
         program.require({own[name]: problem.tasks[name].hours for name in own}, most=worker.max_hours)
-        for one, other in problem.apart:
-            if one in own and other in own:
-                program.forbid([own[one], own[other]])
+        for task, other in problem.apart:
+            if task in own and other in own:
+                program.forbid([own[task], own[other]])
 
         windows = {name: window for name, window in self._windows.items() if name in own}
-        for first, last in sorted({(one.first, other.last) for one, other in product(set(windows.values()), repeat=2)}):
+        spans = {(start.first, end.last) for start, end in product(set(windows.values()), repeat=2)}
+        for first, last in sorted(spans):
             within = [name for name, window in windows.items() if first <= window.first and window.last <= last]
             work = {own[name]: problem.tasks[name].hours for name in within}
             hours = worker.sum_hours(Days(first, last))
@@ -181,11 +190,15 @@ class TaskModel:
                 program.require(work, most=hours)
 
     def _price_load(self, own: dict[str, int]) -> None:
-        """Buy the load in ever dearer steps. They meet the square at every load of a few tasks with round hours."""
+        """Add the cost of a person's load, as a piecewise linear approximation of its square.
+
+        The load is bought in ever dearer steps. They meet the square at every load of a few tasks with round hours.
+        """
         problem = self._problem
         terms = {variable: problem.get_effort(name) for name, variable in own.items()}
         common = gcd(*(round(60 * hours) for hours in terms.values())) / 60
         unit = max(common, problem.average_hours / _STEPS_PER_TASK)
+
         steps = 0
         most = sum(terms.values())
         while steps * unit < most:
@@ -196,21 +209,25 @@ class TaskModel:
         self.program.require(terms, most=0)
 
     def _limit_chains(self) -> None:
-        """Each task of a chain takes at least as many days as its owner needs at their fastest."""
+        """Constrain tasks that wait for each other to fit into their windows in order.
+
+        Each task of a chain takes at least as many days as its owner needs at their fastest.
+        """
         problem = self._problem
         program = self.program
         ends = {name: program.add_amount(max(0, window.last)) for name, window in self._windows.items()}
+
         for name in dict.fromkeys(name for pair in problem.order for name in pair):
             task = problem.tasks[name]
-            (first, last) = self._windows[name]
+            first, last = self._windows[name]
             start = {ends[name]: 1.0}
             for person in task.fit:
                 worker = problem.workers[person]
-                days = [
-                    day for day in range(first, last + 1) if worker.sum_hours(Days(day, last)) + EPSILON >= task.hours
-                ]
-                lengths = (count_days_needed(worker, task.hours, range(day, last + 1)) for day in days)
+                days = range(first, last + 1)
+                in_time = [day for day in days if worker.sum_hours(Days(day, last)) + EPSILON >= task.hours]
+                lengths = (count_days_needed(worker, task.hours, range(day, last + 1)) for day in in_time)
                 start[self._owns[name, person]] = 1 - min(lengths, default=1)
+
             program.require(start, least=first)
             for earlier in problem.predecessors[name]:
                 program.require(start | {ends[earlier]: -1}, least=problem.handover)
@@ -219,13 +236,15 @@ class TaskModel:
         """Add and return the share of a task that each person does on each day, and track their running total."""
         program = self.program
         people = self._problem.tasks[name].fit
-        (first, last) = self._windows[name]
+        first, last = self._windows[name]
         days = range(first, last + 1)
-        shares = dict[tuple[str, int], int]()
+
+        shares: dict[tuple[str, int], int] = {}
         for person in people:
             own = {(person, day): program.add_amount(1) for day in days if self._problem.workers[person].daily[day]}
             program.require(dict.fromkeys(own.values(), 1) | {self._owns[name, person]: -1}, least=0, most=0)
             shares |= own
+
         for day in days:
             parts = [shares[person, day] for person in people if (person, day) in shares]
             if day > first:
@@ -269,14 +288,19 @@ class Search:
     seconds: float = MAX_SECONDS
 
     def run(self) -> Found:
-        """Choose owners first. If they cannot be given dates, fix the handovers first, or else decide all at once."""
+        """Search for a plan, with up to three programs.
+
+        Choose owners first. If they cannot be given dates, fix the handovers first, or else decide all at once.
+        """
         windows = narrow_windows(self.problem)
         relaxed = self._solve(windows)
         if relaxed.plan or relaxed.is_impossible or not self.problem.order:
             return relaxed
+
         restricted = self._solve(separate_windows(self.problem, windows))
         if restricted.plan and (self._gap or not self.is_scored):
             return Found(restricted.plan, relaxed.bound)
+
         complete = self._solve(windows, by_day=True)
         plans = filter(None, (complete.plan, restricted.plan))
         best = max(plans, key=lambda plan: self.problem.score(plan.owners), default=None)
@@ -290,21 +314,26 @@ class Search:
 
     @property
     def _gap(self) -> float:
+        """The points by which a plan may fall short of the best. Zero for a small problem."""
         size = len(self.problem.tasks)
         return _GAP_PER_TASK * size if size > MAX_EXACT_TASKS else 0.0
 
     def _solve(self, windows: Windows, *, by_day: bool = False) -> Found:
+        """Solve one program for the owners within these windows, and date their tasks. `by_day` makes it exact."""
         problem = self.problem
         if any(last < first for first, last in windows.values()):
             return Found(None, -inf)
+
         model = TaskModel(problem, windows, is_scored=self.is_scored)
         for plan in self.excluded:
             model.exclude(plan.owners)
         if by_day:
             model.add_days()
+
         solution = model.program.solve(self._gap, self.seconds)
         if not solution.values:
             return Found(None, -solution.bound)
+
         owners = model.read_owners(solution)
         plan = date_tasks(problem, owners, narrow_windows(problem, owners))
         return Found(plan or date_tasks(problem, owners, model.read_windows(solution)), -solution.bound)
