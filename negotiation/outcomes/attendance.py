@@ -17,8 +17,9 @@ MAX_BEST_ATTENDED = 3
 def list_best_attended(inputs: TallyInput) -> tuple[Attendance, ...]:
     """Return the eligible options that the fewest required people would miss, ranked by the room's voting rule."""
     possible = list(filter(None, (_count_attendance(inputs, option) for option in inputs.eligibility.options)))
-    fewest = min((len(each.cannot_come) for each in possible), default=0)
-    left = {each.option: each for each in possible if len(each.cannot_come) == fewest}
+    fewest = min((len(attendance.cannot_come) for attendance in possible), default=0)
+    left = {attendance.option: attendance for attendance in possible if len(attendance.cannot_come) == fewest}
+
     ballots = [_excuse(ballot, left) for ballot in inputs.counted]
     tie_breaker = TieBreaker([option.id for option in inputs.options], inputs.config.make_rng("lot"))
     ranked = []
@@ -46,7 +47,8 @@ def excuse_absences(inputs: TallyInput, accepted: Attendance) -> TallyInput:
 def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, ...]:
     """Return who stays away from each dated part of the winner. Missing its undated hour means missing all of them."""
     parts = inputs.proposal.list_parts(winner)
-    dated = [(issue, each) for issue, each in parts if issue.find_booked(each).is_dated and not issue.declines(each)]
+    dated = [(issue, part) for issue, part in parts if issue.find_booked(part).is_dated and not issue.declines(part)]
+
     from_all = _list_absent_from_whole(inputs, winner)
     for issue, candidate in parts:
         if (issue, candidate) in dated:
@@ -54,8 +56,9 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
         from_all.update(inputs.opinions.list_vetoers(issue, candidate.id))
         if issue.is_time(candidate):
             from_all |= _list_absent(inputs, issue, candidate)
+
     ratings = inputs.collect_ratings(winner) if winner.wording else {}
-    won_over = {person for person, each in ratings.items() if each.is_own and each.score > NO_OPINION}
+    won_over = {person for person, rating in ratings.items() if rating.is_own and rating.score > NO_OPINION}
     missed = []
     for issue, candidate in dated:
         people = (from_all | _list_absent(inputs, issue, candidate)) - won_over
@@ -65,7 +68,7 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
 
 def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance | None) -> tuple[str, ...]:
     """Return who takes no part in the winner: they miss all of its times."""
-    missed = [set(each.people) for each in list_missed_times(inputs, winner)]
+    missed = [set(time.people) for time in list_missed_times(inputs, winner)]
     if missed:
         return tuple(sorted(set.intersection(*missed)))
     return tuple(sorted(accepted.cannot_come)) if accepted else ()
@@ -82,22 +85,27 @@ def _excuse(ballot: CountedBallot, options: Collection[str]) -> CountedBallot:
 
 
 def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
-    """None unless only its time is in the way, for at most half of the required people, and none of them has a task."""
+    """Return who cannot come to an option, if it could take place without them.
+
+    Return None unless only its time is in the way, for at most half of the required people, none of whom has a task.
+    """
     opinions = inputs.opinions
     parts = inputs.proposal.list_parts(option)
-    absent = set[str]()
+    absent: set[str] = set()
     for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)
         if rating and rating.veto:
             if not rating.veto.skippable:
                 return None
             absent.add(ballot.person)
+
     for issue, candidate in parts:
         if issue.subject_kind == "task" and candidate.id in absent:
             return None
         is_about_time = issue.is_time(candidate) or not issue.picks_several
         if not all(veto.skippable and is_about_time for veto in opinions.collect_vetoes(issue, candidate.id).values()):
             return None
+
     required = set(inputs.proposal.participants).difference(inputs.proposal.optional)
     if not absent or 2 * len(absent) > len(required | absent):
         return None
@@ -105,15 +113,19 @@ def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
 
 
 def _list_absent(inputs: TallyInput, issue: Issue, candidate: Candidate) -> set[str]:
-    """At a fixed occasion, a required person who is outvoted still comes, unless they refused every candidate."""
+    """Return who stays away if a candidate wins: who vetoes or refuses it, or may miss it and is against it.
+
+    At a fixed occasion, a required person who is outvoted still comes, unless they refused every candidate.
+    """
     opinions = inputs.opinions
-    alternatives = [each for each in issue.candidates if each.is_choice]
+    alternatives = [other for other in issue.candidates if other.is_choice]
     if issue.decides_time:
         alternatives = [candidate]
+
     absent = set(opinions.list_vetoers(issue, candidate.id))
     for person in opinions.people:
         is_against = opinions.get_score(person, issue.name, candidate.id) < REFUSED_BELOW
-        refuses_all = all(opinions.refuses(person, issue.name, each.id) for each in alternatives)
+        refuses_all = all(opinions.refuses(person, issue.name, other.id) for other in alternatives)
         if refuses_all or (is_against and inputs.proposal.may_miss(person, issue)):
             absent.add(person)
     return absent
@@ -123,7 +135,8 @@ def _list_absent_from_whole(inputs: TallyInput, option: Option) -> set[str]:
     """Return who refused the option, or is busy at its hour on its day and has not accepted that."""
     if not any(issue.decides_time for issue in inputs.proposal.issues):
         return set()
-    absent = set[str]()
+
+    absent: set[str] = set()
     for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)
         if rating is None:

@@ -40,12 +40,12 @@ class RoomConflict:
     @property
     def is_hard(self) -> bool:
         """Whether a hard limit is or may be violated."""
-        return any(each.kind != "soft" for each in self.causes)
+        return any(cause.kind != "soft" for cause in self.causes)
 
     @property
     def keys(self) -> set[str]:
         """Opaque IDs of its causes and options, with which to remember what the person was told about."""
-        options = {each.fingerprint for issue in self.query.proposal.issues for each in issue.list_subjects()}
+        options = {subject.fingerprint for issue in self.query.proposal.issues for subject in issue.list_subjects()}
         return options.union(*map(_list_keys, self.causes))
 
     def is_news(self, told: Collection[str]) -> bool:
@@ -55,20 +55,21 @@ class RoomConflict:
     @property
     def label(self) -> str:
         """The parts that are affected."""
-        affected = {(each.issue, each.candidate) for each in self.causes}
+        affected = {(cause.issue, cause.candidate) for cause in self.causes}
         choices = []
         for choice in self.query.choices:
-            candidates = tuple(each for each in choice.candidates if (choice.issue, each.id) in affected)
+            candidates = tuple(part for part in choice.candidates if (choice.issue, part.id) in affected)
             if candidates:
                 choices.append(Choice(issue=choice.issue, candidates=candidates))
         return sanitize_title(format_option(make_option(choices), self.query.proposal.issues), "an option")
 
     def describe(self) -> str:
         """Tell the person what conflicts with what. Definite violations come first."""
-        ranked = sorted(self.causes, key=lambda each: each.kind != "violated")
-        named = list(dict.fromkeys(each.description for each in ranked))
+        ranked = sorted(self.causes, key=lambda cause: cause.kind != "violated")
+        named = list(dict.fromkeys(cause.description for cause in ranked))
         if len(named) > _MAX_NAMED_CAUSES:
             named[_MAX_NAMED_CAUSES:] = [f"{len(named) - _MAX_NAMED_CAUSES} more"]
+
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
         question = sanitize_title(self.query.proposal.question, "a question")
@@ -89,13 +90,15 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     """
     if history.status not in ("open", "closed") or person not in history.get_config().proposal.participants:
         return None
+
     own = OwnVote(person, history.get_submissions())
     query = _build_query(history, person, own, now)
     if not query.choices:
         return None
-    causes = [each for each in await ask_twin(query) if not _is_accepted(each, own, history)]
+
+    causes = [cause for cause in await ask_twin(query) if not _is_accepted(cause, own, history)]
     if query.against == "decision":
-        causes = [each for each in causes if not _was_counted(each, person, history.current)]
+        causes = [cause for cause in causes if not _was_counted(cause, person, history.current)]
     return RoomConflict(query, causes) if causes else None
 
 
@@ -123,21 +126,22 @@ def find_expiry(closing: Closing) -> datetime | None:
 
 def span_decisions(closings: Sequence[Closing]) -> Span | None:
     """Return a period around all times that were decided, if any. Work and what repeats may take any time."""
-    moments = list[datetime]()
-    for proposal in (each.proposal for each in closings):
-        subjects = [each for issue in proposal.issues for each in issue.list_subjects()]
-        if proposal.plan or proposal.period or any(each.attributes.recurrence for each in subjects):
+    moments: list[datetime] = []
+    for closing in closings:
+        proposal = closing.proposal
+        subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
+        if proposal.plan or proposal.period or any(subject.attributes.recurrence for subject in subjects):
             return ANY_TIME
-        for each in subjects:
-            if each.start:
-                moments += add_margin(each.start, each.end or each.start)
+        for subject in subjects:
+            if subject.start:
+                moments += add_margin(subject.start, subject.end or subject.start)
     return (min(moments), max(moments)) if moments else None
 
 
 def add_margin(start: datetime, end: datetime) -> Span:
     """Widen a time by half of what a matcher sees around it. Whole days get more, as they shift between time zones."""
     margin = timedelta(hours=6 if timedelta() < end - start < timedelta(hours=23) else 26)
-    first, last = sorted(min(max(each, ANY_TIME[0]), ANY_TIME[1]) for each in (start, end))
+    first, last = sorted(min(max(moment, ANY_TIME[0]), ANY_TIME[1]) for moment in (start, end))
     return first - margin, last + margin
 
 
@@ -147,17 +151,19 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
     asked = history.get_config(record).proposal
     assert stored is not None
     result = stored.event.result
+
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
     counted = history.build_proposal(record).issues if chosen else ()
-    issues = {
-        each.name: each.with_candidates(chosen[each.name]) for each in (*asked.issues, *counted) if each.name in chosen
-    }
-    end = next((each.input_version for each in history.closings if each.number > record.number), history.version)
+    decided = [issue for issue in (*asked.issues, *counted) if issue.name in chosen]
+    issues = {issue.name: issue.with_candidates(chosen[issue.name]) for issue in decided}
+
+    end = next((later.input_version for later in history.closings if later.number > record.number), history.version)
     departures = []
-    for each in history.submissions:
-        submission = each.event.submission
-        if isinstance(submission, Left | Removed) and stored.version < each.version <= end:
-            departures.append(Departure(person=submission.person, at=each.occurred_at))
+    for submitted in history.submissions:
+        submission = submitted.event.submission
+        if isinstance(submission, Left | Removed) and stored.version < submitted.version <= end:
+            departures.append(Departure(person=submission.person, at=submitted.occurred_at))
+
     return Closing(
         at=stored.occurred_at,
         proposal=asked.replace(issues=tuple(issues.values()), context=(), description=""),
@@ -167,7 +173,7 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
         is_tentative=result.provisional or history.awaits_acceptance(record),
         not_attending=result.not_attending,
         missed=result.missed,
-        limits_digests={person: each.limits_digest for person, each in record.ballots.items()},
+        limits_digests={person: ballot.limits_digest for person, ballot in record.ballots.items()},
         departures=tuple(departures),
     )
 
@@ -184,20 +190,23 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
 
 
 def _list_keys(cause: ConflictCause) -> set[str]:
+    """Return an opaque ID for each piece of evidence behind a cause, specific to its candidate."""
     return {derive_id("conflict", id, cause.issue, cause.candidate).hex for id in cause.ids}
 
 
 def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime) -> ConflictQuery:
+    """Build what a twin is to check: a closed room's decision, or what the person voted for in an open one."""
     if history.status == "closed":
-        return build_decision_query(
-            describe_closing(history, history.current), history.get_config().proposal, person, now
-        )
+        closing = describe_closing(history, history.current)
+        return build_decision_query(closing, history.get_config().proposal, person, now)
+
     proposal = history.build_proposal(history.last_count).replace(mediated=None)
     choices = _drop_past(_list_favoured(own, proposal, history.last_count), proposal, now)
     return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
 
 
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
+    """Return when a person last voted, other than on a card, or else when the question was asked."""
     for stored in reversed(history.submissions):
         vote = stored.event.submission
         if vote.person == person and isinstance(vote, Vote) and not vote.card:  # a card settles no limit
@@ -206,19 +215,24 @@ def _find_vote_time(history: RoomHistory, person: str) -> datetime:
 
 
 def _list_favoured(own: OwnVote, proposal: RoomQuestion, record: CountState) -> list[Choice]:
+    """Return for each issue the candidates that a person voted for, singly or as part of an option."""
     favoured = set(filter(own.favours, own.marks))
     for option in record.options:
         if option.id in own.scores and own.scores[option.id].score > NO_OPINION:
             favoured.update(option.parts)
+
     choices = []
     for issue in proposal.issues:
-        candidates = tuple(each for each in issue.candidates if (issue.name, each.id) in favoured)
+        candidates = tuple(candidate for candidate in issue.candidates if (issue.name, candidate.id) in favoured)
         choices.append(Choice(issue=issue.name, candidates=candidates))
     return choices
 
 
 def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> tuple[Choice, ...]:
-    """A part without a time, such as the place of a dinner, is over when all times are."""
+    """Return the choices without the candidates that are over.
+
+    A part without a time, such as the place of a dinner, is over when all times are.
+    """
     end = _find_end(choices, proposal, now)
     remaining = []
     for choice in choices:
@@ -233,21 +247,27 @@ def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime)
 
 
 def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> datetime | None:
+    """Return when the last time among the choices ends, or None if they have no time."""
     issues = {issue.name: issue for issue in proposal.issues}
-    ends = list[datetime]()
+    ends: list[datetime] = []
     for choice in choices:
         for subject in map(issues[choice.issue].find_booked, choice.candidates):
             for after in (proposal.asked_at, now):  # a series is listed for a limited time ahead
-                ends += [each.end for each in subject.list_times(ZoneInfo(proposal.timezone), after)]
+                ends += [time.end for time in subject.list_times(ZoneInfo(proposal.timezone), after)]
     return max(ends, default=None)
 
 
 def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bool:
-    """Somebody who voted against the winner needs no reminder that they dislike it."""
+    """Return whether the person's own vote or answers already deal with a cause of conflict.
+
+    Somebody who voted against the winner needs no reminder that they dislike it.
+    """
     target = cause.issue, cause.candidate
     if cause.kind == "soft" and target in own.marks and own.marks[target].mark.score < NO_OPINION:
         return True
-    scored = (id for id, each in history.get_submissions().log.options.items() if target in each.parts)
+
+    options = history.get_submissions().log.options
+    scored = (id for id, offered in options.items() if target in offered.parts)
     for option in ("", *scored):
         consent = own.get_consent(target, option)
         covered = consent.violations if cause.kind == "violated" else consent.doubts
@@ -257,11 +277,15 @@ def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bo
 
 
 def _was_counted(cause: ConflictCause, person: str, record: CountState) -> bool:
-    """A doubt that was counted made the decision provisional, and the room itself asks about it."""
+    """Return whether the round that decided already knew of a cause of conflict.
+
+    A doubt that was counted made the decision provisional, and the room itself asks about it.
+    """
     ballot = record.ballots.get(person)
     rating = ballot.index_ratings().get((cause.issue, cause.candidate)) if ballot else None
     if rating is None:
         return False
+
     if cause.kind == "soft":
         return not set(rating.evidence).isdisjoint(cause.ids)
     counted = set(rating.violations)

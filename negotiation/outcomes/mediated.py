@@ -41,6 +41,7 @@ def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
     proposal = opinions.proposal
     if proposal.mediated is None:
         return None, "It must answer every issue, with options that are still on offer."
+
     option = resolve_option(proposal.mediated, proposal)
     if option is None or not keeps_context(proposal, option.choices):
         return None, "It breaks a rule or a budget of the project."
@@ -48,47 +49,56 @@ def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
         return None, "Its time has passed."
     if breach := _find_breach(option, proposal):
         return None, breach
+
     tasks = plan_split(opinions, option.choices) if proposal.tasks else ()
     if tasks is None:
         return None, "Its split of the tasks does not fit the rules, the hours or the dates."
-    dated = {each.issue: each for each in tasks}
-    return option.replace(choices=[dated.get(each.issue, each) for each in option.choices]), ""
+    dated = {task.issue: task for task in tasks}
+    return option.replace(choices=[dated.get(choice.issue, choice) for choice in option.choices]), ""
 
 
 def _find_breach(option: Option, proposal: RoomQuestion) -> str:
+    """Return a sentence on the first term of the question that an option breaks, or "" if it keeps them all."""
     if not option.is_choice:
         return "An abstention or “none of these” is no decision."
+
     chosen = {choice.issue: choice for choice in option.choices}
-    has_ceiling = any(each.ceiling is not None for _, each in proposal.list_parts(option))
+    has_ceiling = any(candidate.ceiling is not None for _, candidate in proposal.list_parts(option))
     for issue in proposal.issues:
         if breach := _check_choice(chosen[issue.name], issue, has_ceiling=has_ceiling):
             return breach
-    for one, other in combinations(proposal.shared_issues, 2):
-        if exceeds_ceiling(chosen[one.name], chosen[other.name]):
+
+    for first, second in combinations(proposal.shared_issues, 2):
+        if exceeds_ceiling(chosen[first.name], chosen[second.name]):
             return "It costs more than the budget that it chooses."
-        if one.offers_times and other.offers_times and overlaps(chosen[one.name], chosen[other.name]):
-            return f"Its times for “{one.name}” and “{other.name}” overlap."
+        if first.offers_times and second.offers_times and overlaps(chosen[first.name], chosen[second.name]):
+            return f"Its times for “{first.name}” and “{second.name}” overlap."
     return ""
 
 
 def _check_choice(choice: Choice, issue: Issue, *, has_ceiling: bool) -> str:
+    """Return a sentence on how a choice breaks its issue's seats, time or budget, or "" if it does not."""
     seats = issue.seats if isinstance(issue, SubsetIssue) else 1
     if seats and not min(seats, len(issue.candidates)) <= len(choice.candidates) <= seats:
         return f"It must choose exactly {seats} for “{issue.name}”."
     if not isinstance(issue, ListIssue):
         return ""
+
     needs_price = issue.budget is not None or (has_ceiling and issue.without_mediated().is_priced)
-    for new in (each for each in choice.candidates if each.is_mediated):
+    for new in (candidate for candidate in choice.candidates if candidate.is_mediated):
         if not _keeps_window(new, issue):
             return f"“{new.label}” must be within the time that the question sets."
         if needs_price and new.price is None and new.ceiling is None and issue.subject_kind != "time":
             return f"“{new.label}” needs a price, in the unit of the other prices or of the budget."
-    if issue.budget is not None and round(sum(each.price or 0 for each in choice.candidates), 9) > issue.budget:
+
+    total = round(sum(candidate.price or 0 for candidate in choice.candidates), 9)
+    if issue.budget is not None and total > issue.budget:
         return f"It exceeds the budget for “{issue.name}”."
     return ""
 
 
 def _keeps_window(new: Candidate, issue: ListIssue) -> bool:
+    """Return whether a new candidate starts within the time that its issue sets, if it sets one."""
     first = None
     last = None
     if isinstance(issue, TimeIssue):
@@ -97,6 +107,7 @@ def _keeps_window(new: Candidate, issue: ListIssue) -> bool:
     elif isinstance(issue.occasion, Interval):
         first = issue.occasion.start
         last = issue.occasion.end
+
     if new.start is None or new.end is None:
         return first is None and last is None
     return (first is None or first <= new.start) and (last is None or new.start < last)
@@ -119,13 +130,15 @@ class Challenge:
         """Return why it does not win, or "" if it does. `supposed` scores replace those people's ratings of it."""
         if not self.is_possible:
             return "It is not possible for everybody."
+
         scores = self._collect_scores(self.option) | dict(supposed or {})
         voters = {*self.inputs.opinions.voters, *(supposed or ())}
         if 2 * sum(score >= APPROVAL_THRESHOLD for score in scores.values()) <= len(voters):
             return "Too few members support it."
+
         if self.leader is None or len(self.leader.choices) < len(self.option.choices):  # it leaves an issue open
             return ""
-        if _multiply(scores) <= _multiply(self._score_rival(self.leader)):
+        if _compute_log_product(scores) <= _compute_log_product(self._score_rival(self.leader)):
             return "The members do not prefer it to the leading option."
         return ""
 
@@ -137,18 +150,22 @@ class Challenge:
         return unsure if len(failures) > 1 else []
 
     def _score_rival(self, leader: Option) -> dict[str, float]:
-        """A few liked items add up to nearly 5, which no text could beat. So a twin's set counts by its mean item."""
+        """Return the scores of the leading listed option, by person.
+
+        A few liked items add up to nearly 5, which no text could beat. So a twin's set counts by its mean item.
+        """
         scores = self._collect_scores(leader)
         if any(len(choice.candidates) > 1 for choice in leader.choices):
-            for person in scores.keys() - {each.person for each in self.inputs.counted if each.own}:
+            for person in scores.keys() - {ballot.person for ballot in self.inputs.counted if ballot.own}:
                 scores[person] = fmean(self.inputs.opinions.get_score(person, *part) for part in leader.parts)
         return scores
 
     def _collect_scores(self, option: Option) -> dict[str, float]:
+        """Return an option's scores by person, with a neutral one where nothing is known."""
         ratings = self.inputs.collect_ratings(option)
-        return {person: NO_OPINION if each.basis == "unknown" else each.score for person, each in ratings.items()}
+        return {person: NO_OPINION if rating.basis == "unknown" else rating.score for person, rating in ratings.items()}
 
 
-def _multiply(scores: Mapping[str, float]) -> float:
+def _compute_log_product(scores: Mapping[str, float]) -> float:
     """Return the logarithm of the product of (score + 1), rounded so that the order cannot break a tie."""
     return round(sum(map(log1p, scores.values())), 9)

@@ -47,18 +47,18 @@ def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[Usefu
     """
     ratings: list[UsefulRating] = []
     for issue in inputs.proposal.issues:
-        chosen = set[str]()
+        chosen: set[str] = set()
         if winner:
             chosen = {id for name, id in winner.parts if name == issue.name}
         ratings += _Contest(inputs, issue, chosen).list_useful_ratings()
-    return sorted(ratings, key=lambda each: -each.value)
+    return sorted(ratings, key=lambda rating: -rating.value)
 
 
 def rests_on_disputed_veto(inputs: TallyInput, winner: Option) -> bool:
     """Return whether most voters may prefer an option that is out only by vetoes of which their twins are unsure."""
-    opponents = Counter[str]()
-    disputed = set[str]()
-    certain = set[str]()
+    opponents: Counter[str] = Counter()
+    disputed: set[str] = set()
+    certain: set[str] = set()
     for ballot in inputs.counted:
         won = ballot.find_rating(winner.id)
         for rating in ballot.ratings:
@@ -68,6 +68,7 @@ def rests_on_disputed_veto(inputs: TallyInput, winner: Option) -> bool:
                 certain.add(rating.option)
             elif won and rating.is_opinion and rating.score <= won.score:
                 opponents[rating.option] += 1
+
     rivals = (disputed - certain - {winner.id}).intersection(inputs.eligibility.ids)
     return any(2 * opponents[id] < len(inputs.opinions.voters) for id in rivals)
 
@@ -81,14 +82,18 @@ class _Contest:
     chosen: Collection[str]
 
     def list_useful_ratings(self) -> Iterator[UsefulRating]:
-        """Value each guess by the regret that its candidate is part of, times its own variance."""
-        voters = [person for person, each in sorted(self.inputs.ballots.items()) if each.scored_by != "nobody"]
+        """Yield the guessed ratings on this issue that could change its result.
+
+        Value each guess by the regret that its candidate is part of, times its own variance.
+        """
+        voters = [person for person, ballot in sorted(self.inputs.ballots.items()) if ballot.scored_by != "nobody"]
         ratings = starmap(self._get_rating, product(voters, self.issue.candidates))
         if self.issue.subject_kind != "task" and not any(map(measure_spread, ratings)):
             return
-        candidates = [each for each in self.issue.candidates if self._could_win(each, voters)]
+
+        candidates = [candidate for candidate in self.issue.candidates if self._could_win(candidate, voters)]
         if self.issue.subject_kind == "task":  # everybody rates only doing it themselves
-            raters = [[each.id for each in candidates]]
+            raters = [[candidate.id for candidate in candidates]]
         else:
             raters = [[person] * len(candidates) for person in voters]
         beliefs = form_beliefs([list(map(self._get_rating, row, candidates)) for row in raters], len(candidates))
@@ -101,26 +106,31 @@ class _Contest:
         guessed = set(np.flatnonzero(beliefs.spreads.any(axis=0)).tolist())
         open_duels = [duel for duel in duels if guessed.intersection(duel)]
         regrets = self._measure_regrets(beliefs.draw_scores(count, rng), open_duels)
+
         values = regrets * beliefs.spreads**2
         for row, column in np.argwhere(values).tolist():
-            yield UsefulRating(
-                raters[row][column], (self.issue.name, candidates[column].id), float(values[row, column])
-            )
+            target = (self.issue.name, candidates[column].id)
+            yield UsefulRating(raters[row][column], target, float(values[row, column]))
 
     def _get_rating(self, person: str, candidate: Candidate) -> Rating:
         return self.inputs.opinions.get_rating(person, self.issue.name, candidate.id)
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
-        """What the first to answer refuse can still win, until they are most of all voters."""
+        """Return whether further ratings could make a candidate win.
+
+        One that the first to answer refuse can still win, until those who refuse it are most of all voters.
+        """
         issue = self.issue
         opinions = self.inputs.opinions
         part = (self.issue.name, candidate.id)
         if not candidate.is_choice or issue.declines(candidate) or opinions.list_vetoers(issue, candidate.id):
             return False
-        if any((each.issue, each.id) == part and each.reason == "past" for each in self.inputs.eligibility.ineligible):
+        ineligible = self.inputs.eligibility.ineligible
+        if any((barred.issue, barred.id) == part and barred.reason == "past" for barred in ineligible):
             return False
         if 2 * sum(opinions.refuses(person, *part) for person in voters) > len(voters):
             return False
+
         if issue.picks_several:
             return True
         offered = {option.id for option in self.inputs.options if part in option.parts}
@@ -137,6 +147,7 @@ class _Contest:
         if is_open_set or any(map(issue.declines, issue.candidates)) or (len(ranked) == 1 and not self.chosen):
             left_out = [(_NOTHING, column) for column in ranked if column not in inside]
             return [(column, _NOTHING) for column in inside] + left_out
+
         inside = inside or ranked[:1]
         outside = [column for column in ranked if column not in inside]
         if not outside:
@@ -152,26 +163,29 @@ class _Contest:
         draws = np.pad(draws, ((0, 0), (0, 0), (0, 1)), constant_values=NO_OPINION)
         worst = np.zeros(len(draws))
         regrets = np.zeros(draws.shape[2])
-        for one, other in duels:
-            losses = self._measure_losses(draws[:, :, one], draws[:, :, other], is_rival=_NOTHING not in (one, other))
+        for chosen, other in duels:
+            is_rival = _NOTHING not in (chosen, other)
+            losses = self._measure_losses(draws[:, :, chosen], draws[:, :, other], is_rival=is_rival)
             worst = np.maximum(worst, losses)
-            regrets[[one, other]] = np.maximum(regrets[[one, other]], losses.mean())
+            regrets[[chosen, other]] = np.maximum(regrets[[chosen, other]], losses.mean())
+
         matters = (worst.mean() > _MAX_REGRET) & (regrets >= _MIN_RELATIVE_REGRET * regrets.max())
         return (regrets * matters)[:_NOTHING]
 
-    def _measure_losses(self, one: FloatArray, other: FloatArray, *, is_rival: bool) -> FloatArray:
+    def _measure_losses(self, chosen: FloatArray, other: FloatArray, *, is_rival: bool) -> FloatArray:
         """Return the difference in mean score for each draw in which a duel ends in an upset, and otherwise 0.
 
         Args:
-            one: The scores of what was chosen, with shape (draws, people).
+            chosen: The scores of what was chosen, with shape (draws, people).
             other: Those of its alternative.
             is_rival: Neither of them is doing without.
         """
         if is_rival and self.inputs.config.rule == "approval":
-            votes = (one >= APPROVAL_THRESHOLD).sum(axis=1) - (other >= APPROVAL_THRESHOLD).sum(axis=1)
+            votes = (chosen >= APPROVAL_THRESHOLD).sum(axis=1) - (other >= APPROVAL_THRESHOLD).sum(axis=1)
         else:
-            votes = np.sign(one - other).sum(axis=1)
-        leads = (one - other).mean(axis=1)
+            votes = np.sign(chosen - other).sum(axis=1)
+
+        leads = (chosen - other).mean(axis=1)
         wins = np.where(votes == 0, leads, votes) > 0
         if self._must_win_duels:
             return np.abs(leads) * ~wins
@@ -179,6 +193,9 @@ class _Contest:
 
     @property
     def _must_win_duels(self) -> bool:
-        """Workloads and shares can favour the less popular side. An upset is then the less likely outcome."""
+        """Whether what was chosen has to beat each rival, so that any lost duel is an upset.
+
+        Workloads and shares can favour the less popular side. An upset is then the less likely outcome.
+        """
         is_shared_out = self.issue.subject_kind == "task" or self.issue.picks_several
         return bool(self.chosen) and not is_shared_out

@@ -33,11 +33,11 @@ def count_turnout(
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
-    answered = len(
-        (_list_answered(history, record, result, votes) | _list_voted(history, record, result, votes)) & present
-    )
-    if config.expected is None or any(each.stays_open for each in history.list_since_closing(Reopened)):
+    heard = _list_answered(history, record, result, votes) | _list_voted(history, record, result, votes)
+    answered = len(heard & present)
+    if config.expected is None or any(reopening.stays_open for reopening in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
+
     gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
     seated = min(config.expected, len(present))  # a newcomer may have taken a free seat
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
@@ -52,13 +52,13 @@ def has_answered_in_person(history: RoomHistory, person: str) -> bool:
 def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
     votes = _read_votes(history, history.current)
-    doubted = _list_voted(history, history.current, result, votes) - _list_answered(
-        history, history.current, result, votes
-    )
-    return not doubted.isdisjoint(members)
+    voted = _list_voted(history, history.current, result, votes)
+    answered = _list_answered(history, history.current, result, votes)
+    return not (voted - answered).isdisjoint(members)
 
 
 def _read_votes(history: RoomHistory, record: CountState) -> dict[str, OwnVote]:
+    """Return each participant's own vote as of a round, by person."""
     submissions = history.get_submissions(record)
     return {person: OwnVote(person, submissions) for person in history.get_config(record).proposal.participants}
 
@@ -76,12 +76,14 @@ def list_answered(history: RoomHistory, record: CountState, result: Result) -> s
 
 
 def _list_answered(history: RoomHistory, record: CountState, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
+    """Return who needs no waiting for: their vote is current and undoubted, or their twin's ballot suffices."""
     config = history.get_config(record)
     submissions = history.get_submissions(record)
     in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
     possible = _list_possible_options(record, result)
     with_card = {question.person for question in result.interim_questions if question.kind == "rating"}
-    answered = set[str]()
+
+    answered: set[str] = set()
     for person in config.proposal.participants:
         own = votes[person]
         if own.is_outdated:
@@ -98,10 +100,10 @@ def _list_answered(history: RoomHistory, record: CountState, result: Result, vot
 
 def _list_possible_options(record: CountState, result: Result) -> set[str]:
     """Return the IDs of the options that are not vetoed or past. If there are none, all matter for the way out."""
-    listed = {
-        option.id for option in record.options if option.is_choice and (not option.wording or option == result.winner)
-    }
-    past = {(each.issue, each.id) for each in result.ineligible if each.reason == "past"}
+    choices = [option for option in record.options if option.is_choice]
+    listed = {option.id for option in choices if not option.wording or option == result.winner}
+
+    past = {(part.issue, part.id) for part in result.ineligible if part.reason == "past"}
     vetoed = {option.id for option in record.options if option.parts & past}
     for ballot in record.counted.values():
         vetoed.update(rating.option for rating in ballot.ratings if rating.veto)
@@ -109,11 +111,15 @@ def _list_possible_options(record: CountState, result: Result) -> set[str]:
 
 
 def _knows_enough(record: CountState, person: str, options: Collection[str], asked: RoomQuestion) -> bool:
-    """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
+    """Return whether a twin's ballot can stand for its person: it has no gaps, and an opinion on each of the options.
+
+    An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess.
+    """
     cast = record.ballots.get(person)
     ballot = record.counted.get(person)
     if cast is None or ballot is None or cast.gaps:
         return False
+
     ratings = [rating for rating in ballot.ratings if rating.option in options]
     if asked.is_secret and any(rating.basis != "stated" for rating in ratings):
         return False
@@ -127,17 +133,17 @@ def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Targe
     """
     raters: dict[Target, set[str]] = {}
     for issue in inputs.proposal.shared_issues:
-        for each in issue.without_mediated().candidates:
-            if each.is_choice and not inputs.opinions.list_vetoers(issue, each.id):
-                alike = [each] if issue.judges_candidates else issue.candidates
-                raters[issue.name, each.id] = {
-                    person for one in alike for person in _list_raters(inputs, issue, one, votes)
-                }
+        for candidate in issue.without_mediated().candidates:
+            if candidate.is_choice and not inputs.opinions.list_vetoers(issue, candidate.id):
+                alike = [candidate] if issue.judges_candidates else issue.candidates
+                people = {person for other in alike for person in _list_raters(inputs, issue, other, votes)}
+                raters[issue.name, candidate.id] = people
+
     for option in inputs.options:
         if option.wording and option.id in inputs.viable:
-            raters[MEDIATED, option.id] = {
-                person for person, each in inputs.collect_ratings(option).items() if is_known(each)
-            }
+            ratings = inputs.collect_ratings(option)
+            raters[MEDIATED, option.id] = {person for person, rating in ratings.items() if is_known(rating)}
+
     listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
     knowing = set[str]().union(*raters.values()).intersection(*listed)
     answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
@@ -146,7 +152,10 @@ def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Targe
 
 
 def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: Mapping[str, OwnVote]) -> list[str]:
-    """Choosing a favourite rates its rivals, but only those that were on the ballot."""
+    """Return the voters who have rated a candidate, in person or through a twin that knows.
+
+    Choosing a favourite rates its rivals, but only those that were on the ballot.
+    """
     target = (issue.name, candidate.id)
     raters = []
     for person in inputs.opinions.voters:
@@ -160,7 +169,7 @@ def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: 
 
 def _list_departed(history: RoomHistory, record: CountState) -> set[str]:
     """Return who has gone since the expected number was set. Somebody whose vetoes were discarded never belonged."""
-    departed = set[str]()
+    departed: set[str] = set()
     for submission in history.get_submissions(record).values():
         match submission:
             case GroupSizeChanged():

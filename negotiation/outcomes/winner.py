@@ -1,4 +1,7 @@
-"""Find the winner among the listed options: eligibility and vetoes, the voting rule, then the quorum and ties."""
+"""Find the winner among the listed options: eligibility and vetoes, the voting rule, then the quorum and ties.
+
+A plan is counted item by item. See docs/how-to/plan-with-twins.md for the rule.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -100,11 +103,13 @@ def find_winner(inputs: TallyInput) -> Ending:
     matrix = build_matrix(list_contenders(inputs), inputs.counted)
     if obstacle := _find_obstacle(inputs, matrix):
         return Ending(obstacle)
+
     options = {option.id: option for option in inputs.options}
     tie_breaker = TieBreaker(list(options), inputs.config.make_rng("lot"))
     result = select_winner(matrix, inputs.config.rule, tie_breaker)
     assert result is not None
     result = _fail_tied_motions(inputs, result, tie_breaker)
+
     if inputs.excluded and len(options) == 1:  # the project's context has left no choice
         return Ending("decided", options[result.winner])
     return check_quorum(inputs, options[result.winner], result.drawn)
@@ -116,6 +121,7 @@ def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()
     proposal = inputs.proposal
     silent = len(list_silent(inputs))
     answered = inputs.present - silent
+
     if not answered and silent >= config.quorum:
         is_timeline = proposal.period and not proposal.shared_issues  # which is of use even as a guess
         return Ending("decided_by_few", winner, drawn) if is_timeline else Ending("no_opinion")
@@ -125,6 +131,7 @@ def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()
         return Ending("no_quorum")
     if _is_unrated_set(inputs, winner.id):
         return Ending("no_opinion")
+
     if _is_tied(inputs, drawn):
         return Ending("tied", winner, drawn)
     return Ending("decided_by_few" if 2 * answered < _count_required(config) else "decided", winner, drawn)
@@ -132,17 +139,22 @@ def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()
 
 def list_silent(inputs: TallyInput) -> list[str]:
     """Return the participants who have a ballot, but no opinion."""
-    ballots = (each for each in inputs.counted if each.person not in inputs.config.removed)
-    return sorted(each.person for each in ballots if not _has_opinion(each, inputs))
+    ballots = (ballot for ballot in inputs.counted if ballot.person not in inputs.config.removed)
+    return sorted(ballot.person for ballot in ballots if not _has_opinion(ballot, inputs))
 
 
 def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieBreaker) -> RuleResult:
-    """A motion needs a majority, so only the tied options that say "no" most often stay in the draw."""
+    """Resolve a drawn result in favour of "no".
+
+    A motion needs a majority, so only the tied options that say "no" most often stay in the draw.
+    """
     if not result.drawn:
         return result
+
     noes = {}
     for option in inputs.options:
         noes[option.id] = sum(issue.declines(candidate) for issue, candidate in inputs.proposal.list_parts(option))
+
     most = max(noes[id] for id in result.drawn)
     left = tuple(id for id in result.drawn if noes[id] == most)
     if left == result.drawn:
@@ -159,6 +171,7 @@ def _find_obstacle(inputs: TallyInput, matrix: BallotMatrix) -> Outcome | None:
             return "no_quorum"
         is_excluded = inputs.pool.exact and (inputs.excluded or list_joint_violations(inputs.proposal))
         return "all_vetoed" if is_excluded and not inputs.unfilled_issues else "no_candidates"
+
     if inputs.present < inputs.config.quorum:
         return "no_quorum"
     if not inputs.eligibility.options:
@@ -167,15 +180,19 @@ def _find_obstacle(inputs: TallyInput, matrix: BallotMatrix) -> Outcome | None:
 
 
 def _has_opinion(ballot: CountedBallot, inputs: TallyInput) -> bool:
-    """A limit on work counts as an opinion on a split."""
+    """Return whether a person has an opinion on any option, or on any item of a set.
+
+    A limit on work counts as an opinion on a split.
+    """
     cast = inputs.ballots.get(ballot.person)
     if cast is not None and (cast.hours is not None or cast.max_tasks is not None):
         return True
+
     ratings = list(ballot.ratings)
     for issue in inputs.proposal.issues:
         if issue.picks_several:
-            ratings += (inputs.opinions.get_rating(ballot.person, issue.name, each.id) for each in issue.candidates)
-    return any(each.is_opinion for each in ratings)
+            ratings += (inputs.opinions.get_rating(ballot.person, issue.name, item.id) for item in issue.candidates)
+    return any(rating.is_opinion for rating in ratings)
 
 
 def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
@@ -186,26 +203,31 @@ def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
 
 
 def _is_unrated_set(inputs: TallyInput, winner: str) -> bool:
-    """Whether the option with this ID is an arbitrary pick from a set's items on which nobody has an opinion."""
-    unrated = set[tuple[str, str]]()
+    """Return whether the option with this ID is an arbitrary pick from a set's items that nobody has rated."""
+    unrated: set[tuple[str, str]] = set()
     for issue in inputs.proposal.issues:
         if issue.picks_several:
-            unrated.update((issue.name, x.id) for x in issue.candidates if not _is_rated(issue, x, inputs.opinions))
-    option = next(each for each in inputs.options if each.id == winner)
+            items = [item for item in issue.candidates if not _is_rated(issue, item, inputs.opinions)]
+            unrated.update((issue.name, item.id) for item in items)
+
+    option = next(option for option in inputs.options if option.id == winner)
     ratings = filter(None, (ballot.find_rating(winner) for ballot in inputs.counted))
     return option.parts < unrated and all(rating.score == NO_OPINION for rating in ratings)
 
 
 def _is_rated(issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
+    """Return whether any voter has an opinion on a candidate."""
     ratings = (opinions.find_rating(person, issue.name, candidate.id) for person in opinions.voters)
     return any(rating and rating.is_opinion for rating in ratings)
 
 
 def _count_required(config: RoomConfig) -> int:
+    """Count the participants who are not optional."""
     return len({*config.proposal.participants} - {*config.optional})
 
 
 def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:
+    """Return whether the only candidates that anybody has rated are abstentions or "none of these"."""
     if all(candidate.is_choice for candidate in issue.candidates):
         return False
     rated = [candidate for candidate in issue.candidates if _is_rated(issue, candidate, opinions)]
@@ -213,25 +235,26 @@ def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:
 
 
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
-    """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
-    disputed = any(len({each.score for each in one.ratings if each.option in drawn}) > 1 for one in inputs.counted)
+    """Return whether a draw among these option IDs has to be reported as a tie.
+
+    A tie-break among times or assignments that everybody scores equally is not reported as a tie.
+    """
+    for ballot in inputs.counted:
+        scores = {rating.score for rating in ballot.ratings if rating.option in drawn}
+        if len(scores) > 1:
+            return True
+
     choice_issues = {issue.name for issue in inputs.proposal.issues if issue.reports_ties}
-    tied = {
-        (each.issue, each.label)
-        for option in inputs.options
-        if option.id in drawn
-        for each in option.choices
-        if each.issue in choice_issues
-    }
-    return disputed or len(tied) > len(choice_issues)
-
-
-# A plan is counted item by item. See docs/how-to/plan-with-twins.md for the rule.
+    tied: set[tuple[str, str]] = set()
+    for option in inputs.options:
+        if option.id in drawn:
+            tied.update((choice.issue, choice.label) for choice in option.choices if choice.issue in choice_issues)
+    return len(tied) > len(choice_issues)
 
 
 def find_acceptance(ballot: CountedBallot, options: Sequence[Option]) -> Rating | None:
     """Return a ballot's rating on accepting the plan, or None if the project's context has ruled that out."""
-    return next((ballot.find_rating(each.id) for each in options if each.label == "yes"), None)
+    return next((ballot.find_rating(option.id) for option in options if option.label == "yes"), None)
 
 
 def keep_standing(
@@ -263,16 +286,18 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
     plan = inputs.proposal.plan
     if plan is None:
         return []
-    objections = defaultdict[str, list[Objection]](list)
+
+    objections: defaultdict[str, list[Objection]] = defaultdict(list)
     for ballot in inputs.counted:
         for objection in _list_standing(inputs, ballot):
             objections[objection.candidate].append(objection)
     opponents = _collect_opponents(inputs)
-    blockers = list[Blocker]()
+
+    blockers: list[Blocker] = []
     for item in plan.items:
-        if any(each.is_violation for each in objections[item.id]):
+        if any(objection.is_violation for objection in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="limit"))
-        if any(each.kind == "unavailable" for each in objections[item.id]):
+        if any(objection.kind == "unavailable" for objection in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="unavailable"))
         if 2 * len(opponents[item.id]) > len(inputs.opinions.voters):
             blockers.append(Blocker(item=item.id, cause="opposed"))
@@ -287,10 +312,11 @@ def list_contenders(inputs: TallyInput) -> list[str]:
     """
     if inputs.proposal.plan is None:
         return inputs.eligibility.ids
+
     answers = {option.label: option.id for option in inputs.eligibility.options}
     rejecters = _collect_rejecters(inputs)
     half = len(inputs.opinions.voters) / 2
-    if list_blockers(inputs) or any(len(each | rejecters) > half for each in _collect_opponents(inputs).values()):
+    if list_blockers(inputs) or any(len(people | rejecters) > half for people in _collect_opponents(inputs).values()):
         answers.pop("yes", None)
     elif answers.get("yes") in inputs.viable and len(rejecters) < half:
         answers.pop("no", None)
@@ -298,11 +324,13 @@ def list_contenders(inputs: TallyInput) -> list[str]:
 
 
 def _is_in_favour(ballot: CountedBallot, options: Sequence[Option]) -> bool:
+    """Return whether a ballot scores accepting the plan above neutral, and nothing higher."""
     rating = find_acceptance(ballot, options)
-    return rating is not None and NO_OPINION < rating.score == max(each.score for each in ballot.ratings)
+    return rating is not None and NO_OPINION < rating.score == max(other.score for other in ballot.ratings)
 
 
 def _list_standing(inputs: TallyInput, ballot: CountedBallot) -> list[Objection]:
+    """Return the objections to a plan that still stand for a ballot's person."""
     cast = inputs.ballots.get(ballot.person)
     if cast is None:
         return []
@@ -311,7 +339,7 @@ def _list_standing(inputs: TallyInput, ballot: CountedBallot) -> list[Objection]
 
 def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
     """Return the voters who dislike each item, by its ID."""
-    opponents = defaultdict[str, set[str]](set)
+    opponents: defaultdict[str, set[str]] = defaultdict(set)
     for ballot in inputs.counted:
         for objection in _list_standing(inputs, ballot):
             if objection.kind == "dislike" and ballot.person in inputs.opinions.voters:
@@ -321,5 +349,5 @@ def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
 
 def _collect_rejecters(inputs: TallyInput) -> set[str]:
     """Return who has voted by hand, and not for the plan. Confirming that it is possible is no vote."""
-    by_hand = {each for each in inputs.opinions.voters if inputs.ballots[each].scored_by == "person"}
-    return by_hand & {each.person for each in inputs.counted if not _is_in_favour(each, inputs.options)}
+    by_hand = {person for person in inputs.opinions.voters if inputs.ballots[person].scored_by == "person"}
+    return by_hand & {ballot.person for ballot in inputs.counted if not _is_in_favour(ballot, inputs.options)}
