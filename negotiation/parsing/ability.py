@@ -28,11 +28,12 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 
 def _check_dinner(parsed: ParsedQuestion) -> dict[str, bool]:
-    options = [each for issue in parsed.issues for each in issue.candidates]
-    options.sort(key=lambda each: "lotus" in each.label.lower())
-    prices = [[price.amount for price in each.attributes.prices[:1]] for each in options]
-    access = [each.attributes.access.get("step_free") for each in options]
-    starts = {each.start for each in options}
+    """Check the reading of `DINNER`. Return whether each check passed, by the description of its failure."""
+    options = [option for issue in parsed.issues for option in issue.candidates]
+    options.sort(key=lambda option: "lotus" in option.label.lower())
+    prices = [[price.amount for price in option.attributes.prices[:1]] for option in options]
+    access = [option.attributes.access.get("step_free") for option in options]
+    starts = {option.start for option in options}
     return {
         "did not find one choice between two restaurants": len(parsed.issues) == 1 and len(options) == 2,
         "did not give each option its price": prices == [[30], [45]],
@@ -42,10 +43,11 @@ def _check_dinner(parsed: ParsedQuestion) -> dict[str, bool]:
 
 
 def _check_tasks(parsed: ParsedQuestion) -> dict[str, bool]:
-    tasks = sorted((each for each in parsed.issues if each.kind == "assignment"), key=lambda each: each.hours or 0)
-    painters = {each.id for task in tasks[-1:] for each in task.candidates}
+    """Check the reading of `TASKS`. Return whether each check passed, by the description of its failure."""
+    tasks = sorted((issue for issue in parsed.issues if issue.kind == "assignment"), key=lambda task: task.hours or 0)
+    painters = {candidate.id for task in tasks[-1:] for candidate in task.candidates}
     return {
-        "did not find two tasks and their hours": [each.hours for each in tasks] == [1.5, 3],
+        "did not find two tasks and their hours": [task.hours for task in tasks] == [1.5, 3],
         "missed the limit of one task each": parsed.rules.max_tasks_each == 1,
         "ignored who must not do a task": painters == {"ana", "cleo"} or bool(parsed.unused),
     }

@@ -37,7 +37,7 @@ class ContextOutput(Value):
 def write_sources(sources: Sequence[ContextSource]) -> list[dict[str, object]]:
     """Return the sources as the prompt's `context`, numbered from 1."""
     return [
-        {"number": number, "text": each.quote}
-        | each.model_dump(mode="json", include={"origin", "source_file", "value"}, exclude_none=True)
-        for number, each in enumerate(sources, 1)
+        {"number": number, "text": source.quote}
+        | source.model_dump(mode="json", include={"origin", "source_file", "value"}, exclude_none=True)
+        for number, source in enumerate(sources, 1)
     ]

@@ -41,12 +41,12 @@ def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | No
 
 
 def is_yes_no(labels: Iterable[str]) -> bool:
-    """Whether these options are answers to a plan, rather than things to judge."""
+    """Return whether these labels are "yes", "no" and similar answers, rather than things to judge."""
     return {"yes", "no"} <= {label.casefold() for label in labels} <= MOTION_ANSWERS.keys()
 
 
 def may_be_proposal(request: ParseRequest) -> bool:
-    """Whether the question is for a group, and gives no options other than to accept and to reject."""
+    """Return whether a question could submit a plan: it is for a group, and offers at most to accept or reject."""
     labels = [{option.label.casefold() for option in issue.options} for issue in request.issues]
     return bool(request.participants) and labels in ([], [{"yes", "no"}], [{"accept", "reject"}])
 
@@ -63,6 +63,7 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
         kind = get_given_kind(given, request) or kind
         if candidates:
             candidates = [merge_candidate(*pair) for pair in zip(candidates, parsed.candidates, strict=True)]
+
     fields = dict(parsed) | given.model_dump(exclude={"options"}, exclude_defaults=True)
     fields |= given.model_dump(include={"after", "not_same_person", "due"}, exclude_unset=True)  # even if empty
     fields |= {"kind": kind, "candidates": candidates or parsed.candidates}
@@ -72,6 +73,7 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
 
 
 def _find_shared_time(options: Sequence[OptionRequest]) -> Interval | None:
+    """Return the time that all options have, or None if they differ or have none."""
     times = {(option.start, option.end) for option in options}
     if len(times) != 1:
         return None
@@ -88,12 +90,14 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
         categories=own.categories or found.categories,
         prices=own.prices or found.prices,
         recurrence=timed.attributes.recurrence,
-        contains=own.contains or tuple(each for each in found.contains if each not in own.free_from),
-        free_from=own.free_from or tuple(each for each in found.free_from if each not in own.contains),
+        contains=own.contains or tuple(ingredient for ingredient in found.contains if ingredient not in own.free_from),
+        free_from=own.free_from
+        or tuple(ingredient for ingredient in found.free_from if ingredient not in own.contains),
         diets=found.diets | own.diets,
         access=found.access | own.access,
         stands_for=own.stands_for or found.stands_for,
     )
+
     facts = (*given.facts, *(fact for fact in parsed.facts if fact not in given.description))
     ceiling = given.ceiling or parsed.ceiling
     return given.replace(start=timed.start, end=timed.end, facts=facts, attributes=attributes, ceiling=ceiling)
@@ -116,6 +120,7 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
         if start or end:
             raise RequestError(f"{label!r} has only one of start and end", what_to_do="give both or neither")
         return
+
     if end <= start:
         raise RequestError(f"{label!r} ends before it starts", what_to_do="give an end after its start")
     if start.year not in _YEARS or end.year not in _YEARS:
@@ -158,6 +163,7 @@ def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence
 
 
 def _to_candidate(option: OptionRequest, request: ParseRequest) -> Candidate:
+    """Convert a given option into a candidate, with a first day for any recurrence."""
     attributes = option.attributes
     if attributes.recurrence:
         attributes = attributes.replace(recurrence=date_recurrence(attributes.recurrence, request))
@@ -184,24 +190,27 @@ def link_tasks(
     Raises:
         RequestError: A name is unknown, the order is impossible, or the days are past or too many (400).
     """
-    tasks = [each for each in issues if isinstance(each, AssignmentIssue)]
+    tasks = [issue for issue in issues if isinstance(issue, AssignmentIssue)]
     stated = given or _join_periods(tasks) or default
     tasks = list(_release_times(tasks, stated, request.zone))
     period = stated or _join_periods(tasks)
     due = [task.due for task in tasks if task.due]
     if due and period is None:
         period = make_period(request.today, max(due))
-    linked = dict[str, AssignmentIssue]()
-    apart = set[frozenset[str]]()
+
+    linked: dict[str, AssignmentIssue] = {}
+    apart: set[frozenset[str]] = set()
     for task in tasks:
-        others = [x for x in _find_tasks(task.not_same_person, task, tasks) if {x, task.name} not in apart]
-        apart.update(frozenset((each, task.name)) for each in others)
+        named = _find_tasks(task.not_same_person, task, tasks)
+        others = [name for name in named if {name, task.name} not in apart]
+        apart.update(frozenset((name, task.name)) for name in others)
         after = _find_tasks(task.after, task, tasks)
         linked[task.name] = task.replace(after=after, not_same_person=others, period=task.period or period)
         _check_days(linked[task.name], request.today)
+
     _join_periods(linked.values())  # all of them together must be a period too
     _check_order(linked)
-    return tuple(linked.get(each.name, each) for each in issues)
+    return tuple(linked.get(issue.name, issue) for issue in issues)
 
 
 def make_period(start: date, end: date) -> Period:
@@ -233,15 +242,19 @@ def _release_times(
 
 
 def _join_periods(tasks: Iterable[AssignmentIssue]) -> Period | None:
+    """Return the span of the tasks' periods, or None if they have none. Raises RequestError if it is too long."""
     periods = [task.period for task in tasks if task.period]
-    return make_period(min(x.start for x in periods), max(x.end for x in periods)) if periods else None
+    if not periods:
+        return None
+    return make_period(min(period.start for period in periods), max(period.end for period in periods))
 
 
 def _find_tasks(names: Iterable[str], task: AssignmentIssue, tasks: Sequence[AssignmentIssue]) -> list[str]:
-    others = [each.name for each in tasks if each is not task]
-    found = list[str]()
+    """Return the exact names of the other tasks to which `task` refers. Raises RequestError for an unknown one."""
+    others = [other.name for other in tasks if other is not task]
+    found: list[str] = []
     for name in names:
-        matches = [name] if name in others else [each for each in others if each.casefold() == name.casefold()]
+        matches = [name] if name in others else [other for other in others if other.casefold() == name.casefold()]
         if not matches:
             raise RequestError(
                 f"{task.name!r} refers to {name!r}, which is not another task",
@@ -252,6 +265,7 @@ def _find_tasks(names: Iterable[str], task: AssignmentIssue, tasks: Sequence[Ass
 
 
 def _check_days(task: AssignmentIssue, today: date) -> None:
+    """Raise RequestError if a task's period is past, or if it is due before work can start."""
     if task.period and task.period.end < today:
         raise RequestError(f"the period of {task.name!r} is past", what_to_do="give one that ends today or later")
     if task.period and task.due and task.due < max(today, task.period.start):
@@ -259,11 +273,13 @@ def _check_days(task: AssignmentIssue, today: date) -> None:
 
 
 def _check_order(tasks: dict[str, AssignmentIssue]) -> None:
+    """Raise RequestError if tasks wait for each other in a cycle, or if their fixed times contradict their order."""
     try:
         TopologicalSorter({name: task.after for name, task in tasks.items()}).prepare()
     except CycleError as error:
         cycle = ", then ".join(map(repr, error.args[1]))
         raise RequestError(f"these tasks wait for each other: {cycle}", what_to_do="remove one `after`") from None
+
     for task in tasks.values():
         for earlier in (tasks[name] for name in task.after):
             if task.time and earlier.time and task.time.start < earlier.time.start:

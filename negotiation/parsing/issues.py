@@ -66,6 +66,7 @@ def make_candidate(
     """
     label = " ".join(label.split())[:300]
     id = label.casefold()[:128]
+
     start = None
     end = None
     if isinstance(when, Interval):
@@ -75,6 +76,7 @@ def make_candidate(
             id = f"{start:%Y-%m-%dT%H:%M}".removesuffix("T00:00")
     else:
         attributes = attributes.replace(recurrence=when)
+
     return Candidate(
         id=id, label=label, start=start, end=end, facts=tuple(facts), fallback=fallback, attributes=attributes
     )
@@ -135,17 +137,20 @@ def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issu
     first = max(window.first or tomorrow, min(tomorrow, window.last or tomorrow))
     last = min(window.last or first + _DEFAULT_WINDOW, first + MAX_DURATION)
     first = min(first, last)
+
     if window.rrule:
         last = min(last, first + timedelta(days=6))
         window = window._replace(minutes=window.minutes or (None if window.hours else 60))
+
     days = [first + timedelta(days=offset) for offset in range((last - first).days + 1)]
     if not (window.weekdays or window.hours or window.days > 1 or window.rrule or _is_meeting(window)):
         whole = span_days(first, last, request.zone)
         return TimeIssue(name=name, not_before=whole.start, not_after=whole.end)
+
     if not (slots := _list_slots(window, days, request.zone)):
         raise RequestError(f"no {name} fits between {first} and {last}", what_to_do="name more days, or list the times")
     if window.rrule:
-        slots = [_repeat_slot(each, window) for each in slots]
+        slots = [_repeat_slot(slot, window) for slot in slots]
     return TimeIssue(name=name, candidates=tuple(slots[:MAX_CANDIDATES]))
 
 
@@ -164,33 +169,41 @@ def derive_subject_id(label: str) -> str:
 
 
 def _make_subject(candidate: Candidate) -> Candidate:
+    """Return a candidate with a hashed ID, as the subject of a task or of a yes/no issue."""
     return candidate.replace(id=derive_subject_id(candidate.label))
 
 
 def _are_times(candidates: Sequence[Candidate]) -> bool:
+    """Return whether there are candidates, and each is a date or a series and nothing else."""
     return bool(candidates) and all(
-        (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
+        (candidate.start or candidate.series) and candidate.attributes.categories == ("time",)
+        for candidate in candidates
     )
 
 
 def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
-    labels = Counter(each.label.casefold() for each in candidates)
-    seen = Counter[str]()
+    """Number the candidates that repeat an ID, and label those that share a label with their full description."""
+    labels = Counter(candidate.label.casefold() for candidate in candidates)
+    seen: Counter[str] = Counter()
     distinct = []
-    for each in candidates:
-        seen[each.id] += 1
-        key = each.id if seen[each.id] == 1 else f"{each.id[:120]} ({seen[each.id]})"
-        label = each.label if labels[each.label.casefold()] == 1 else each.description[:300]
-        distinct.append(each.replace(id=key, label=label))
+    for candidate in candidates:
+        seen[candidate.id] += 1
+        key = candidate.id if seen[candidate.id] == 1 else f"{candidate.id[:120]} ({seen[candidate.id]})"
+        label = candidate.label if labels[candidate.label.casefold()] == 1 else candidate.description[:300]
+        distinct.append(candidate.replace(id=key, label=label))
     return tuple(distinct)
 
 
 def _is_meeting(window: TimeWindow) -> bool:
+    """Return whether the time sought has a stated length of at most four hours."""
     return window.minutes is not None and window.minutes <= _MAX_MEETING_MINUTES
 
 
 def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> list[Candidate]:
-    """A meeting without stated hours is on a working day, with an evening as second choice."""
+    """Return the times to vote on within these days: runs of days, single days, or hours for a meeting.
+
+    A meeting without stated hours is on a working day, with an evening as second choice.
+    """
     starts = [day for day in days if not window.weekdays or day.weekday() in window.weekdays]
     if window.days > 1:
         length = timedelta(days=window.days - 1)
@@ -198,11 +211,13 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
     if window.minutes is None or not _is_meeting(window):
         hours = window.hours
         return [_make_hour_slot(day, hours, zone) if hours else _make_day_slot(day, day, zone) for day in starts]
+
     opens, closes = window.hours or _WORKING_DAY
     if not window.weekdays and len(days) > 2 and opens < _WORKING_DAY[1]:
         starts = [day for day in starts if day.weekday() < 5]
     minutes = range(opens, max(opens, closes - window.minutes) + 1, 60 if len(days) <= 7 else 120)
-    slots = [_make_hour_slot(day, (at, at + window.minutes), zone) for day in starts for at in minutes]
+    slots = [_make_hour_slot(day, (start, start + window.minutes), zone) for day in starts for start in minutes]
+
     if len(days) > 14 and len(slots) > MAX_CANDIDATES:  # spread them over the whole window
         return [slots[index * len(slots) // MAX_CANDIDATES] for index in range(MAX_CANDIDATES)]
     if not window.hours:
@@ -212,10 +227,12 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
 
 
 def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
+    """Turn a single slot into a series on its weekday and hours, with the window's rule and last day."""
     start = slot.start
     end = slot.end
     assert start is not None
     assert end is not None
+
     hours = {"start_time": start.time(), "end_time": end.time()} if start.time() != end.time() else {}
     rule = f"{window.rrule};BYDAY={WEEKDAY_CODES[start.weekday()]}"
     series = Recurrence.model_validate({"rrule": rule, "first_day": start.date(), "last_day": window.last, **hours})
@@ -236,9 +253,9 @@ def _make_hour_slot(day: date, hours: Hours, zone: ZoneInfo, *, fallback: bool =
 
 def mark_as_budget(issue: Issue) -> Issue:
     """Make each option of "What may it cost: €35 or €60?" a ceiling on the other issues' prices."""
-    if not all(each.attributes.prices for each in issue.candidates):
+    if not all(candidate.attributes.prices for candidate in issue.candidates):
         return issue
-    limits = (each.replace(ceiling=float(each.attributes.prices[0].amount)) for each in issue.candidates)
+    limits = (option.replace(ceiling=float(option.attributes.prices[0].amount)) for option in issue.candidates)
     return issue.with_candidates(limits)
 
 
@@ -251,10 +268,12 @@ def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
     Args:
         group_size: The number of people, used to convert between prices per person and per group.
     """
-    ceilings = [each.attributes.prices[0] for issue in parsed.issues for each in issue.candidates if each.ceiling]
+    candidates = [candidate for issue in parsed.issues for candidate in issue.candidates]
+    ceilings = [candidate.attributes.prices[0] for candidate in candidates if candidate.ceiling]
     limit = parsed.budget.limit if parsed.budget else max(ceilings, key=lambda price: price.amount, default=None)
     if limit is None:
         return parsed
+
     issues = tuple(_price_issue(issue, limit, group_size) for issue in parsed.issues)
     unused = parsed.unused
     if parsed.budget and not _is_guaranteed(issues, limit, group_size):
@@ -263,20 +282,25 @@ def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
 
 
 def _price_issue(issue: Issue, limit: Price, group_size: int) -> Issue:
+    """Set a list's budget and its candidates' prices, unless none has a comparable price or all are too dear."""
     if not isinstance(issue, ListIssue):
         return issue
-    priced = tuple(each.replace(price=_get_cost(each, limit, group_size)) for each in issue.candidates)
-    if all(each.price is None for each in priced) or all((each.price or 0) > float(limit.amount) for each in priced):
+
+    priced = tuple(option.replace(price=_get_cost(option, limit, group_size)) for option in issue.candidates)
+    is_unpriced = all(option.price is None for option in priced)
+    is_too_dear = all((option.price or 0) > float(limit.amount) for option in priced)
+    if is_unpriced or is_too_dear:
         return issue
     return issue.replace(candidates=priced, budget=float(limit.amount))
 
 
 def _is_guaranteed(issues: tuple[Issue, ...], limit: Price, group_size: int) -> bool:
+    """Return whether every result keeps the budget: prices are known, and the dearest allowed options fit together."""
     highest: list[float] = []
     for issue in issues:
         options = issue.list_subjects()
-        if any(each.attributes.prices for each in options):
-            costs = [_get_cost(each, limit, group_size) for each in options]
+        if any(option.attributes.prices for option in options):
+            costs = [_get_cost(option, limit, group_size) for option in options]
             affordable = [cost for cost in costs if cost is not None and cost <= float(limit.amount)]
             if None in costs or not affordable:
                 return False
@@ -290,16 +314,19 @@ def _get_cost(candidate: Candidate, limit: Price, group_size: int) -> float | No
         return None
     if any(price.disputed for price in candidate.attributes.prices):
         return None
+
     prices = [
         price
         for price in candidate.attributes.prices
         if price.currency == limit.currency or None in (price.currency, limit.currency)
     ]
-    costs = (_convert(price, limit, group_size) for price in [p for p in prices if p.per == limit.per] or prices)
+    in_same_unit = [price for price in prices if price.per == limit.per]
+    costs = (_convert(price, limit, group_size) for price in in_same_unit or prices)
     return max((cost for cost in costs if cost is not None), default=None)
 
 
 def _convert(price: Price, limit: Price, group_size: int) -> float | None:
+    """Return a price's amount in the unit of the limit, or None if the units cannot be compared."""
     match price.per, limit.per:
         case "person", "group":
             return float(price.amount * group_size)

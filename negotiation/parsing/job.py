@@ -21,6 +21,8 @@ def build_parser(model: ChatModel | None) -> QuestionParser:
 
 @dataclass(frozen=True)
 class _LlmParser(QuestionParser):
+    """Parses with the model. If that fails and the issues are given, it parses offline."""
+
     model: ChatModel
 
     @override
@@ -35,6 +37,7 @@ class _LlmParser(QuestionParser):
 
 
 async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
+    """Have the model parse a question, and restore any plainly written price or date that it changed."""
     parsed = await request_issues(model, request)
     return await asyncio.to_thread(restore_written_values, parsed, request)
 

@@ -252,7 +252,10 @@ _OutputWithContext = create_model(
 
 
 async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    """Ask the model, and once more if its answer fails a check. Raises LlmError after that."""
+    """Have the model parse a question. Raises LlmError if its answer fails a check twice.
+
+    A request that is too large is sent without its context, and then in halves.
+    """
     check_given(request.issues)
     try:
         return await _ask(model, request)
@@ -261,14 +264,15 @@ async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuest
             return await request_issues(model, request.replace(context=()))
         if (halves := _halve(request.issues)) is None:
             raise
+
     first, second = [await request_issues(model, request.about(request.question, *half)) for half in halves]
     return _join(first, second, is_one_issue=len(request.issues) == 1)
 
 
 async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    prompt, schema = (
-        (PARSE_WITH_CONTEXT_PROMPT, _OutputWithContext) if request.context else (PARSE_PROMPT, QuestionOutput)
-    )
+    """Parse a question, with any context, in one request to the model."""
+    prompt = PARSE_WITH_CONTEXT_PROMPT if request.context else PARSE_PROMPT
+    schema = _OutputWithContext if request.context else QuestionOutput
     messages = compose_prompt(prompt, _write_input(request))
     return await ask_and_read(model, messages, schema, lambda output: _Converter(request).convert(output))
 
@@ -289,15 +293,18 @@ def check_citations(rules: Sequence[RuleOutput], sources: Sequence[ContextSource
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
+    """Split the issues, or the options of a single issue, into two halves. Return None if there are too few."""
     if len(issues) > 1:
         return [issues[: len(issues) // 2], issues[len(issues) // 2 :]]
-    if not issues or len(options := issues[0].options) < 8:
+    options = issues[0].options if issues else ()
+    if len(options) < 8:
         return None
     middle = len(options) // 2
     return [(issues[0].replace(options=half),) for half in (options[:middle], options[middle:])]
 
 
 def _join(first: ParsedQuestion, second: ParsedQuestion, *, is_one_issue: bool) -> ParsedQuestion:
+    """Join the parsed halves of a request. With `is_one_issue`, they hold options of the same issue."""
     issues = first.issues + second.issues
     if is_one_issue:
         issues = (issues[0].with_candidates(issues[0].candidates + issues[1].candidates),)
@@ -306,6 +313,7 @@ def _join(first: ParsedQuestion, second: ParsedQuestion, *, is_one_issue: bool) 
 
 
 def _write_input(request: ParseRequest) -> dict[str, object]:
+    """Return a request as the model's input."""
     content: dict[str, object] = {
         "today": f"{request.today:%A %Y-%m-%d}",
         "timezone": request.timezone,
@@ -314,8 +322,8 @@ def _write_input(request: ParseRequest) -> dict[str, object]:
     }
     if request.issues:
         content["issues"] = [
-            {"name": each.name, "type": _get_type(each, request), "options": list(map(_write_option, each.options))}
-            for each in request.issues
+            {"name": issue.name, "type": _get_type(issue, request), "options": list(map(_write_option, issue.options))}
+            for issue in request.issues
         ]
     if request.context:
         content["context"] = write_sources(request.context)
@@ -327,6 +335,7 @@ def _write_option(option: OptionRequest) -> dict[str, object]:
 
 
 def _get_type(given: IssueRequest, request: ParseRequest) -> str | None:
+    """Return the `type` that the model must give an issue, or None if it may choose."""
     kind = get_given_kind(given, request)
     if kind == "assignment":
         return "task"
@@ -345,12 +354,15 @@ class _Converter:
         self._source = "\n".join([request.question, *(issue.name for issue in request.issues)])
 
     def convert(self, output: QuestionOutput) -> ParsedQuestion:
+        """Check the model's answer against the request, and build the parsed question from it."""
         if output.timezone:
             self._request = self._request.in_zone(_load_zone(output.timezone).key)
+
         given = self._request.issues
         budget = output.budget
         if output.intent != "decision" and may_be_proposal(self._request):
             return make_proposal_question(output.intent, self._request, "model", output.title or "")
+
         if not output.issues or (given and len(output.issues) != len(given)):
             raise ValueError(f"return {len(given) or 'one or more'} issues")
         if given:
@@ -358,6 +370,7 @@ class _Converter:
         else:
             issues = number_duplicates(map(self._convert_issue, output.issues))
             link_tasks(issues, None, output.period, self._request)  # so that the model can correct a name
+
         context = getattr(output, "context", None)
         check_citations(context or (), self._request.context, len(issues))
         return ParsedQuestion(
@@ -367,7 +380,7 @@ class _Converter:
             title=output.title or "",
             rules=output.rules,
             period=output.period,
-            optional=tuple(self._find_person(each.person) for each in output.optional if self._quote(each.quote)),
+            optional=tuple(self._find_person(named.person) for named in output.optional if self._quote(named.quote)),
             hours=self._convert_hours(output.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in output.unused if not self._is_option_text(part)),
@@ -375,8 +388,10 @@ class _Converter:
         )
 
     def _convert_given(self, output: IssueOutput, given: IssueRequest) -> Issue:
+        """Convert the model's reading of a given issue, which must keep its type and options, and merge the two."""
         if (wanted := _get_type(given, self._request)) not in (None, output.type):
             raise ValueError(f"the type of {given.name!r} is {wanted!r}")
+
         labels = [split_words(option.label) for option in given.options]
         if labels and output.type == "choice":
             written = [split_words(option.label) for option in output.options]
@@ -400,13 +415,17 @@ class _Converter:
                 return make_yes_no(self._convert_option(output.plan, self._source)).replace(goal=output.goal)
 
     def _convert_choice(self, output: ChoiceOutput, given: tuple[OptionRequest, ...]) -> Issue:
-        """A given option is described by the question and its own text, never by another option's text."""
+        """Build the choice of one or of several options.
+
+        A given option is described by the question and its own text, never by another option's text.
+        """
         texts = ["\n".join((option.label, *option.facts)) for option in given] or [""] * len(output.options)
         shared = _convert_time(output.time, self._request)
         candidates = [
             self._convert_option(option, f"{self._source}\n{text}", shared)
             for option, text in zip(output.options, texts, strict=True)
         ]
+
         if output.pick == "some":
             issue = make_subset(output.name, candidates, shared, seats=output.seats, personal=output.personal)
         else:
@@ -416,13 +435,17 @@ class _Converter:
         return mark_as_budget(issue) if output.is_budget else issue
 
     def _convert_option(self, output: OptionOutput, source: str, shared: When = None) -> Candidate:
-        """A label may combine words from several places, such as "Tuesday 3" and "March"."""
+        """Build a candidate whose words and quotes must all be in `source`. Its time is `shared` unless it has one.
+
+        A label may combine words from several places, such as "Tuesday 3" and "March".
+        """
         if not all(word in fold_text(source) for word in split_words(output.label)):
             raise ValueError(f"{output.label!r} is not in the question; use only its words")
         facts = [self._quote(fact, source) for fact in output.facts]
         claims = output.claims
         for claim in claims:
             copy_quote(claim.quote, source)
+
         ingredients = [claim for claim in claims if isinstance(claim, IngredientClaim)]
         attributes = OptionAttributes(
             categories=tuple(dict.fromkeys(output.categories)),
@@ -436,20 +459,32 @@ class _Converter:
         return make_candidate(output.label, facts, _convert_time(output.time, self._request) or shared, attributes)
 
     def _convert_hours(self, limits: list[HoursOutput]) -> dict[str, float]:
-        common = {uid: each.hours for each in limits if each.person is None for uid in self._request.participants}
-        return common | {self._find_person(each.person): each.hours for each in limits if each.person is not None}
+        """Return the most hours of work by person ID. A person's own limit overrides one for everybody."""
+        common: dict[str, float] = {}
+        own: dict[str, float] = {}
+        for limit in limits:
+            if limit.person is None:
+                common = dict.fromkeys(self._request.participants, limit.hours)
+            else:
+                own[self._find_person(limit.person)] = limit.hours
+        return common | own
 
     def _find_person(self, name: str) -> str:
+        """Return the ID of the participant with this ID or name. Raises ValueError if there is none."""
         if (uid := self._request.find_participant(name)) is None:
             raise ValueError(f"{name!r} is not the ID of a participant")
         return uid
 
     def _quote(self, text: str, source: str | None = None) -> str:
+        """Return a quote as the source or the question has it, on one line. Raises ValueError if it is not there."""
         return " ".join(copy_quote(text, source or self._source).split())
 
     def _is_option_text(self, text: str) -> bool:
-        """Twins see all of a given option's text, so none of it is unused."""
-        texts = (" ".join((each.label, *each.facts)) for issue in self._request.issues for each in issue.options)
+        """Return whether a quote comes from a given option, and not from the question.
+
+        Twins see all of a given option's text, so none of it is unused.
+        """
+        texts = (" ".join((option.label, *option.facts)) for issue in self._request.issues for option in issue.options)
         return not find_quote(text, [self._source]) and bool(find_quote(text, list(texts)))
 
 
@@ -459,8 +494,10 @@ def _convert_price(output: PriceOutput, nights: int | None = None) -> Price:
 
 
 def _convert_time(output: TimeOutput | None, request: ParseRequest) -> When:
+    """Convert the model's time into an interval, or a recurrence if it repeats or has no day. None if it is empty."""
     if output is None or not (output.first_day or output.rrule or output.start_time or output.end_time):
         return None
+
     zone = _load_zone(output.timezone) if output.timezone else request.zone
     first = output.first_day
     last = output.last_day
@@ -468,11 +505,13 @@ def _convert_time(output: TimeOutput | None, request: ParseRequest) -> When:
     end = _to_time(output.end_time)
     if output.start_time and not output.end_time and (output.rrule or last in (None, first)):
         end = to_time(_to_minutes(output.start_time) + (output.minutes or DEFAULT_MINUTES))
+
     if output.rrule or first is None:
         rule = output.rrule or "FREQ=DAILY"
         own = None if zone == request.zone else zone.key
         days = Recurrence(rrule=rule, first_day=first, last_day=last, start_time=start, end_time=end, timezone=own)
         return date_recurrence(days, request)
+
     when = span_hours(first, start, end, zone)
     if last and last != first:
         when = Interval(start=when.start, end=span_hours(last, None, end, zone).end)
@@ -481,12 +520,17 @@ def _convert_time(output: TimeOutput | None, request: ParseRequest) -> When:
 
 
 def _convert_window(output: OpenTimeOutput) -> TimeWindow:
+    """Convert the model's open time into the window in which to look for it."""
     if days := [day for day in (output.first_day, output.last_day) if day]:
         whole = span_days(days[0], days[-1], ZoneInfo("UTC"))
         check_time(output.name, whole.start, whole.end)
+
     start = _to_minutes(output.start_time or "08:00")
     end = _to_minutes(output.end_time or "24:00")
-    hours = (start, end if end > start else end + 24 * 60) if output.start_time or output.end_time else None
+    if end <= start:
+        end += 24 * 60
+    hours = (start, end) if output.start_time or output.end_time else None
+
     weekdays = frozenset(map(WEEKDAY_CODES.index, output.weekdays))
     count = f";COUNT={output.count}" if output.count else ""
     rule = f"FREQ=WEEKLY;INTERVAL={output.every_weeks}{count}" if output.every_weeks else None
@@ -494,15 +538,18 @@ def _convert_window(output: OpenTimeOutput) -> TimeWindow:
 
 
 def _to_minutes(clock: str) -> int:
+    """Convert "HH:MM" into minutes since midnight."""
     hour, minute, *_ = map(int, clock.split(":"))
     return 60 * hour + minute
 
 
 def _to_time(clock: str | None) -> time | None:
+    """Convert "HH:MM" into a time of day. "24:00" is midnight."""
     return time(*divmod(_to_minutes(clock) % (24 * 60), 60)) if clock else None
 
 
 def _load_zone(name: str) -> ZoneInfo:
+    """Return the zone with an IANA name or an unambiguous common one. Raises ValueError for any other."""
     zones = () if "/" in name else look_up_zone(name)  # the tz database's own "EST" has no summer time
     try:
         return ZoneInfo(zones[0] if len(zones) == 1 else name)

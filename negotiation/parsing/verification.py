@@ -23,7 +23,7 @@ from parley.text.words import split_words
 
 
 def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> ParsedQuestion:
-    """Correct the subjects of all issues. Given values are left alone."""
+    """Restore the plainly written prices and dates in all issues. Values that the planner gave are left alone."""
     restore = partial(restore_candidate, request.in_zone(parsed.timezone))
     issues: list[Issue] = []
     for index, issue in enumerate(parsed.issues):
@@ -47,6 +47,7 @@ def restore_candidate(request: ParseRequest, candidate: Candidate, given: Option
 
 
 def _restore_prices(request: ParseRequest, candidate: Candidate) -> list[Price]:
+    """Return the LLM's prices for a candidate. If they differ from the written amounts, add those as disputed."""
     source = f"{request.question} {candidate.description}"
     prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
     written = parse_prices(candidate.description)
@@ -57,6 +58,7 @@ def _restore_prices(request: ParseRequest, candidate: Candidate) -> list[Price]:
 
 
 def _restore_date(request: ParseRequest, candidate: Candidate) -> Candidate:
+    """Return the candidate with the date or zone written in its text, if the LLM dropped or changed that."""
     written = find_written_date(candidate, request)
     if written is None:
         return candidate
@@ -69,39 +71,50 @@ def _restore_date(request: ParseRequest, candidate: Candidate) -> Candidate:
 
 
 def _verify_nights(price: Price, source: str) -> Price:
-    """An invented number of nights could make any stay look cheap."""
+    """Return the price without its number of nights, unless the source has that number.
+
+    An invented number of nights could make any stay look cheap.
+    """
     words = split_words(digitise_counts(digitise_numbers(source.lower())))
     is_valid = price.nights is None or str(price.nights) in words
     return price if is_valid else price.replace(nights=None)
 
 
 def _keeps_price(parsed: Sequence[Price], written: Sequence[Price]) -> bool:
-    """Of several amounts, the LLM may choose ("was €80, now €40") or add up ("€40 plus €5"). "$" has many meanings."""
+    """Return whether the LLM found prices, and each agrees with what is written.
+
+    Of several amounts, the LLM may choose ("was €80, now €40") or add up ("€40 plus €5"). "$" has many meanings.
+    """
     total = sum(price.amount for price in written)
-    return bool(parsed) and all(
-        any(
-            price.amount in (each.amount, total)
-            and each.currency in (price.currency, None, "USD")
-            and each.per in (price.per, None)
-            for each in written
+
+    def agrees(price: Price, stated: Price) -> bool:
+        return (
+            price.amount in (stated.amount, total)
+            and stated.currency in (price.currency, None, "USD")
+            and stated.per in (price.per, None)
         )
-        for price in parsed
-    )
+
+    return bool(parsed) and all(any(agrees(price, stated) for stated in written) for price in parsed)
 
 
 def _drops_zone(candidate: Candidate, written: Interval, request: ParseRequest) -> bool:
-    """Whether the LLM left the written clock time in the room's zone, although the option names one other zone."""
-    meanings = [zone for each in find_zones(candidate.description) for zone in list_meanings(each, request.timezone)]
+    """Return whether the LLM left the written time in the room's zone, although the option names one other."""
+    mentions = find_zones(candidate.description)
+    meanings = [zone for mention in mentions for zone in list_meanings(mention, request.timezone)]
     start = candidate.start
     return len(meanings) == 1 and start != written.start and start == written.start.replace(tzinfo=request.zone)
 
 
 def _keeps_date(candidate: Candidate, written: Interval) -> bool:
-    """Compare wall-clock times, because the LLM may know a time zone that the date parser does not."""
+    """Return whether the LLM's time overlaps the written one, or its series starts within a week of it.
+
+    Compare wall-clock times, because the LLM may know a time zone that the date parser does not.
+    """
     if recurrence := candidate.attributes.recurrence:
         return 0 <= ((recurrence.first_day or date.min) - written.start.date()).days < 7
     if candidate.start is None or candidate.end is None:
         return False
+
     start = candidate.start.replace(tzinfo=None)
     end = candidate.end.replace(tzinfo=None)
     first = written.start.replace(tzinfo=None)

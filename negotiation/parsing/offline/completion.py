@@ -23,10 +23,11 @@ def complete_proposal(proposal: RoomQuestion, typed: Sequence[Issue]) -> RoomQue
         proposal: What is put to the vote. Every issue has candidates.
         typed: The issues as a parser returned them.
     """
-    known = {(issue.name, each.id) for issue in typed for each in issue.candidates}
+    known = {(issue.name, candidate.id) for issue in typed for candidate in issue.candidates}
     issues: list[Issue] = []
     for issue in proposal.issues:
-        new = {each.id for each in issue.without_mediated().candidates if (issue.name, each.id) not in known}
+        candidates = issue.without_mediated().candidates
+        new = {candidate.id for candidate in candidates if (issue.name, candidate.id) not in known}
         if new and isinstance(issue, ListIssue):
             completed = issue.with_candidates(_complete_candidates(issue, issue.kind, new, proposal))
             issue = type_standard_answers(completed, proposal.question)
@@ -35,18 +36,24 @@ def complete_proposal(proposal: RoomQuestion, typed: Sequence[Issue]) -> RoomQue
 
 
 def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], proposal: RoomQuestion) -> list[Candidate]:
-    """Parse the whole list, because "the 4th" takes its month from a neighbour."""
-    options = (OptionRequest.from_text(each.id, each.label, each.facts) for each in issue.candidates)
+    """Return an issue's candidates, with parsed values added to those whose IDs are `new`.
+
+    The whole list is parsed, because "the 4th" takes its month from a neighbour.
+    """
+    options = (
+        OptionRequest.from_text(candidate.id, candidate.label, candidate.facts) for candidate in issue.candidates
+    )
     given = IssueRequest(name=fit_title(issue.name, 200), kind=kind, options=tuple(options))
     request = ParseRequest(question="", issues=(given,), asked_at=proposal.asked_at, timezone=proposal.timezone)
     (parsed,) = parse_question(request).issues
     return [
-        _complete_candidate(each, found, issue) if each.id in new else each
-        for each, found in zip(issue.candidates, parsed.candidates, strict=True)
+        _complete_candidate(candidate, found, issue) if candidate.id in new else candidate
+        for candidate, found in zip(issue.candidates, parsed.candidates, strict=True)
     ]
 
 
 def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:
+    """Fill a candidate's missing values from its parsed label, and then from the time of the issue's occasion."""
     at_occasion = make_candidate(parsed.label, (), issue.occasion, OptionAttributes())
     stated = merge_candidate(candidate, parsed)
     return merge_candidate(stated, at_occasion).replace(facts=candidate.facts, ceiling=candidate.ceiling)

@@ -81,12 +81,14 @@ def split_sentences(text: str) -> list[str]:
     sentences = []
     for line in text.splitlines():
         prose, bullet, items = " ".join(line.split()).partition("•")
-        sentences += [*split(r"(?<=[.?!]) ", prose), *([bullet + items] if items else [])]
+        sentences += split(r"(?<=[.?!]) ", prose)
+        if items:
+            sentences.append(bullet + items)
     return sentences
 
 
 def has_alternatives(text: str) -> bool:
-    """Whether the text has an "or" between two parts."""
+    """Return whether the text has an "or" between two parts."""
     return len(split(OR, text)) > 1
 
 
@@ -95,8 +97,10 @@ def split_items(text: str) -> list[ListItem]:
 
     "And" separates only the last two items, and only if there is no "or": "fish and chips".
     """
-    if len(parts := split("•" if "•" in text else r";| / | \| ", text)) > 1:
+    parts = split("•" if "•" in text else r";| / | \| ", text)
+    if len(parts) > 1:
         return [parse_item(remove(rf"^(?:{OR}|and )", part)) for part in parts]
+
     parts = split(rf",? ?{OR}|,(?! (?:{_DETAIL}|which |with |but |no ))", text)
     if all(parse_prices(part) and len(split_words(part)) <= 4 for part in split(f",|{OR}", text)):
         parts = split(f",|{OR}", text)
@@ -108,9 +112,8 @@ def split_items(text: str) -> list[ListItem]:
 def parse_item(text: str) -> ListItem:
     """Separate an entry's label, without its article, from what is written about it."""
     bracketed = [fact for match in _BRACKETS.finditer(text) for fact in split("[,;]", match[1])]
-    label, *facts = split(
-        rf"[,:]| [-\u2013\u2014] |(?<=[^\W\d])(?<!\bthe)(?<!\ba) (?={_DETAIL})", _BRACKETS.sub("", text), 1
-    ) or [text]
+    end_of_label = rf"[,:]| [-\u2013\u2014] |(?<=[^\W\d])(?<!\bthe)(?<!\ba) (?={_DETAIL})"
+    label, *facts = split(end_of_label, _BRACKETS.sub("", text), 1) or [text]
     label = remove(r"^(?:either |maybe )?(?-i:(?:the|an?) )?", label).strip('"“” ') or label
     return ListItem(label or "?", (*facts, *bracketed))
 
@@ -120,12 +123,17 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
 
     "6/3/2028" is read like the request's other dates, or else as in the country of its time zone.
     """
-    options = (each for issue in request.issues for each in issue.options if not each.start)
-    dates = list(_SLASHED.finditer("\n".join([request.question, *(each.label for each in options)])))
-    orders = {int(each[2]) > 12 for each in dates if max(int(each[1]), int(each[2])) > 12}
-    month_first = orders.pop() if len(orders) == 1 else _writes_month_first(request.timezone) if dates else None
+    labels = [option.label for issue in request.issues for option in issue.options if not option.start]
+    dates = list(_SLASHED.finditer("\n".join([request.question, *labels])))
+    orders = {int(date[2]) > 12 for date in dates if max(int(date[1]), int(date[2])) > 12}
+    month_first = None
+    if len(orders) == 1:
+        month_first = orders.pop()
+    elif dates:
+        month_first = _writes_month_first(request.timezone)
 
     def rewrite(text: str) -> str:
+        """Write timestamps, "a.m.", short months and slashed dates in the forms that the parser reads."""
         for pattern in (_TIMESTAMP, _CLOCK_WITH_OFFSET):
             text = pattern.sub(r" \1 UTC\2", text)
         text = _SHORT_MONTH.sub(r"\1", _DOTTED_HALF.sub(r"\1m", text))
@@ -135,21 +143,29 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
         label = rewrite(option.label)
         return option.replace(label=label) if len(label) <= MAX_LABEL_LENGTH else option
 
-    issues = tuple(x.replace(options=tuple(map(rewrite_option, x.options))) for x in request.issues)
-    ambiguous = [x[0] for x in dates if month_first is None and 12 >= int(x[1]) != int(x[2]) <= 12]
+    issues = tuple(issue.replace(options=tuple(map(rewrite_option, issue.options))) for issue in request.issues)
+    ambiguous = [date[0] for date in dates if month_first is None and 12 >= int(date[1]) != int(date[2]) <= 12]
     return request.replace(question=rewrite(request.question), issues=issues), ambiguous
 
 
 def _spell_date(match: re.Match[str], *, month_first: bool) -> str:
+    """Write a slashed date with its month's name, as in "6 March 2028". One without a valid month stays as it is."""
     day = int(match[1])
     month = int(match[2])
     if month > 12 or (month_first and day <= 12):
         day, month = month, day
-    return f"{day} {month_name[month]}{f' 20{match[3]}' if match[3] else ''}" if 1 <= month <= 12 else match[0]
+    if not 1 <= month <= 12:
+        return match[0]
+
+    year = f" 20{match[3]}" if match[3] else ""
+    return f"{day} {month_name[month]}{year}"
 
 
 def _writes_month_first(zone: str) -> bool | None:
-    """Return None unless CLDR's short date for the zone's country has slashes and ends in the year."""
+    """Return whether the country of a time zone writes the month before the day.
+
+    Return None unless CLDR's short date for the zone's country has slashes and ends in the year.
+    """
     if (territory := find_territory(zone)) in (None, "001"):
         return None
     try:

@@ -30,6 +30,7 @@ COUNT = rf"(?:[1-9]\d?|{join_locales(lambda locale: locale.numbers)})"
 _ORDINALS = get_locale("en").ordinals
 _FREQUENCIES = {"day": "DAILY", "week": "WEEKLY", "month": "MONTHLY"}
 _ADVERBS = {frequency.lower(): (frequency, 1) for frequency in _FREQUENCIES.values()}
+_ADVERBS |= {"fortnightly": ("WEEKLY", 2), "biweekly": ("WEEKLY", 2), "quarterly": ("MONTHLY", 3)}
 
 _EVENING = (18 * 60, 22 * 60)
 _REST_OF_WEEK = timedelta(days=6)
@@ -55,7 +56,6 @@ _BOUND = "|".join(map(date_word, ("until", "from", "starting", "before", "after"
 _QUANTITY = (
     rf"\b(?:{COUNT}|half(?: a)?|per|every)[ -](?:(?:day|week|month|year)s?|fortnight)\b|(?:week|month)ly|\btwice\b"
 )
-_ADVERBS |= {"fortnightly": ("WEEKLY", 2), "biweekly": ("WEEKLY", 2), "quarterly": ("MONTHLY", 3)}
 _CADENCE = re.compile(
     rf"\b(?:(?<!-)(?P<adverb>bi-weekly|{'|'.join(_ADVERBS)})"
     rf"|(?<!of )(?:every|each|once a) (?:(?P<step>other|{COUNT}) )?(?P<unit>day|week|month)s?"
@@ -92,6 +92,7 @@ def _read_cadence(text: str) -> Cadence:
         else:
             interval = parse_count(match["step"] or "1") or 2
             cadence = cadence._replace(frequency=_FREQUENCIES[match["unit"]], interval=interval)
+
     if length := _LENGTH.search(text.lower()):
         unit = relativedelta(weeks=1) if length[2] == "week" else relativedelta(months=1)
         cadence = cadence._replace(length=unit * (parse_count(length[1]) or 1))
@@ -118,6 +119,7 @@ def _apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> 
         rule += f";INTERVAL={cadence.interval}"
     if cadence.times:
         rule += f";COUNT={cadence.times}"
+
     last = recurrence.last_day
     if cadence.length:
         last = (recurrence.first_day or earliest) + cadence.length - timedelta(days=1)
@@ -133,10 +135,13 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
     """
     text = _unbracket(_remove_cadence(remove_zones(text))).replace(" ,", ",")
     text = _BOUND_AFTER_CLOCK.sub(r"\1,", text)
-    clauses = split("[,;]", _HALF_DAY.sub(lambda x: x[1] + ("morning" if x[2] in "aA" else "afternoon"), text))
+    text = _HALF_DAY.sub(lambda match: match[1] + ("morning" if match[2] in "aA" else "afternoon"), text)
+    clauses = split("[,;]", text)
     kept = ", ".join(clause for clause in clauses if not search(_NOT_ATTENDED, clause))
+
     length = min(parse_minutes(kept) or minutes or DEFAULT_MINUTES, 24 * 60)
     pattern = parse_time_pattern(remove_durations(remove_prices(kept)), today, "next", length)
+
     if not search(rf"{CLOCK}|\b(?:at|after|before) \w+\W*$|\d-\d", kept):  # nobody meets from 5:00 for "morning"
         parts = (
             _EVENING if start >= 17 * 60 else (max(start, min(540, end - 60)), end) for start, end in pattern.hours
@@ -144,30 +149,34 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
         pattern = pattern._replace(hours=tuple(parts))
     if (parse_minutes(kept) or minutes) and search(rf"\bfrom {CLOCK}(?! ?-| to| until| till)", kept):
         pattern = pattern._replace(hours=tuple((start, start + length) for start, _ in pattern.hours))
-    return pattern._replace(hours=tuple(_close_hours(each, kept, length) for each in pattern.hours))
+    return pattern._replace(hours=tuple(_close_hours(hours, kept, length) for hours in pattern.hours))
 
 
 def _close_hours(hours: Hours, text: str, length: int) -> Hours:
-    """A meeting at 23:00 runs past midnight, and one "before noon" does not start at midnight."""
-    (start, end) = hours
+    """Correct hours that reach midnight only because the text leaves one end open.
+
+    A meeting at 23:00 runs past midnight, and one "before noon" does not start at midnight.
+    """
+    start, end = hours
     clocks = find_clock_times(text.lower())
-    if end == DAY_MINUTES and any(each.kind == "at" and each.start == start for each in clocks):
+    if end == DAY_MINUTES and any(clock.kind == "at" and clock.start == start for clock in clocks):
         return start, start + length
-    return (max(0, min(540, end - 60)), end) if not start and any(each.kind == "before" for each in clocks) else hours
+    if not start and any(clock.kind == "before" for clock in clocks):
+        return max(0, min(540, end - 60)), end
+    return hours
 
 
 def is_qualifier(text: str, today: date) -> bool:
-    """Whether the text only adds a zone, a length, a frequency or a first or last day to some time."""
+    """Return whether the text only adds a zone, a length, a frequency or a first or last day to some time."""
     pattern = read_time(f"12:00, {_LENGTH.sub(' ', text)}", today)
-    is_bound = all(days.first == date.min or days.last == date.max for days in pattern.dates) or search(
-        "^(?:starting|from) ", text
-    )
+    is_open_ended = all(days.first == date.min or days.last == date.max for days in pattern.dates)
+    is_bound = is_open_ended or search("^(?:starting|from) ", text)
     is_plain = not (pattern.rest or pattern.weekdays or read_time(text, today).hours or search(_NOT_ATTENDED, text))
     return bool(is_bound) and is_plain
 
 
 def is_time(text: str, today: date) -> bool:
-    """Whether the text is a time and nothing else. Meals are things to choose."""
+    """Return whether the text is a time and nothing else. Meals are things to choose."""
     pattern = read_time(text, today)
     is_thing = search(rf"lunch\b|breakfast|{_NOT_ATTENDED}", text)
     return bool(pattern.has_days or pattern.hours) and not pattern.rest and not is_thing
@@ -181,16 +190,16 @@ def share_month(labels: Sequence[str], context: str) -> list[str]:
     """
     months = [search(rf"\b{MONTH}\b(?: \d{{4}})?", label) if search(DATE, label) else None for label in labels]
     stated = search(rf"(?<=\bin ){MONTH}\b", context)
+
     completed = []
     for index, label in enumerate(labels):
         lead = rf"(?:^|\b(?:{join_patterns(WEEKDAYS)},?|the|on) )"
         day = search(rf"{lead}{NUMBER}(?:(?: ?[-\u2013] ?| to ){NUMBER})?(?=$|,| at )", label)
         fallback = stated if search("[a-z]", label) else None
         month = next(filter(None, (*months[index:], *reversed(months[:index]), fallback)), None)
-        needs_month = not months[index]
-        completed.append(
-            f"{label[: day.end()]} {month[0]}{label[day.end() :]}" if day and month and needs_month else label
-        )
+        if day and month and not months[index]:
+            label = f"{label[: day.end()]} {month[0]}{label[day.end() :]}"
+        completed.append(label)
     return completed
 
 
@@ -199,22 +208,32 @@ def _share_period(labels: Sequence[str], today: date) -> Iterator[tuple[DateRang
 
     "Saturday or Sunday next week" shares a period. In "Saturday or Sunday 6 June", the days follow each other.
     """
-    named = {at: read_time(label, today).dates for at, label in enumerate(labels) if search(rf"\b{WEEKDAY}\b", label)}
-    dated = {at: dates[0] for at, dates in named.items() if len(dates) == 1}
-    for at in range(len(labels)):
-        if (other := min((x for x in dated if x >= at), default=max(dated, default=None))) is None:
+    dated: dict[int, DateRange] = {}
+    for index, label in enumerate(labels):
+        if search(rf"\b{WEEKDAY}\b", label):
+            dates = read_time(label, today).dates
+            if len(dates) == 1:
+                dated[index] = dates[0]
+
+    for index in range(len(labels)):
+        if not dated:
             yield ()
             continue
+
+        other = min((later for later in dated if later >= index), default=max(dated))
         first, last = dated[other]
-        if first == last:
-            first, last = (first - _REST_OF_WEEK, last) if other > at else (first, last + _REST_OF_WEEK)
+        if first == last and other > index:
+            first -= _REST_OF_WEEK
+        elif first == last:
+            last += _REST_OF_WEEK
         yield (DateRange(first, last),)
 
 
 def _has_skipped_time(text: str, today: date) -> bool:
-    """Whether `read_time` skips a clause that names a time, such as "but not this week"."""
-    skipped = (remove(_NOT_ATTENDED, x) for x in split("[,;]", _unbracket(text)) if search(_NOT_ATTENDED, x))
-    return any((pattern := read_time(clause, today)).has_days or pattern.hours for clause in skipped)
+    """Return whether `read_time` skips a clause that names a time, such as "but not this week"."""
+    skipped = (clause for clause in split("[,;]", _unbracket(text)) if search(_NOT_ATTENDED, clause))
+    patterns = (read_time(remove(_NOT_ATTENDED, clause), today) for clause in skipped)
+    return any(pattern.has_days or pattern.hours for pattern in patterns)
 
 
 def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) -> list[When]:
@@ -224,17 +243,22 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
     shared = read_time(context, today)
     labels = share_month([item.label for item in items], context)
     if len(items) > 1 and not any(parse_minutes(item.text) for item in items[:-1]):
-        minutes = minutes or parse_minutes(", ".join(x for x in items[-1].facts if is_qualifier(x, today)))
-    times: list[When] = []
-    dated = (each for label in labels if is_time(label, today) and (each := read_time(label, today)).has_days)
+        minutes = minutes or parse_minutes(", ".join(fact for fact in items[-1].facts if is_qualifier(fact, today)))
+
+    patterns = (read_time(label, today) for label in labels if is_time(label, today))
+    dated = (pattern for pattern in patterns if pattern.has_days)
     day = shared if _is_fixed(shared, context) else next(dated, None)
+
+    times: list[When] = []
     for label, item, period in zip(labels, items, _share_period(labels, today), strict=True):
-        parts = [x for x in (label, *item.facts) if _states_time(x, today, is_day_fixed=day is shared)]
-        text = ", ".join([*parts, *(x for x in item.facts if x not in parts and is_qualifier(x, today))])
+        parts = [part for part in (label, *item.facts) if _states_time(part, today, is_day_fixed=day is shared)]
+        qualifiers = [fact for fact in item.facts if fact not in parts and is_qualifier(fact, today)]
+        text = ", ".join([*parts, *qualifiers])
         own = read_time(_drop_past_mention(text, today), today, minutes)
         if not (own.has_days or own.hours):
             times.append(None)
             continue
+
         if own.weekdays and not own.dates:
             own = own._replace(dates=period)
         day = own if own.has_days else day
@@ -256,9 +280,8 @@ def find_occasion(context: str, request: ParseRequest) -> When:
     if not _is_fixed(pattern, context) and (pattern.has_days or not search(CLOCK, context)):
         return None
     pattern = pattern._replace(hours=_read_hours(context, request.today))
-    return _place_series(pattern, "", context, request) or _place(
-        pattern, pattern, request, repeats=bool(search(_REPEATS, context))
-    )
+    repeats = bool(search(_REPEATS, context))
+    return _place_series(pattern, "", context, request) or _place(pattern, pattern, request, repeats=repeats)
 
 
 def find_window(name: str, context: str, today: date) -> TimeWindow:
@@ -273,10 +296,13 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
     window = TimeWindow(None if first == date.min else first, None if last == date.max else last)
     if unit := search(r"\bweek(end)?s?$", name):
         return window._replace(weekdays=frozenset([5 if unit[1] else 0]), days=2 if unit[1] else 7)
+
     hours = _read_hours(f"{name}, {context}", today)
     weekdays = frozenset[int]() if first == last else pattern.weekdays
     span = (max(hours[0][0], min(8 * 60, hours[0][1] - 60)), hours[-1][1]) if hours else None
-    if (cadence := _read_cadence(context)).frequency == "WEEKLY":
+
+    cadence = _read_cadence(context)
+    if cadence.frequency == "WEEKLY":
         first, until = _find_bounds(context, today)
         first = max(first, today + timedelta(days=1))
         with suppress(ValueError):
@@ -293,6 +319,7 @@ def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval |
     pattern = read_time(text, request.today)
     if search(r"\b(?:0?\d|1[0-2])/(?:0?\d|1[0-2])/", text):  # the day or the month may come first
         return None
+
     request = request.in_zone(find_zone(candidate.description, request.timezone))
     if len(pattern.dates) != 1 or pattern.dates[0].first == date.min or pattern.dates[0].last == date.max:
         return None
@@ -302,7 +329,7 @@ def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval |
 
 
 def only_mentions_past(text: str, today: date) -> bool:
-    """Whether the text's date is part of a name and already over, as in "the minutes of 3 May"."""
+    """Return whether the text's date is part of a name and already over, as in "the minutes of 3 May"."""
     pattern = read_time(text, today - _RECENT)
     if pattern.hours or not (pattern.dates and search(DATE, text)) or _isolate_times(text, today):
         return False
@@ -317,14 +344,14 @@ def _isolate_times(text: str, today: date) -> str:
 
 
 def _drop_past_mention(text: str, today: date) -> str:
-    """Of "the minutes of 3 May on 12 June", keep "12 June"."""
+    """Drop a past date that is only part of a name: of "the minutes of 3 May on 12 June", keep "12 June"."""
     stated = _isolate_times(text, today)
     return stated if search(DATE, stated) and only_mentions_past(text.replace(stated, ""), today) else text
 
 
 def find_zone(text: str, own: str) -> str:
     """Return the IANA name of the first zone that the text states, or else `own`."""
-    return next((zone for each in find_zones(text) for zone in list_meanings(each, own)), own)
+    return next((zone for mention in find_zones(text) for zone in list_meanings(mention, own)), own)
 
 
 def list_meanings(mention: ZoneMention, own: str) -> tuple[str, ...]:
@@ -333,11 +360,15 @@ def list_meanings(mention: ZoneMention, own: str) -> tuple[str, ...]:
 
 
 def _unbracket(text: str) -> str:
+    """Replace round brackets with commas, so that their content is a clause of its own."""
     return text.replace("(", ", ").replace(")", ", ")
 
 
 def _states_time(text: str, today: date, *, is_day_fixed: bool) -> bool:
-    """Not "night train" or "Hotel August", nor "Sunday roast" if the day is settled."""
+    """Return whether a text says when something takes place.
+
+    "Night train" and "Hotel August" do not, and nor does "Sunday roast" if the day is fixed.
+    """
     if search(_PLAIN_TIME, text):
         return True
     has_weekday = not is_day_fixed and bool(read_time(text, today).weekdays)
@@ -345,10 +376,12 @@ def _states_time(text: str, today: date, *, is_day_fixed: bool) -> bool:
 
 
 def _read_hours(text: str, today: date) -> tuple[Hours, ...]:
+    """Return the hours that a text states, or else the evening if it mentions a dinner."""
     return read_time(text, today).hours or ((_EVENING,) if search(r"\b(?:dinner|supper)\b", text) else ())
 
 
 def _is_fixed(pattern: TimePattern, text: str) -> bool:
+    """Return whether a pattern fixes an occasion: one weekday, one date, or written dates at most a month apart."""
     if len(pattern.dates) != 1 or len(pattern.weekdays) == 1:
         return len(pattern.dates) < 2 and len(pattern.weekdays) == 1
     first, last = pattern.dates[0]
@@ -356,7 +389,10 @@ def _is_fixed(pattern: TimePattern, text: str) -> bool:
 
 
 def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, repeats: bool) -> When:
-    """A weekday is the first such day in the dates that the question names, or else the next one."""
+    """Put a pattern on the calendar as an interval or a recurrence. Return None if it does not fit.
+
+    A weekday is the first such day in the dates that the question names, or else the next one.
+    """
     hours = ((pattern.hours[0][0], pattern.hours[-1][1]),) if pattern.hours else ()
     dates = (DateRange(pattern.dates[0].first, pattern.dates[-1].last),) if pattern.dates else ()
     if pattern.weekdays and not repeats and not (dates and (dates[0].last - dates[0].first).days < 6):
@@ -366,6 +402,7 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
         if dates and first > dates[0].last:  # "Monday this week", asked on a Friday
             return None
         dates = (DateRange(first, first + timedelta(days=max((day - opening) % 7 for day in pattern.weekdays))),)
+
     if dates and not repeats:
         if dates[0].last - dates[0].first >= MAX_DURATION:
             return None
@@ -375,9 +412,11 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
 
 
 def _place_item(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> When:
+    """Put an item's time on the calendar: as a series, a span between two moments, or else a plain time."""
     shared = read_time(context, request.today)
     if when := _place_series(pattern, text, context, request) or _place_ends(text, shared, request):
         return when
+
     repeats = bool(search(_REPEATS, text) or search(r"\b(?:every|weekly|regular)\b", context))
     repeats |= not (pattern.dates or shared.dates) and bool(search("weekend", text))  # which one is not stated
     when = _place(pattern, shared, request, repeats=repeats)
@@ -387,6 +426,7 @@ def _place_item(pattern: TimePattern, text: str, context: str, request: ParseReq
 
 
 def _count_days(text: str) -> int:
+    """Return the length in days that a text states, or 1."""
     length = search(DAYS, _remove_cadence(text))
     return (parse_count(length[1].lower()) or 1) if length else 1
 
@@ -394,30 +434,36 @@ def _count_days(text: str) -> int:
 def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interval | None:
     """Place "16 March 14:00 to 18 March 12:00", where each end has a day and a clock time."""
     ends = re.split(r" (?:to|until|[-\u2013]) ", text)
-    patterns = [read_time(each, request.today) for each in ends if search(CLOCK, each)]
-    if len(patterns) != 2 or not all(each.has_days and each.hours for each in patterns):
+    patterns = [read_time(end, request.today) for end in ends if search(CLOCK, end)]
+    if len(patterns) != 2 or not all(pattern.has_days and pattern.hours for pattern in patterns):
         return None
-    if not isinstance(first := _place(patterns[0], shared, request, repeats=False), Interval):
+
+    first = _place(patterns[0], shared, request, repeats=False)
+    if not isinstance(first, Interval):
         return None
-    last = _place(
-        patterns[1], shared._replace(dates=(DateRange(first.start.date(), date.max),)), request, repeats=False
-    )
+
+    afterwards = shared._replace(dates=(DateRange(first.start.date(), date.max),))
+    last = _place(patterns[1], afterwards, request, repeats=False)
     if isinstance(last, Interval) and timedelta() < last.start - first.start < MAX_DURATION:
         return Interval(start=first.start, end=last.start)
     return None
 
 
 def _place_series(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> Recurrence | None:
-    """A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call."""
+    """Return the dated series that a text and its context describe, or None if they describe none.
+
+    A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call.
+    """
     cadence = _read_cadence(f"{context}, {text}")
     tomorrow = request.today + timedelta(days=1)
     if not pattern.has_days and (shared := read_time(context, request.today)).weekdays:
         pattern = shared._replace(hours=pattern.hours)
-    is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or search(
-        rf"\b(?:every|{WEEKDAY}s|regular|recurring)\b", context
-    )
+
+    is_regular = search(rf"\b(?:every|{WEEKDAY}s|regular|recurring)\b", context)
+    is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or is_regular
     if not (cadence.repeats or (pattern.weekdays and is_plural) or search("MONTHLY|INTERVAL", pattern.rrule)):
         return None
+
     rule = pattern.rrule
     if pattern.dates and pattern.dates[0].first == pattern.dates[0].last:
         if not (_read_cadence(text).repeats or is_plural or cadence.times or cadence.length):
@@ -425,8 +471,10 @@ def _place_series(pattern: TimePattern, text: str, context: str, request: ParseR
         rule = rule if pattern.weekdays else f"FREQ={cadence.frequency}"
     elif not (pattern.weekdays or cadence.frequency):
         return None
+
     first, last = _find_bounds(f"{context}, {text}", request.today)
-    start, end = (to_time(pattern.hours[0][0]), to_time(pattern.hours[-1][1])) if pattern.hours else (None, None)
+    start = to_time(pattern.hours[0][0]) if pattern.hours else None
+    end = to_time(pattern.hours[-1][1]) if pattern.hours else None
     try:
         days = Recurrence(rrule=rule, first_day=max(first, tomorrow), last_day=last, start_time=start, end_time=end)
         return _apply_cadence(days, cadence, tomorrow)
@@ -444,9 +492,10 @@ def _find_bounds(text: str, today: date) -> tuple[date, date | None]:
 
 def find_unread_zones(request: ParseRequest) -> Iterator[str]:
     """Yield the names of zones that are unknown or ambiguous."""
-    given = (" ".join((x.label, *x.facts)) for issue in request.issues for x in issue.options if not x.start)
+    options = [option for issue in request.issues for option in issue.options]
+    given = (" ".join((option.label, *option.facts)) for option in options if not option.start)
     for text in (request.question, *given):
-        yield from (each.text for each in find_zones(text) if len(list_meanings(each, request.timezone)) != 1)
+        yield from (mention.text for mention in find_zones(text) if len(list_meanings(mention, request.timezone)) != 1)
         for place in _PLACE_AFTER_CLOCK.finditer(text):  # "9am in Tokyo" may or may not be Tokyo's time
             zones = look_up_zone(f"{place[1]} time")
             if zones and not find_zones(text) and list_abbreviations(zones[0]) != list_abbreviations(request.timezone):
@@ -455,34 +504,37 @@ def find_unread_zones(request: ParseRequest) -> Iterator[str]:
 
 def find_unread_times(options: Sequence[Candidate], context: Sequence[str], request: ParseRequest) -> Iterator[str]:
     """Yield the options of a choice of times, and the texts around it, that say more than the options' values."""
-    has_several_zones = len({each.zones for each in find_zones(request.question)}) > 1
-    for each in options:
-        zones = len(find_zones(each.description))
-        if zones > 1 or (has_several_zones and not zones) or _is_partly_read(each, request.today):
-            yield each.description
+    has_several_zones = len({mention.zones for mention in find_zones(request.question)}) > 1
+    for option in options:
+        zones = len(find_zones(option.description))
+        if zones > 1 or (has_several_zones and not zones) or _is_partly_read(option, request.today):
+            yield option.description
     yield from (text for text in context if _says_more(text, options, request.today))
 
 
 def _is_partly_read(option: Candidate, today: date) -> bool:
+    """Return whether an option's text says something about its time that its values lack, or that is ambiguous."""
     pattern = read_time(_LENGTH.sub(" ", option.label) if option.series else option.label, today)
     lost_date = search(DATE, option.label) and not pattern.dates  # 30 February
     minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
     lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
     is_midnight = search(r"(?<!to )(?<!til )(?<!-)midnight", option.label)  # at the start or the end of that day?
     is_in_clock_change = option.start and not datetime_exists(option.start)
+
     if pattern.rest or lost_date or lost_hours or is_midnight or is_in_clock_change:
         return True
     if _has_skipped_time(option.description, today):
         return True
     if option.series:
         return not all(is_qualifier(fact, today) for fact in option.facts)
-    return _read_cadence(option.description).repeats or bool(
-        search(_QUANTITY, read_time(option.description, today).rest)
-    )
+    if _read_cadence(option.description).repeats:
+        return True
+    return bool(search(_QUANTITY, read_time(option.description, today).rest))
 
 
 def _says_more(text: str, options: Sequence[Candidate], today: date) -> bool:
-    if options and all(each.series for each in options):
+    """Return whether a text beside the options states a repetition, a length or a bound that they do not have."""
+    if options and all(option.series for option in options):
         rest = read_time(_LENGTH.sub(" ", text), today).rest
         return bool(search(rf"{_QUANTITY}|\b(?:{COUNT}|{_BOUND})\b(?![:-])", rest))
     rest = read_time(text if any(map(_has_hours, options)) else remove(DAYS, text), today).rest
@@ -490,6 +542,7 @@ def _says_more(text: str, options: Sequence[Candidate], today: date) -> bool:
 
 
 def _has_hours(option: Candidate) -> bool:
+    """Return whether an option has a time of day, and not only whole days."""
     if recurrence := option.attributes.recurrence:
         return bool(recurrence.start_time or recurrence.end_time)
-    return any(each and (each.hour or each.minute) for each in (option.start, option.end))
+    return any(moment and (moment.hour or moment.minute) for moment in (option.start, option.end))
