@@ -77,29 +77,25 @@ class BallotForm:
     def __init__(self, asked: RoomQuestion, filled: Sequence[Issue], person: str) -> None:
         self._asked = fill_shortlists(asked)
         self._person = person
-        self._open = {each.name for each in self._asked.open_issues}
+        self._open = {issue.name for issue in self._asked.open_issues}
         self.issues = list_ballot_issues(asked, filled)
 
     def list_sections(self, marks: Sequence[Mark], ratings: Ratings) -> list[BallotSection]:
         """Return the form, filled in with the person's last vote and their twin's suggestions."""
         own = {mark.target: find_answer(mark.score) for mark in marks}
-        return [
-            BallotSection(
-                issue=issue.name,
-                kind=issue.kind,
-                rows=tuple(
-                    BallotRow(
-                        option=shown,
-                        answer=own.get((issue.name, id)),
-                        suggested=_suggest(ratings.get((issue.name, id)), issue.is_time(shown)),
-                        in_doubt=_is_in_doubt(ratings.get((issue.name, id))),
-                    )
-                    for id, shown in self._list_rows(issue).items()
-                ),
-                accepts_ideas=self._accepts_ideas(issue),
-            )
-            for issue in self.issues
-        ]
+        sections = []
+        for issue in self.issues:
+            rows = []
+            for id, shown in self._list_rows(issue).items():
+                answer = own.get((issue.name, id))
+                rating = ratings.get((issue.name, id))
+                suggested = _suggest(rating, issue.is_time(shown))
+                rows.append(BallotRow(option=shown, answer=answer, suggested=suggested, in_doubt=_is_in_doubt(rating)))
+
+            accepts_ideas = self._accepts_ideas(issue)
+            section = BallotSection(issue=issue.name, kind=issue.kind, rows=tuple(rows), accepts_ideas=accepts_ideas)
+            sections.append(section)
+        return sections
 
     def parse(self, answers: Mapping[str, Mapping[str, BallotAnswer]], ideas: Mapping[str, str]) -> Vote:
         """Convert a filled form to a vote. Rows without an answer are left to the twin.
@@ -111,37 +107,49 @@ class BallotForm:
         Raises:
             RequestError: Nothing is answered (422), or something is not on the ballot (409).
         """
-        rows = {(x.name, shown.id): (x, id) for x in self.issues for id, shown in self._list_rows(x).items()}
-        scores = {(name, id): ANSWER_SCORES[answer] for name, each in answers.items() for id, answer in each.items()}
-        extendable = {each.name: each for each in self.issues if self._accepts_ideas(each)}
+        rows: dict[tuple[str, str], tuple[Issue, str]] = {}
+        for issue in self.issues:
+            for id, shown in self._list_rows(issue).items():
+                rows[issue.name, shown.id] = issue, id
+
+        scores: dict[tuple[str, str], float] = {}
+        for name, by_option in answers.items():
+            for id, answer in by_option.items():
+                scores[name, id] = ANSWER_SCORES[answer]
+
+        extendable = {issue.name: issue for issue in self.issues if self._accepts_ideas(issue)}
         if scores.keys() - rows.keys() or ideas.keys() - extendable.keys():
             raise RequestError("An answer is for an option that is not on the ballot.", 409, "Reload the ballot.")
         if not (scores or ideas):
             raise RequestError("Nothing is answered yet.", 422, "Mark at least one option.")
+
         marks = [mark for key, score in scores.items() for mark in mark_row(*rows[key], score)]
-        proposed = {
-            issue.name: tuple(x for x in issue.candidates if scores.get((issue.name, x.id), 0) > NO_OPINION)
-            for issue in self.issues
-            if issue.name in self._open and issue.subject_kind == "time"
-        }
+        proposed: dict[str, tuple[Candidate, ...]] = {}
+        for issue in self.issues:
+            if issue.name in self._open and issue.subject_kind == "time":
+                wanted = (day for day in issue.candidates if scores.get((issue.name, day.id), 0) > NO_OPINION)
+                proposed[issue.name] = tuple(wanted)
+
         for name, label in ideas.items():
-            same = (each for each in extendable[name].candidates if each.label.casefold() == label.casefold())
+            same = (listed for listed in extendable[name].candidates if listed.label.casefold() == label.casefold())
             idea = next(same, Candidate(id=label.lower()[:128], label=label))
             proposed[name] = (idea,)
             marks += mark_row(extendable[name], idea.id, MAX_SCORE)
         return Vote(person=self._person, marks=tuple(marks), proposed=proposed)
 
     def _accepts_ideas(self, issue: Issue) -> bool:
+        """Return whether the voter may add an option of their own to an issue."""
         return issue.name in self._open and issue.takes_ideas
 
     def _list_rows(self, issue: Issue) -> dict[str, Candidate]:
+        """Return what the voter's rows for an issue show, by the ID of the candidate that each row rates."""
         return issue.list_ballot_rows(self._person, self._asked.participants)
 
 
 def list_ballot_issues(asked: RoomQuestion, filled: Sequence[Issue]) -> list[Issue]:
     """Return the issues that were `asked`, with their `filled` candidates. An open day gets every day of its window."""
     asked = fill_shortlists(asked)
-    by_name = {each.name: each for each in filled}
+    by_name = {issue.name: issue for issue in filled}
     issues = []
     for original in asked.issues:
         issue = by_name.get(original.name, original).without_mediated()
@@ -151,9 +159,10 @@ def list_ballot_issues(asked: RoomQuestion, filled: Sequence[Issue]) -> list[Iss
 
 
 def _add_days(issue: TimeIssue, asked: RoomQuestion) -> Issue:
+    """Return an open time issue with the days of its window as candidates, up to a month of them."""
     count = _MAX_DAYS if issue.not_after else _DEFAULT_DAYS
     extended = issue.extend(issue.list_days(asked.asked_at, asked.timezone, count))
-    return issue.with_candidates(sorted(extended.candidates, key=lambda each: each.id))
+    return issue.with_candidates(sorted(extended.candidates, key=lambda day: day.id))
 
 
 def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings) -> list[Mark]:
@@ -163,8 +172,8 @@ def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings)
     """
     own = OwnVote(person, submissions)
     marks = []
-    for target, each in own.marks.items():
-        mark = each.mark
+    for target, own_mark in own.marks.items():
+        mark = own_mark.mark
         is_obstructed = target in ratings and own.list_unaccepted(target, ratings[target])
         if mark.says == "impossible":
             marks.append(mark.replace(score=ANSWER_SCORES["no"]))
@@ -176,7 +185,7 @@ def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings)
 def mark_row(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:
     """Yield the marks for a score (0-5) of the candidate with this ID. That of a "yes" implies that of its "no"."""
     yield Mark(issue=issue.name, candidate=candidate, says="scored", score=score)
-    if any(each.id == candidate and not each.is_choice for each in issue.candidates):
+    if any(listed.id == candidate and not listed.is_choice for listed in issue.candidates):
         return
     for refusal in filter(issue.declines, issue.candidates):
         yield Mark(issue=issue.name, candidate=refusal.id, says="scored", score=MAX_SCORE - score)
@@ -208,11 +217,15 @@ def find_answer(score: float | None) -> BallotAnswer | None:
 
 
 def _is_in_doubt(rating: Rating | None) -> bool:
+    """Return whether a twin cannot tell if a candidate keeps its person's limits."""
     return rating is not None and rating.status == "unknown"
 
 
 def _suggest(rating: Rating | None, is_time: bool) -> BallotAnswer | None:
-    """Never suggest a mere guess, nor accepting what may break a limit: a person may copy it into their vote."""
+    """Return the answer that a twin's rating suggests for a row, or None.
+
+    Never suggest a mere guess, nor accepting what may break a limit: a person may copy it into their vote.
+    """
     if rating is None or rating.predicted:
         return None
     if rating.veto or rating.score < REFUSED_BELOW:

@@ -64,11 +64,11 @@ class Listing(NamedTuple):
         """Return whether both are times on offer, and share some of their time or repeat alike."""
         if not (self.is_time and other.is_time):
             return False
-        one = self.subject
-        two = other.subject
-        if one.start and one.end and two.start and two.end:
-            return one.start < two.end and two.start < one.end
-        return one.attributes.recurrence is not None and one.attributes.recurrence == two.attributes.recurrence
+        first = self.subject
+        second = other.subject
+        if first.start and first.end and second.start and second.end:
+            return first.start < second.end and second.start < first.end
+        return first.attributes.recurrence is not None and first.attributes.recurrence == second.attributes.recurrence
 
 
 class IssueDiff:
@@ -109,7 +109,7 @@ class IssueDiff:
 
 def index_listings(issues: Sequence[Issue]) -> dict[Target, Listing]:
     """Return every candidate of the issues."""
-    return {(issue.name, each.id): Listing(issue, each) for issue in issues for each in issue.candidates}
+    return {(issue.name, listed.id): Listing(issue, listed) for issue in issues for listed in issue.candidates}
 
 
 def _find_missing(listings: dict[Target, Listing], others: dict[Target, Listing]) -> dict[Target, Listing]:
@@ -135,8 +135,8 @@ class Consent(NamedTuple):
     def join(cls, consents: Iterable["Consent"]) -> "Consent":
         """Return the consent to everything that one of these covers."""
         joined = cls()
-        for each in consents:
-            joined = cls(joined.doubts | each.doubts, joined.violations | each.violations, joined.joint | each.joint)
+        for other in consents:
+            joined = cls(joined.doubts | other.doubts, joined.violations | other.violations, joined.joint | other.joint)
         return joined
 
     def settle(self, rating: Rating) -> Rating:
@@ -160,6 +160,8 @@ class _Findings:
 
 
 class _Basis(NamedTuple):
+    """What a vote, answer or question rests on: the version of the issues, the twin's findings, and its time."""
+
     version: int
     findings: _Findings
     at: datetime
@@ -176,12 +178,12 @@ class ConsentLog:
 
     def __init__(self) -> None:
         self.options: dict[str, Option] = {}
-        self.ballots = defaultdict[str, list[tuple[int, Ballot]]](list)
+        self.ballots: defaultdict[str, list[tuple[int, Ballot]]] = defaultdict(list)
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
-        self._findings = defaultdict[str, _Findings](_Findings)  # by person
+        self._findings: defaultdict[str, _Findings] = defaultdict(_Findings)  # by person
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
-        self._offered = frozenset[Target]()
+        self._offered: frozenset[Target] = frozenset()
         self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
 
@@ -205,11 +207,11 @@ class ConsentLog:
             case ResultReached(result=result):
                 for question in result.questions:
                     findings = self._findings[question.person]
-                    self._bases[question.id] = _Basis(
-                        self._counted_version, findings, stored.recorded_at, is_question=True
-                    )
+                    basis = _Basis(self._counted_version, findings, stored.recorded_at, is_question=True)
+                    self._bases[question.id] = basis
             case Submitted(submission=submission):
-                self._shown[id := str(stored.id)] = self._offered
+                id = str(stored.id)
+                self._shown[id] = self._offered
                 self._record_submission(id, submission, stored.recorded_at)
 
     def get_version(self, id: str) -> int:
@@ -230,20 +232,22 @@ class ConsentLog:
     def find_vote_consent(self, id: str, target: Target) -> Consent:
         """Return what a yes covers in the vote with this journal ID. It never covers a booking."""
         doubts = {*get_args(PendingReason)}
-        violations = set[str]()
-        joint = set[str]()
         cast = self._bases[id].findings.ballot
         if cast and not cast.importing:
             doubts.remove("import")  # Text that waits now may be newer than the vote.
+
+        violations: set[str] = set()
         for rating in self._list_ratings(id, target):
             if not (rating.veto and rating.veto.booked):
                 doubts.update(rating.unknown_limits)
                 violations.update(rating.violations)
             if rating.avoidable_veto:
                 violations.add(rating.avoidable_veto.evidence_id)
+
+        joint: set[str] = set()
         if ballot := self._find_ballot(id):
-            clashes = (each for each in ballot.clashes if self._list_covered(target).intersection(each.parts))
-            joint.update(ballot.sum_limits, *(each.limits for each in clashes))
+            clashes = (clash for clash in ballot.clashes if self._list_covered(target).intersection(clash.parts))
+            joint.update(ballot.sum_limits, *(clash.limits for clash in clashes))
         return Consent(frozenset(doubts | violations), frozenset(violations), frozenset(joint))
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:
@@ -254,25 +258,30 @@ class ConsentLog:
             return Consent(doubts)
         if not ratings:  # the twin was absent, so the question came from what the room recalled
             return Consent(doubts, doubts)
-        return Consent(doubts, doubts.intersection(cause for each in ratings for cause in each.violations))
+        return Consent(doubts, doubts.intersection(cause for rating in ratings for cause in rating.violations))
 
     def _find_ballot(self, id: str) -> Ballot | None:
-        """Nobody accepts a veto whose evidence is newer than their yes."""
+        """Return the twin's ballot that the submission with this ID responds to, if any.
+
+        One with a veto whose evidence is newer than the submission does not count: nobody could have accepted that.
+        """
         basis = self._bases[id]
         ballot = basis.findings.ballot
         return None if ballot and ballot.vetoed_since and ballot.vetoed_since > basis.at else ballot
 
     def _list_covered(self, target: Target) -> set[Target]:
-        """A yes to the mediator's proposal is also about its parts."""
+        """Return what a yes to a target is about: the target itself and, for the mediator's proposal, its parts."""
         issue, id = target
         return {target, *self.options[id].parts} if issue == MEDIATED and id in self.options else {target}
 
     def _list_ratings(self, id: str, target: Target) -> list[Rating]:
+        """Return the twin's ratings on a target and its parts, as they stood for the submission with this ID."""
         ballot = self._find_ballot(id)
         ratings = index_targets(ballot) if ballot else {}
-        return [ratings[each] for each in self._list_covered(target) if each in ratings]
+        return [ratings[covered] for covered in self._list_covered(target) if covered in ratings]
 
     def _record_submission(self, id: str, submission: Submission, at: datetime) -> None:
+        """Note what a vote or answer rests on, or forget the findings that a submission makes out of date."""
         match submission:
             case CandidateAnswer(question=question) if question in self._bases:
                 self._bases[id] = self._bases[question]

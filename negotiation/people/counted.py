@@ -32,16 +32,18 @@ def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: RoomQuestion, *, is_r
     """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
     if not (own.is_given or is_removed or proposal.mediated):
         return ballot
+
     marker = _Marker(ballot.person, own, proposal, index_targets(ballot))
     ratings = [IssueRatings(issue=issue.name, ratings=marker.rate_issue(issue)) for issue in proposal.issues]
     mediated = marker.rate_mediated(proposal.mediated) if proposal.mediated else None
     if not is_removed:
         return ballot.replace(ratings=ratings, mediated=mediated, scored_by="person" if own.has_voted else "twin")
+
     return Ballot(
         person=ballot.person,
-        ratings=tuple(each.replace(ratings=list(map(_keep_veto, each.ratings))) for each in ratings),
+        ratings=tuple(issue.replace(ratings=list(map(_keep_veto, issue.ratings))) for issue in ratings),
         mediated=mediated and _keep_veto(mediated),
-        clashes=tuple(each for each in ballot.clashes if each.veto),
+        clashes=tuple(clash for clash in ballot.clashes if clash.veto),
         scored_by="nobody",
     )
 
@@ -50,19 +52,18 @@ def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequenc
     """Derive a person's ratings on whole options. The ballots of `opinions` must come from `apply_own_vote`."""
     ballot = opinions.get_ballot(person)
     combiner = _Combiner(person, own, opinions)
-    ratings = [combiner.rate(option) for option in sorted(options, key=lambda each: each.id)]
+    ratings = [combiner.rate(option) for option in sorted(options, key=lambda offered: offered.id)]
     if ballot.scored_by == "nobody":
         ratings = list(map(_keep_veto, ratings))
-    best = max((each for each in ratings if not each.veto), key=lambda each: each.score, default=None)
+
+    possible = [rating for rating in ratings if not rating.veto]
+    best = max(possible, key=lambda rating: rating.score, default=None)
     return CountedBallot(
         person=person,
         ratings=tuple(ratings),
         predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
         own=own.is_given,
     )
-
-
-# Candidates
 
 
 @dataclass(frozen=True)
@@ -75,16 +76,21 @@ class _Marker:
     twin: Mapping[Target, Rating]
 
     def rate_issue(self, issue: Issue) -> tuple[Rating, ...]:
-        """What the mediator adds must not change the meaning of a "no" to a listed candidate."""
+        """Return the ratings on an issue's candidates, with the person's marks and any inherited vetoes applied.
+
+        What the mediator adds must not change the meaning of a "no" to a listed candidate.
+        """
         listed = issue.without_mediated()
-        ratings = list[Rating]()
-        favoured = [each for each in listed.candidates if self.own.favours((issue.name, each.id))]
+        ratings: list[Rating] = []
+        favoured = [candidate for candidate in listed.candidates if self.own.favours((issue.name, candidate.id))]
         for candidate in issue.candidates:
             rating = self._rate_candidate(issue, candidate)
             if candidate.is_choice and not candidate.is_mediated:
                 rating = self._apply_refusal(rating, listed, candidate, favoured)
             ratings.append(rating)
-        rated = [(Listing(issue, each), rating) for each, rating in zip(issue.candidates, ratings, strict=True)]
+
+        listings = [Listing(issue, candidate) for candidate in issue.candidates]
+        rated = list(zip(listings, ratings, strict=True))
         vetoes = [(listing, rating.veto) for listing, rating in rated if rating.veto]
         for listing, evidence in self.own.removed_vetoes.values():
             if not (listing.is_time and self.proposal.may_miss(self.person, issue)):
@@ -95,23 +101,26 @@ class _Marker:
         """Rate the wording of the mediator's proposal. Rewording it does not undo a person's veto."""
         target = MEDIATED, option.id
         rating = self._apply_marks(self._settle(target), target)
-        times = [each for issue, each in self.proposal.list_parts(option) if issue.is_time(each)]
-        is_new_time = any(each.is_mediated for each in times)
+        times = [part for issue, part in self.proposal.list_parts(option) if issue.is_time(part)]
+        is_new_time = any(time.is_mediated for time in times)
+
         for marked, own in self.own.list_proposals():
             is_veto = own.mark.says == "impossible" or (is_new_time and own.mark.score < REFUSED_BELOW)
             if not (is_veto and self._repeats(option, marked)) or self.own.favours(target):
                 continue
             if len(times) == len(option.parts) and self.person in self.proposal.optional:
                 return rating.replace(score=0, refuses=True, veto=None if rating.has_own_veto else rating.veto)
-            if marked.id == option.id or any(each.is_mediated for _, each in self.proposal.list_parts(option)):
+            if marked.id == option.id or any(part.is_mediated for _, part in self.proposal.list_parts(option)):
                 return _make_own_rating(option.id, 0, own.evidence_id).replace(veto=_build_veto(own.evidence_id))
             rating = rating.add_unknown_limits(["limit"])  # other conditions on listed options: they are asked
         return self.own.get_consent(target).settle(rating)
 
     def _settle(self, target: Target) -> Rating:
+        """Return the twin's rating on a target, without the limits despite which the person accepts it."""
         return self.own.get_consent(target).settle(self.twin.get(target) or make_unknown_rating(target[1]))
 
     def _rate_candidate(self, issue: Issue, candidate: Candidate) -> Rating:
+        """Return a candidate's rating after the person's marks on it, or after their choice of a rival."""
         target = issue.name, candidate.id
         rating = self._settle(target)
         if target not in self.own.marks:
@@ -121,6 +130,7 @@ class _Marker:
         return _pass_over(rating) if self.own.passes_over(issue, candidate) else rating
 
     def _apply_marks(self, rating: Rating, target: Target) -> Rating:
+        """Apply what the person said about a target: first whether it is possible, then their latest mark."""
         own = self.own
         if own.favours(target):
             rating = rating.add_unknown_limits(rating.violations)  # a veto stands, and they are asked
@@ -131,9 +141,11 @@ class _Marker:
     def _apply_refusal(
         self, rating: Rating, issue: Issue, candidate: Candidate, favoured: Sequence[Candidate]
     ) -> Rating:
+        """Return the rating after a "no" or "none of these", which may be a veto, or after an abstention."""
         refusal = self.own.marks.get((issue.name, candidate.id))
         if not (refusal and (refusal.mark.says == "impossible" or refusal.mark.score < REFUSED_BELOW)):
             refusal = self._find_non_choice(issue, favoured, "none")
+
         abstains = self._find_non_choice(issue, favoured, "abstention")
         if refusal and (issue.offers_times or not abstains):
             veto = self._find_veto(rating, refusal.evidence_id, Listing(issue, candidate), favoured)
@@ -147,13 +159,17 @@ class _Marker:
         return rating
 
     def _find_non_choice(self, issue: Issue, favoured: Sequence[Candidate], kind: NonChoice) -> OwnMark | None:
-        """Such an answer holds only if the person accepts nothing else, apart from doing nothing."""
-        accepted = [each for each in favoured if not issue.declines(each)]
-        if accepted and all(each.attributes.stands_for == kind for each in accepted):
+        """Return the person's mark for an abstention or for "none of these", as `kind` says, or None.
+
+        Such an answer holds only if the person accepts nothing else, apart from doing nothing.
+        """
+        accepted = [candidate for candidate in favoured if not issue.declines(candidate)]
+        if accepted and all(candidate.attributes.stands_for == kind for candidate in accepted):
             return self.own.marks[issue.name, accepted[0].id]
         return None
 
     def _find_veto(self, rating: Rating, evidence: str, refused: Listing, favoured: Sequence[Candidate]) -> Veto | None:
+        """Return the veto that stands once the person has refused a candidate, or None if they can be outvoted."""
         issue, candidate = refused
         may_miss = self.proposal.may_miss(self.person, issue)
         if rating.has_own_veto and issue.decides_time and may_miss:
@@ -162,13 +178,17 @@ class _Marker:
             return _build_absence(evidence)
         if rating.veto or may_miss:
             return rating.veto
+
         if issue.subject_kind == "task" and issue.commits(self.person, candidate):
             return _build_veto(evidence)
-        is_free_then = candidate.is_dated and any(each.timing == candidate.timing for each in favoured)
+        is_free_then = candidate.is_dated and any(other.timing == candidate.timing for other in favoured)
         return _build_absence(evidence) if refused.is_time and not is_free_then else None
 
     def _inherit_veto(self, rating: Rating, listing: Listing, vetoes: Sequence[tuple[Listing, Veto]]) -> Rating:
-        """A twin's veto is inherited only by what that twin has not seen."""
+        """Return a vetoed rating if a veto of another candidate covers this one, and otherwise the rating as it is.
+
+        A twin's veto is inherited only by what that twin has not seen.
+        """
         if rating.veto or rating.is_own:
             return rating
         for vetoed, veto in vetoes:
@@ -178,18 +198,22 @@ class _Marker:
         return rating
 
     def _is_refused(self, listing: Listing) -> bool:
+        """Return whether the person's vote says no to a candidate."""
         return self.own.cast.get(listing.target, NO_OPINION) < REFUSED_BELOW
 
     def _is_covered(self, listing: Listing, vetoed: Listing, veto: Veto) -> bool:
-        """A listed time must be the same. One of the mediator's need only overlap, unless the person accepts it."""
+        """Return whether the veto of one candidate extends to another.
+
+        A listed time must be the same. One of the mediator's need only overlap, unless the person accepts it.
+        """
         candidate = listing.candidate
         mediated = self.proposal.mediated
         overlaps = veto.kind == "calendar" and listing.overlaps(vetoed)
         if not (mediated and candidate.is_mediated):
             return overlaps and candidate.timing == vetoed.candidate.timing
-        return (overlaps or listing.name == vetoed.name) and not (
-            veto.is_own and self.own.favours((MEDIATED, mediated.id))
-        )
+
+        is_taken_back = veto.is_own and self.own.favours((MEDIATED, mediated.id))
+        return (overlaps or listing.name == vetoed.name) and not is_taken_back
 
     def _repeats(self, option: Option, earlier: Option) -> bool:
         """Return whether an option has each part of an earlier one, by its label or at an overlapping time."""
@@ -203,6 +227,7 @@ class _Marker:
 
 
 def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
+    """Return a rating after one mark: a veto for "impossible", and otherwise the score that the mark gives."""
     mark = own.mark
     evidence = own.evidence_id
     if mark.says == "impossible":
@@ -211,7 +236,10 @@ def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
 
 
 def _apply_score(rating: Rating, score: float, evidence: str) -> Rating:
-    """A score changes no limit. Only `Consent` does."""
+    """Return a rating with the person's own score, or with 0 if it is vetoed.
+
+    A score changes no limit. Only `Consent` does.
+    """
     if rating.veto:
         return rating.replace(score=0)
     return _make_own_rating(rating.option, score, evidence).replace(
@@ -223,14 +251,17 @@ def _apply_score(rating: Rating, score: float, evidence: str) -> Rating:
 
 
 def _pass_over(rating: Rating) -> Rating:
-    """The person has said that they prefer something else. That replaces a liking and a guess, but no dislike."""
+    """Make a rating neutral, because the person has chosen something else. A veto or a stated dislike stays."""
     if rating.veto or (rating.basis == "stated" and rating.score <= NO_OPINION):
         return rating
     return rating.replace(score=NO_OPINION, confidence=EVEN_ODDS, basis="stated")
 
 
 def _keep_veto(rating: Rating) -> Rating:
-    """Any other rating becomes neutral. Unlike an unknown score, the count does not estimate that."""
+    """Return a vetoed rating as it is, and make any other neutral.
+
+    The count does not estimate a neutral score, as it would an unknown one.
+    """
     if rating.veto:
         return rating
     return Rating(option=rating.option, score=NO_OPINION, confidence=EVEN_ODDS, avoidable_veto=rating.avoidable_veto)
@@ -241,35 +272,36 @@ def _make_own_rating(option: str, score: float, evidence: str) -> Rating:
 
 
 def _build_veto(evidence: str) -> Veto:
+    """Build a person's own veto, which rules an option out."""
     return Veto(kind="dealbreaker", evidence_id=evidence, is_own=True)
 
 
 def _build_absence(evidence: str) -> Veto:
+    """Build a person's own "I cannot come": a veto despite which the others may go ahead without them."""
     return Veto(kind="calendar", evidence_id=evidence, is_own=True, skippable=True)
-
-
-# Whole options
 
 
 @dataclass(frozen=True)
 class _Combiner:
-    """Combines a person's ratings on candidates."""
+    """Combines a person's ratings on candidates into ratings on whole options."""
 
     person: str
     own: OwnVote
     opinions: Opinions
 
     def rate(self, option: Option) -> Rating:
-        """Weigh the parts by the importance of their issues, then add what concerns only the whole."""
+        """Rate an option: weigh its parts by the importance of their issues, then add what concerns only the whole."""
         parts = [self._rate_choice(choice, option) for choice in option.choices]
-        score = fmean([each.score for each in parts], [self._weights[choice.issue] for choice in option.choices])
+        score = fmean([part.score for part in parts], [self._weights[choice.issue] for choice in option.choices])
         if self._has_tasks and not self.own.marks:  # own marks count as they were given
             score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
         rating = _merge(option.id, parts, max(0.0, score))
+
         if option.wording:
             rating = self._add_wording(rating, option)
         elif self._has_tasks:  # the workload is no guess
             rating = rating.replace(has_stated_part=True)
+
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)
         return self._apply_own_score(rating, option)
@@ -284,28 +316,35 @@ class _Combiner:
 
     @cached_property
     def _weights(self) -> dict[str, float]:
+        """Each issue's importance to the person, by its name."""
         return {name: self.opinions.get_weight(self.person, issue) for name, issue in self._issues.items()}
 
     def _rate_choice(self, choice: Choice, option: Option) -> Rating:
-        """A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided."""
-        members = list[Rating]()
-        avoidable = list[Veto]()
+        """Combine the person's ratings on the candidates of one choice.
+
+        A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided.
+        """
+        members: list[Rating] = []
+        avoidable: list[Veto] = []
         for candidate in choice.candidates:
             consent = self.own.get_consent((choice.issue, candidate.id), option.id)
             rating = consent.settle(self.opinions.get_rating(self.person, choice.issue, candidate.id))
             members.append(rating)
             if rating.avoidable_veto and rating.avoidable_veto.evidence_id not in consent.violations:
                 avoidable.append(rating.avoidable_veto)
+
         if len(avoidable) == len(members):
-            members = [each.replace(veto=each.veto or each.avoidable_veto) for each in members]
+            members = [member.replace(veto=member.veto or member.avoidable_veto) for member in members]
         if len(members) == 1:
             return members[0]
-        return _merge(
-            choice.issue, members, self._issues[choice.issue].combine_scores([each.score for each in members])
-        )
+        score = self._issues[choice.issue].combine_scores([member.score for member in members])
+        return _merge(choice.issue, members, score)
 
     def _add_wording(self, parts: Rating, option: Option) -> Rating:
-        """The limits of both hold. The score is the person's own, else from their votes on parts, else the twin's."""
+        """Combine the rating on the parts of the mediator's proposal with that on its wording.
+
+        The limits of both hold. The score is the person's own, else from their votes on parts, else the twin's.
+        """
         wording = self.opinions.get_rating(self.person, MEDIATED, option.id)
         both = _merge(option.id, [parts, wording], wording.score)
         if both.veto:
@@ -314,18 +353,23 @@ class _Combiner:
         return scored.replace(unknown_limits=both.unknown_limits)
 
     def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
+        """Return whether the person voted for the mediator's proposal although their twin vetoes it."""
         return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
 
     def _derive_from_votes(self, parts: Rating, wording: Rating, option: Option) -> Rating:
+        """Rate a proposal by the person's votes on its parts or rivals, or else as their twin rates its wording."""
         for whole in self.own.scores.values():
             if whole.parts == option.parts:
                 return _apply_score(parts, whole.score, whole.evidence_id)
         if any(self.own.marks[part].mark.is_rating for part in option.parts if part in self.own.marks):
             return parts
-        seen = (x for x in self.opinions.proposal.list_parts(option) if not self.own.has_missed(Listing(*x).target))
+
+        listings = [Listing(*part) for part in self.opinions.proposal.list_parts(option)]
+        seen = (listing for listing in listings if not self.own.has_missed(listing.target))
         return _pass_over(wording) if any(self.own.passes_over(*part) for part in seen) else wording
 
     def _list_commitments(self, option: Option) -> list[Listing]:
+        """Return the parts of an option that ask something of the person."""
         parts = self.opinions.proposal.list_parts(option)
         return [Listing(issue, candidate) for issue, candidate in parts if issue.commits(self.person, candidate)]
 
@@ -333,26 +377,33 @@ class _Combiner:
         """Return the twin's clashes within an option, and one for the limits that its parts exceed together."""
         ballot = self.opinions.get_ballot(self.person)
         proposal = self.opinions.proposal
-        clashes = [each for each in ballot.clashes if option.parts.issuperset(each.parts)]
+        clashes = [clash for clash in ballot.clashes if option.parts.issuperset(clash.parts)]
         if not (ballot.sum_limits or ballot.working_hours):
             return clashes
+
         parts = self._list_commitments(option)
-        subjects = [each.subject for each in parts]
-        tasks = [each.issue for each in parts if isinstance(each.issue, AssignmentIssue)]
+        subjects = [part.subject for part in parts]
+        tasks = [part.issue for part in parts if isinstance(part.issue, AssignmentIssue)]
         hours = [0.0 if proposal.period else task.hours or 0.0 for task in tasks]  # dates keep a daily limit on hours
         context = CheckContext(len(proposal.participants), hours)
+
         exceeded = [id for id, limit in ballot.sum_limits.items() if limit.check_together(subjects, context) != "met"]
-        if (sure := ballot.working_hours) and sure.is_exceeded(proposal.list_work(option.choices, self.person)):
+        sure = ballot.working_hours
+        if sure and sure.is_exceeded(proposal.list_work(option.choices, self.person)):
             exceeded += sure.evidence
         if exceeded:
-            clashes.append(Clash(parts=tuple(each.target for each in parts), limits=tuple(exceeded)))
+            clashes.append(Clash(parts=tuple(part.target for part in parts), limits=tuple(exceeded)))
         return clashes
 
     def _add_clash(self, rating: Rating, clash: Clash, option: Option) -> Rating:
-        """The veto of a part comes before that of a clash."""
+        """Add a clash's veto or doubts to the rating on an option, unless the person accepts it.
+
+        The veto of a part comes before that of a clash.
+        """
         rating = rating.replace(joint_limits=sorted({*rating.joint_limits, *clash.limits}))
         if rating.veto or self._accepts(clash, option):
             return rating
+
         if clash.is_certain or clash.veto:
             rating = _merge(option.id, [rating], 0, has_clash=True).replace(joint_limits=rating.joint_limits)
         doubts = {*rating.unknown_limits, *clash.limits}
@@ -361,25 +412,35 @@ class _Combiner:
         return rating.replace(veto=clash.veto, unknown_limits=sorted(doubts))
 
     def _accepts(self, clash: Clash, option: Option) -> bool:
-        """It takes a yes to every part. None lifts a booking."""
+        """Return whether the person accepts an option despite a clash.
+
+        That takes a yes to every part of the clash. No yes lifts a booking.
+        """
         if clash.veto and clash.veto.booked:
             return False
-        cited = {*clash.limits, *([clash.veto.evidence_id] if clash.veto else ())}
+
+        cited = set(clash.limits)
+        if clash.veto:
+            cited.add(clash.veto.evidence_id)
         consents = [self.own.get_consent(part, option.id) for part in clash.parts]
-        return all(each != NO_CONSENT and cited <= each.doubts | each.joint for each in consents)
+        return all(consent != NO_CONSENT and cited <= consent.doubts | consent.joint for consent in consents)
 
     def _apply_own_score(self, rating: Rating, option: Option) -> Rating:
-        """A "no" to a whole option is about its time, unless the person accepts another option then."""
+        """Apply the person's score of a whole option, with a veto if it means that they cannot come.
+
+        A "no" to a whole option is about its time, unless the person accepts another option then.
+        """
         own = self.own.scores.get(option.id)
         proposal = self.opinions.proposal
         if own:
             rating = _apply_score(rating, own.score, own.evidence_id).replace(refuses=own.score < REFUSED_BELOW)
         if rating.veto or not self.own.scores or self.person in proposal.optional:
             return rating
-        times = {each.target for each in self._list_commitments(option) if each.is_time}
-        then = [each for each in self.own.scores.values() if times and times <= each.parts]
+
+        times = {part.target for part in self._list_commitments(option) if part.is_time}
+        then = [scored for scored in self.own.scores.values() if times and times <= scored.parts]
         is_meant = own or (option.wording and not self.own.favours((MEDIATED, option.id)))
-        if is_meant and then and all(each.score < REFUSED_BELOW for each in then):
+        if is_meant and then and all(scored.score < REFUSED_BELOW for scored in then):
             return rating.replace(score=0, veto=_build_absence((own or then[0]).evidence_id))
         return rating
 
@@ -395,5 +456,6 @@ class _Combiner:
 
 
 def _merge(option: str, parts: Sequence[Rating], score: float, *, has_clash: bool = False) -> Rating:
+    """Merge the ratings of parts into one with this score. It is the person's own if all are, and nothing clashes."""
     whole = Rating.merge(option, parts, score, has_clash=has_clash)
-    return whole.replace(is_own=True) if all(each.is_own for each in parts) and not has_clash else whole
+    return whole.replace(is_own=True) if all(part.is_own for part in parts) and not has_clash else whole

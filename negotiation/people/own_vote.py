@@ -59,24 +59,26 @@ class OwnVote:
         self._version = submissions.version
         self._consents: dict[Target, Consent] = {}
         self._missed_drops = False
+
         self.marks: dict[Target, OwnMark] = {}
         self.possibilities: dict[Target, OwnMark] = {}
         self.cast: dict[Target, float] = {}
         self.scores: dict[str, OwnScore] = {}
         self.unseen_times: set[Target] = set()
         self.removed_vetoes: dict[Hashable, tuple[Listing, str]] = {}
+
         standing = self._read(submissions)
         self.is_given = bool(standing or self.scores)
         for own in standing:
             if own.origin is None:
                 self._add_current(own)
             else:
-                self._count(own)
+                self._set_latest(own)
 
     @property
     def has_voted(self) -> bool:
         """Whether the person has rated a candidate or an option."""
-        return bool(self.scores) or any(each.mark.is_rating for each in self.marks.values())
+        return bool(self.scores) or any(own.mark.is_rating for own in self.marks.values())
 
     @property
     def is_outdated(self) -> bool:
@@ -86,8 +88,8 @@ class OwnVote:
     @property
     def vote(self) -> dict[tuple[str, str], float]:
         """The scores cast by hand, by issue name and candidate ID. A part of whole options has that of the best."""
-        scores = dict[tuple[str, str], float]()
-        for option in sorted(self.scores.values(), key=lambda each: each.score):
+        scores: dict[tuple[str, str], float] = {}
+        for option in sorted(self.scores.values(), key=lambda own: own.score):
             scores |= dict.fromkeys(option.parts, option.score)
         return scores | self.cast
 
@@ -114,14 +116,16 @@ class OwnVote:
         target = issue.name, candidate.id
         if issue.picks_several or target in self.marks:
             return False
-        chosen = [each.mark for each in self.marks.values() if each.mark.says == "chosen"]
-        proposals = (option for option, own in self.list_proposals() if own.mark in chosen)
-        return any(each.issue == issue.name for each in chosen) or any(target not in each.parts for each in proposals)
+
+        chosen = [own.mark for own in self.marks.values() if own.mark.says == "chosen"]
+        if any(mark.issue == issue.name for mark in chosen):
+            return True
+        return any(own.mark in chosen and target not in option.parts for option, own in self.list_proposals())
 
     def has_missed(self, target: Target) -> bool:
         """Return whether the person has voted, but only before this came onto the ballot."""
-        ratings = [*self.scores.values(), *(each for each in self.marks.values() if each.mark.is_rating)]
-        return bool(ratings) and not any(self._log.was_shown(each.evidence_id, target) for each in ratings)
+        ratings = [*self.scores.values(), *(own for own in self.marks.values() if own.mark.is_rating)]
+        return bool(ratings) and not any(self._log.was_shown(own.evidence_id, target) for own in ratings)
 
     def list_proposals(self) -> list[tuple[Option, OwnMark]]:
         """Return each proposal of the mediator that the person has marked, with the mark. A "cannot" comes first."""
@@ -138,6 +142,7 @@ class OwnVote:
 
     @property
     def _listings(self) -> dict[Target, Listing]:
+        """The candidates of the current version of the issues."""
         return self._log.compare(self._version, self._version).after
 
     def _read(self, submissions: Submissions) -> list[OwnMark]:
@@ -146,28 +151,34 @@ class OwnVote:
         for id, submission in submissions.get_own(self._person).items():
             if (standing or self.removed_vetoes) and isinstance(submission, Vote | CandidateAnswer):
                 accepted = self._identify_accepted(id, submission)
-                standing = [each for each in standing if each.origin not in accepted]
-                self.removed_vetoes = {key: each for key, each in self.removed_vetoes.items() if key not in accepted}
+                standing = [own for own in standing if own.origin not in accepted]
+                self.removed_vetoes = {key: veto for key, veto in self.removed_vetoes.items() if key not in accepted}
+
             match submission:
                 case Vote(card=str()):
                     standing += self._follow_marks(id, submission)
                 case Vote():
                     new = list(self._follow_marks(id, submission))
-                    marked = {each.mark.target for each in new}
-                    standing = [each for each in standing if self._outlasts_vote(each, marked)] + new
-                    self.scores = {key: each for key, each in self.scores.items() if self._keeps_score(each, marked)}
+                    marked = {own.mark.target for own in new}
+                    standing = [own for own in standing if self._outlasts_vote(own, marked)] + new
+                    self.scores = {key: own for key, own in self.scores.items() if self._keeps_score(own, marked)}
                     self._add_scores(id, submission)
                 case CandidateAnswer(question=question):
-                    standing = [each for each in standing if each.question != question]
+                    standing = [own for own in standing if own.question != question]
                     standing += self._follow_marks(id, submission)
                 case Left() | Removed(discards_vetoes=True):
-                    standing, self.scores, self.unseen_times = [], {}, set()
+                    standing = []
+                    self.scores = {}
+                    self.unseen_times = set()
                     self._missed_drops = False
                     self.removed_vetoes = {}
         return standing
 
     def _outlasts_vote(self, own: OwnMark, marked: set[Target]) -> bool:
-        """A vote replaces the last one. But leaving out a time or a task does not take back "I cannot"."""
+        """Return whether an earlier mark still stands after a new vote on the `marked` targets.
+
+        A vote replaces the last one. But leaving out a time or a task does not take back "I cannot".
+        """
         if own.question is not None or own.mark.says == "impossible":
             return True
         if own.mark.target in marked or (own.mark.is_rating and own.mark.score >= REFUSED_BELOW):
@@ -175,18 +186,23 @@ class OwnVote:
         return self._may_bind(own.mark.target)
 
     def _keeps_score(self, own: OwnScore, marked: set[Target]) -> bool:
+        """Return whether an option's score outlasts a new vote: it may be a veto, and no part is `marked` anew."""
         return own.score < REFUSED_BELOW and marked.isdisjoint(own.parts) and any(map(self._may_bind, own.parts))
 
     def _may_bind(self, target: Target) -> bool:
-        """Whether a no to the candidate may be a veto. One that a twin proposed may be a time."""
+        """Return whether a no to the candidate may be a veto. One that a twin proposed may be a time."""
         listing = self._listings.get(target)
         return listing is None or listing.issue.decides_time or listing.issue.subject_kind != "option"
 
     def _compare_since(self, id: str) -> IssueDiff:
+        """Return how the issues have changed since the submission with this ID."""
         return self._log.compare(self._log.get_version(id), self._version)
 
     def _identify_accepted(self, id: str, submission: Vote | CandidateAnswer) -> set[Hashable]:
-        """A veto that its person has taken back is not inherited."""
+        """Return the identities (`IssueDiff.identify`) of the candidates that a submission accepts.
+
+        A veto that its person has taken back is not inherited.
+        """
         diff = self._compare_since(id)
         return {diff.identify(mark.target) for mark in submission.marks if mark.is_in_favour or mark.says == "fine"}
 
@@ -205,6 +221,7 @@ class OwnVote:
                     yield OwnMark(inherited, id, question, NO_CONSENT, diff.identify(mark.target))
 
     def _find_consent(self, id: str, submission: Vote | CandidateAnswer, mark: Mark) -> Consent:
+        """Return the limits despite which a mark accepts its candidate."""
         if mark.is_in_favour and isinstance(submission, Vote) and submission.card:
             return Consent(doubts=frozenset(mark.evidence))
         if mark.is_in_favour:
@@ -214,14 +231,17 @@ class OwnVote:
         return NO_CONSENT
 
     def _is_veto(self, mark: Mark, listing: Listing) -> bool:
-        """Whether it says "impossible", or no to a time or to a task of the person's own."""
+        """Return whether it says "impossible", or no to a time or to a task of the person's own."""
         is_own_task = listing.issue.subject_kind == "task" and listing.issue.commits(self._person, listing.candidate)
         return mark.says == "impossible" or (mark.score < REFUSED_BELOW and (listing.is_time or is_own_task))
 
     def _add_scores(self, id: str, vote: Vote) -> None:
+        """Take in a vote's scores of whole options, and note the times and reversals that came after it."""
         diff = self._compare_since(id)
-        self.unseen_times = {each.target for each in diff.added.values() if each.is_time}
-        self._missed_drops = any(each.candidate.given_up for each in (*diff.added.values(), *diff.removed.values()))
+        self.unseen_times = {listing.target for listing in diff.added.values() if listing.is_time}
+        changed = (*diff.added.values(), *diff.removed.values())
+        self._missed_drops = any(listing.candidate.given_up for listing in changed)
+
         for option_id, score in vote.scores.items():
             option = self._log.options[option_id]
             consent = NO_CONSENT
@@ -234,20 +254,24 @@ class OwnVote:
                 self.scores[heir.id] = OwnScore(score, id, heir.parts, consent)
 
     def _add_current(self, own: OwnMark) -> None:
+        """Take in a mark that was made on this very candidate, with its score and its consent."""
         mark = own.mark
         target = own.mark.target
         if own.question is None and mark.is_rating:
             self.cast[target] = mark.score
+
         self.unseen_times.discard(target)
         if mark.says == "fine" and target in self.marks and self.marks[target].origin is not None:
             del self.marks[target]
             self.possibilities.pop(target, None)
+
         earlier = self._consents.get(target)
         self._consents[target] = Consent.join([earlier, own.consent]) if earlier else own.consent
         if not (mark.says == "fine" and mark.evidence):  # that an option is safe says nothing about liking it
-            self._count(own)
+            self._set_latest(own)
 
-    def _count(self, own: OwnMark) -> None:
+    def _set_latest(self, own: OwnMark) -> None:
+        """Make a mark the one that counts for its candidate."""
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own

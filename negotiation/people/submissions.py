@@ -51,7 +51,7 @@ class Submissions(Mapping[str, Submission]):
     def __init__(self, by_id: Mapping[str, Submission], log: ConsentLog) -> None:
         self._by_id = by_id
         self.log = log
-        self.version = sum(bool(each.issues) for each in self.select(IssuesReviewed))
+        self.version = sum(bool(review.issues) for review in self.select(IssuesReviewed))
         self._by_person: dict[str | None, dict[str, Submission]] = {}
         for id, submission in by_id.items():
             self._by_person.setdefault(submission.person, {})[id] = submission
@@ -70,7 +70,7 @@ class Submissions(Mapping[str, Submission]):
 
     def select[Selected](self, kind: type[Selected]) -> list[Selected]:
         """Return the submissions of one type, oldest first."""
-        return [each for each in self._by_id.values() if isinstance(each, kind)]
+        return [submission for submission in self._by_id.values() if isinstance(submission, kind)]
 
     def get_own(self, person: str | None) -> Mapping[str, Submission]:
         """Return the submissions that concern one person, or the whole room if None."""
@@ -78,60 +78,64 @@ class Submissions(Mapping[str, Submission]):
 
     def list_input(self, person: str) -> list[Submission]:
         """Return a person's submissions without their part in the conversation, oldest first."""
-        return [each for each in self.get_own(person).values() if not isinstance(each, Message | Withdrawal)]
+        own = self.get_own(person).values()
+        return [submission for submission in own if not isinstance(submission, Message | Withdrawal)]
 
     def list_votes(self, person: str | None) -> list[Vote]:
         """Return a person's own votes, oldest first. `OwnVote` says what still counts."""
-        return [each for each in self.get_own(person).values() if isinstance(each, Vote)]
+        return [submission for submission in self.get_own(person).values() if isinstance(submission, Vote)]
 
     def has_sent_position(self, person: str) -> bool:
         """Return whether a person has sent a position, even if they have withdrawn it."""
-        return any(each.kind == "position" for each in self.get_own(person).values())
+        return any(submission.kind == "position" for submission in self.get_own(person).values())
 
     @cached_property
     def accepted_by(self) -> set[str]:
         """The IDs of those who have left the ratings to their twin, also by skipping a card."""
-        return {each.person for each in self._list_acceptances()}
+        return {acceptance.person for acceptance in self._list_acceptances()}
 
     @cached_property
     def confirmed_by(self) -> set[str]:
-        """The IDs of those among them who did so on the ballot, where they saw its ratings."""
-        return {each.person for each in self._list_acceptances() if not each.question}
+        """The IDs of those who accepted their twin's ratings on the ballot, where they saw them."""
+        return {acceptance.person for acceptance in self._list_acceptances() if not acceptance.question}
 
     @cached_property
     def skipped_by(self) -> set[str]:
-        """The IDs of those who did so by skipping a card. They get no further one."""
-        return {each.person for each in self._list_acceptances() if each.question}
+        """The IDs of those who left the ratings to their twin by skipping a card. They get no further one."""
+        return {acceptance.person for acceptance in self._list_acceptances() if acceptance.question}
 
     def _list_acceptances(self) -> list[BallotAccepted]:
-        """An acceptance ends when the options are changed, or its person loses their seat."""
-        standing = list[BallotAccepted]()
-        for each in self._by_id.values():
-            if isinstance(each, BallotAccepted):
-                standing.append(each)
-            elif isinstance(each, IssuesReviewed) and each.issues:
+        """Return people's acceptances of their twins' ballots that still stand.
+
+        An acceptance ends when the options are changed, or its person loses their seat.
+        """
+        standing: list[BallotAccepted] = []
+        for submission in self._by_id.values():
+            if isinstance(submission, BallotAccepted):
+                standing.append(submission)
+            elif isinstance(submission, IssuesReviewed) and submission.issues:
                 standing = []
-            elif isinstance(each, Left | Removed):
-                standing = [one for one in standing if one.person != each.person]
+            elif isinstance(submission, Left | Removed):
+                standing = [acceptance for acceptance in standing if acceptance.person != submission.person]
         return standing
 
     @property
     def answered_questions(self) -> set[str]:
         """The IDs of the questions that have been answered. Leaving a room takes one's answers back."""
         answered: dict[str, str] = {}
-        for each in self._by_id.values():
-            if isinstance(each, RoomAnswer):
-                answered[each.question] = each.person
-            elif isinstance(each, Vote) and each.card:
-                answered[each.card] = each.person
-            elif isinstance(each, Left) or (isinstance(each, Removed) and each.discards_vetoes):
-                answered = {id: person for id, person in answered.items() if person != each.person}
+        for submission in self._by_id.values():
+            if isinstance(submission, RoomAnswer):
+                answered[submission.question] = submission.person
+            elif isinstance(submission, Vote) and submission.card:
+                answered[submission.card] = submission.person
+            elif isinstance(submission, Left) or (isinstance(submission, Removed) and submission.discards_vetoes):
+                answered = {id: person for id, person in answered.items() if person != submission.person}
         return set(answered)
 
     @property
     def has_confirmed_context(self) -> bool:
         """Whether the planner has reviewed the room since the project's context last changed."""
-        steps = [each for each in self._by_id.values() if isinstance(each, IssuesReviewed | ContextChanged)]
+        steps = [step for step in self._by_id.values() if isinstance(step, IssuesReviewed | ContextChanged)]
         last = steps[-1] if steps else None
         return isinstance(last, IssuesReviewed) and not last.is_reversal
 
@@ -142,7 +146,7 @@ class BallotPaper:
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
         self.issues = [issue.without_mediated() for issue in issues]
         self.options = options
-        self.mediated = next((each for each in options if each.wording), None)
+        self.mediated = next((option for option in options if option.wording), None)
 
     def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
         """Convert a person's own vote into a submission.
@@ -159,7 +163,8 @@ class BallotPaper:
         option_scores: dict[str, float] = {}
         for name, score in scores.items():
             first, *more = self._resolve_marks(name)
-            if more and (option := self._find_option(name)) is not None:
+            option = self._find_option(name) if more else None
+            if option is not None:
                 option_scores[option.id] = score
             else:
                 marks.append(Mark(issue=first.issue, candidate=first.candidate, says="scored", score=score))
@@ -172,8 +177,9 @@ class BallotPaper:
             RequestError: The question has fixed answers and this is not one of them (422).
         """
         normalised = answer.strip().casefold()
-        if question.answers and normalised not in {each.casefold() for each in question.answers}:
+        if question.answers and normalised not in {valid.casefold() for valid in question.answers}:
             raise RequestError(f"{answer!r} is not a valid answer.", 422, f"Use one of: {'; '.join(question.answers)}.")
+
         person = question.person
         id = question.id
         match question.kind:
@@ -185,40 +191,57 @@ class BallotPaper:
                 return self._parse_opinion(question, answer)
 
     def _parse_opinion(self, question: Question, answer: str) -> CandidateAnswer:
+        """Read an answer as the choice of a listed candidate, or else as new candidates separated by commas."""
         person = question.person
         id = question.id
         normalised = answer.strip().casefold()
-        listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
-        if normalised in {each.label.casefold() for each in listed}:
+        issues = [issue for issue in self.issues if issue.name == question.issue]
+        listed = [candidate for issue in issues for candidate in issue.candidates]
+        if normalised in {candidate.label.casefold() for candidate in listed}:
             marks = tuple(self._resolve_marks(f"{question.issue}: {normalised}"))
             return CandidateAnswer(person=person, question=id, marks=marks)
+
         labels = [part.strip()[:100] for part in answer.split(",")]
         named = tuple(Candidate(id=label.lower(), label=label) for label in labels if label)
-        marks = tuple(Mark(issue=question.issue, candidate=each.id, says="chosen") for each in named)
+        marks = tuple(Mark(issue=question.issue, candidate=candidate.id, says="chosen") for candidate in named)
         return CandidateAnswer(person=person, question=id, marks=marks, proposed={question.issue: named})
 
     def _find_option(self, name: str) -> Option | None:
-        """The mediator's proposal is the last option, so a label that it shares names the listed one."""
+        """Return the first option with this ID or label, or None.
+
+        The mediator's proposal is the last option, so a label that it shares names the listed one.
+        """
         wanted = name.strip().casefold()
-        return next((o for o in self.options if wanted in (o.id, format_option(o, self.issues).casefold())), None)
+        for option in self.options:
+            if wanted in (option.id, format_option(option, self.issues).casefold()):
+                return option
+        return None
 
     def _resolve_marks(self, name: str) -> list[Mark]:
+        """Return the marks that choose the option or the candidate with this ID or label.
+
+        Raises:
+            RequestError: The name is unknown or ambiguous (422).
+        """
         option = self._find_option(name)
         if option and option.wording:
             return [Mark(issue=MEDIATED, candidate=option.id, says="chosen")]
         if option:
             return [
-                Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates
+                Mark(issue=choice.issue, candidate=candidate.id, says="chosen")
+                for choice in option.choices
+                for candidate in choice.candidates
             ]
-        listed = [(issue.name, each) for issue in self.issues for each in issue.candidates]
-        found = [
-            Mark(issue=issue, candidate=each.id, says="chosen")
-            for issue, each in listed
-            if name.strip().casefold()
-            in map(str.casefold, (each.id, each.label, each.original.label, f"{issue}: {each.label}"))
-        ]
+
+        listed = [(issue.name, candidate) for issue in self.issues for candidate in issue.candidates]
+        found = []
+        for issue, candidate in listed:
+            aliases = (candidate.id, candidate.label, candidate.original.label, f"{issue}: {candidate.label}")
+            if name.strip().casefold() in map(str.casefold, aliases):
+                found.append(Mark(issue=issue, candidate=candidate.id, says="chosen"))
+
         if len(found) != 1:
-            names = "; ".join(f"{issue}: {each.label}" for issue, each in listed[:20])
+            names = "; ".join(f"{issue}: {candidate.label}" for issue, candidate in listed[:20])
             what_to_do = f"Give an option's id, or one of: {names}." if names else "Wait until the twins have proposed."
             raise RequestError(f"{name!r} names {len(found) or 'no'} options of this room.", 422, what_to_do)
         return found
@@ -230,9 +253,11 @@ def format_refusal(part: QuestionPart) -> str:
 
 
 def _mark_possibility(question: Question, answer: str) -> tuple[Mark, ...]:
+    """Convert an answer to "Is this possible for you?" into marks on the parts that it concerns."""
     if answer == SKIP:
         refusals = (Mark(issue=part.issue, candidate=part.candidate, says="scored", score=0) for part in question.parts)
         return (*_mark_possibility(question, YES), *refusals)
+
     says = "fine" if answer == YES else "impossible"
     if not question.parts:
         return (Mark(issue=question.issue, candidate=question.candidate, says=says),)
@@ -258,12 +283,15 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
 
 
 def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
+    """Return the configuration with these newcomers seated, as far as there are seats."""
     if not joins:
         return config
+
     people = set(config.proposal.participants)
     optional = set(config.optional)
     seats = _count_seats(config)
     names = dict(config.names)
+
     for join in joins:
         if join.person in people or len(people) >= seats:
             continue
@@ -271,19 +299,24 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
         people.add(join.person)
         if join.optional and join.person not in config.removed:  # which would end their vetoes of times
             optional.add(join.person)
+
     removed = [person for person in config.removed if person not in people]
     joined = config.replace(names=names, removed=removed)
     return _set_participants(joined, people, optional)
 
 
 def _count_seats(config: RoomConfig) -> int:
-    """A task that was offered to everybody is offered to each newcomer too."""
+    """Return the most participants that a room can have.
+
+    They are fewer if a task was offered to everybody, since it is offered to each newcomer too.
+    """
     if any(len(task.candidates) == len(config.proposal.participants) for task in config.proposal.tasks):
         return MAX_ASSIGNEES
     return MAX_PARTICIPANTS
 
 
 def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
+    """Return the configuration after one change of its issues, its waiting or its people."""
     people = set(config.proposal.participants)
     optional = set(config.optional)
     match change:
@@ -306,11 +339,15 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
 
 
 def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfig:
-    """Somebody who was removed can still leave, or have their vetoes discarded."""
+    """Return the configuration without a person, keeping their vetoes if they were merely removed.
+
+    Somebody who was removed can still leave, or have their vetoes discarded.
+    """
     person = departure.person
     people = set(config.proposal.participants)
     if person not in config.veto_holders:
         return config
+
     removed = set(config.removed)
     optional = set(config.optional)
     if isinstance(departure, Removed) and not departure.discards_vetoes:
@@ -334,7 +371,7 @@ def has_expected_size(config: RoomConfig) -> bool:
 
 def can_leave(config: RoomConfig, person: str) -> bool:
     """Return False if no voter would be left, or one person whose preferences the result would reveal."""
-    others = [each for each in config.proposal.participants if each != person]
+    others = [other for other in config.proposal.participants if other != person]
     is_waiting_for_others = config.wait_for_people and others == [config.opened_by]
     return config.proposal.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
 
@@ -346,13 +383,17 @@ def check_can_remove(config: RoomConfig, person: str) -> None:
 
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
-    """A majority quorum stays a majority. Any other stays the same number, as far as there are voters."""
+    """Return the configuration for these people, with its tasks, hours and quorum adjusted.
+
+    A majority quorum stays a majority. Any other stays the same number, as far as there are voters.
+    """
     before = config.proposal
     names = {person: config.names.get(person, person) for person in sorted(people)}
-    issues = tuple(each.regroup(before.participants, names) for each in before.issues)
+    issues = tuple(issue.regroup(before.participants, names) for issue in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     may_miss = tuple(sorted(optional))
     proposal = before.replace(participants=tuple(names), names=names, issues=issues, hours=hours, optional=may_miss)
+
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
     quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
     return config.replace(proposal=proposal, optional=may_miss, quorum=quorum)
