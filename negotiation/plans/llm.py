@@ -54,10 +54,11 @@ async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan,
         LlmError: The model failed, or two of its answers failed a check.
     """
     diff = TextDiff(request.question, previous)
-    stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
+    stays = (f"{price.nights} nights" for item in previous.items for price in item.attributes.prices if price.nights)
     written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
 
     def check(output: PlanOutput) -> PlanOutput:
+        """Return the answer if it can be converted. Raises ValueError otherwise."""
         _Converter(output, diff, request, previous, lambda item: item).convert()  # Restoring is slow.
         return output
 
@@ -68,6 +69,7 @@ async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan,
             output = await ask_and_read(model, messages, PlanOutput, check)
         except LlmTooLarge:
             output = await _read_halves(model, messages, list(diff.sentences), check)
+
     try:
         return await asyncio.to_thread(_Converter(output, diff, request, previous, partial(restore, written)).convert)
     except (ValueError, OverflowError, RequestError):
@@ -83,8 +85,9 @@ async def _read_halves(
     """Ask for the items of each half of the sentences. Each call reads them all, for the headings and dates."""
     if len(sentences) < 2:
         raise LlmTooLarge("The plan is too long for the model.")
+
     *earlier, last = messages
-    outputs = list[PlanOutput]()
+    outputs: list[PlanOutput] = []
     middle = len(sentences) // 2
     for half in (sentences[:middle], sentences[middle:]):
         limit = SENTENCE_RANGE_PROMPT.format(first=half[0], last=half[-1])
@@ -94,9 +97,10 @@ async def _read_halves(
         except LlmTooLarge:
             output = await _read_halves(model, messages, half, check)
         outputs.append(output.replace(background=[number for number in output.background if number in half]))
+
     first, second = outputs
     return first.replace(
-        items=[*first.items, *(each for each in second.items if each not in first.items)],
+        items=[*first.items, *(item for item in second.items if item not in first.items)],
         total=first.total or second.total,
         replaced=(*first.replaced, *second.replaced),
         background=(*first.background, *second.background),
@@ -104,7 +108,10 @@ async def _read_halves(
 
 
 def _write_messages(request: ParseRequest, diff: TextDiff, previous: Plan) -> list[ChatMessage]:
+    """Write the request to read a plan: as a first version, as changes to the previous one, or as a diff."""
+
     def present(item: Candidate, *hidden: str) -> dict[str, object]:
+        """Return an item as JSON data, with its owner's name and without the `hidden` fields."""
         named = item.replace(owner=request.participants.get(item.owner or ""))
         return named.model_dump(mode="json", exclude_defaults=True, exclude=set(hidden))
 
@@ -113,9 +120,10 @@ def _write_messages(request: ParseRequest, diff: TextDiff, previous: Plan) -> li
     data["participants"] = sorted(request.participants.values())
     if previous.period:
         data["previous_working_period"] = previous.period.model_dump(mode="json")
+
     if diff.unchanged:
         prompt = DIFF_PROMPT
-        data["unchanged"] = [present(each, "text", "facts") for each in previous.items if each.id in diff.unchanged]
+        data["unchanged"] = [present(item, "text", "facts") for item in previous.items if item.id in diff.unchanged]
     elif previous.items:
         prompt = CHANGES_PROMPT
         data["previous"] = list(map(present, previous.items))
@@ -142,17 +150,20 @@ class _Converter:
         self._restore = restore
 
     def convert(self) -> PlanReading:
+        """Join the answer's items with those that it keeps, and note the sentences that nothing covers."""
         output = self._output
         kept = self._keep()
         total = self._convert_item(output.total, PLAN_TOTAL) if output.total else kept.stated_total
         if total and not total.attributes.prices:
             raise ValueError("give `total` its price, or leave it out")
         dates, period = self._convert_dates(output.dates, kept) if output.dates else (kept.dates, kept.period)
+
         items = list(kept.contents)
-        for number, each in enumerate(output.items):
-            items.append(self._add_wording(self._convert_item(each, f"new-{number}"), each))
+        for number, new in enumerate(output.items):
+            items.append(self._add_wording(self._convert_item(new, f"new-{number}"), new))
         if self._diff.unchanged:
-            items.sort(key=lambda each: self._sentences.get(each.id, ()))
+            items.sort(key=lambda item: self._sentences.get(item.id, ()))
+
         covered = self._diff.repeated.union(output.background, *self._sentences.values())
         self._unread += [text for number, text in self._diff.sentences.items() if number not in covered]
         return PlanReading(
@@ -165,13 +176,15 @@ class _Converter:
         )
 
     def _keep(self) -> Plan:
+        """Return the part of the previous plan that stays. Raises ValueError if the answer names an unknown item."""
         output = self._output
         previous = self._previous
         unknown = {*output.kept, *output.replaced} - {PLAN_DATES, *previous.labels}
         if unknown:
             raise ValueError(f"{min(unknown)!r} is not the ID of an earlier item")
+
         ids = {*output.kept, *self._diff.unchanged}.difference(output.replaced)
-        items = tuple(each for each in previous.items if each.id in ids)
+        items = tuple(item for item in previous.items if item.id in ids)
         return Plan(items=items, period=previous.period if ids else None)
 
     def _convert_dates(self, output: ItemOutput, kept: Plan) -> tuple[Candidate | None, Period | None]:
@@ -185,15 +198,20 @@ class _Converter:
         return dates, None
 
     def _convert_item(self, output: ItemOutput, id: str) -> Candidate:
-        """Prices and dates that are plainly written in its label and facts are restored."""
+        """Build an item from the sentences that it cites. Raises ValueError for a wrong citation or owner.
+
+        Prices and dates that are plainly written in its label and facts are restored.
+        """
         require_numbers(output.sentences, self._diff.sentences, "sentence")
         self._sentences[id] = tuple(sorted(set(output.sentences)))
         source = [self._diff.sentences[number] for number in self._sentences[id]]
-        source += [each.description for each in self._previous.items]
+        source += [earlier.description for earlier in self._previous.items]
+
         try:
             item = convert_option(output, self._request.about("\n".join(source)))
         except ValueError as error:
             raise ValueError(f"in the sentences that {output.label!r} cites: {error}") from error
+
         owner = output.owner and self._request.find_participant(output.owner)
         if output.owner and not owner:
             raise ValueError(f"{output.owner!r} is not one participant; name one, or leave `owner` out")
@@ -201,11 +219,14 @@ class _Converter:
         return item.replace(id=id, owner=owner or None, hours=output.hours, weekly_hours=output.weekly_hours)
 
     def _add_wording(self, item: Candidate, output: ItemOutput) -> Candidate:
-        """Code copies the sentences, so that no detail is lost. What would not fit a twin's prompt stays unread."""
+        """Return an item with the sentences that describe it as its text.
+
+        Code copies the sentences, so that no detail is lost. What would not fit a twin's prompt stays unread.
+        """
         wording = " ".join(self._extract_part(number, output) for number in self._sentences[item.id])
         parts = wrap(wording, MAX_PROPOSAL_LENGTH) or [""]
         self._unread += parts[_MAX_WORDING_PARTS:]
-        facts = [each for each in item.facts if each not in wording]
+        facts = [fact for fact in item.facts if fact not in wording]
         return item.replace(text=parts[0], facts=(*parts[1:_MAX_WORDING_PARTS], *facts))
 
     def _extract_part(self, number: int, output: ItemOutput) -> str:
@@ -213,16 +234,18 @@ class _Converter:
         sentence = self._diff.sentences[number]
 
         def respell(phrase: str) -> str:
+            """Return a phrase as the sentence spells it, if it occurs there."""
             return copy_quote(phrase, sentence) if find_quote(phrase, [sentence]) else phrase
 
         own = list(map(respell, (output.label, *output.facts)))
-        phrases = set[str]()
+        phrases: set[str] = set()
         for other in self._output.items:
             if number in other.sentences:
                 phrases.update(other.facts)
             if other.sentences == (number,):  # A longer item's label is often the subject of both.
                 phrases.add(other.label)
-        for phrase in sorted(map(respell, phrases), key=lambda each: (-len(each), each)):
-            if not any(phrase in each or each in phrase for each in own):
+
+        for phrase in sorted(map(respell, phrases), key=lambda text: (-len(text), text)):
+            if not any(phrase in kept or kept in phrase for kept in own):
                 sentence = sentence.replace(phrase, "…", 1)
         return sentence

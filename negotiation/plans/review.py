@@ -86,6 +86,7 @@ def build_review(shown: Visibility, record: DecisionRecord) -> PlanReview | None
     proposal = history.get_config(shown.round).proposal
     if proposal.plan is None:
         return None
+
     open_points = [line for section in record.sections if section.name == "open_points" for line in section.lines]
     review = PlanReview(
         **dict(proposal.plan),
@@ -96,6 +97,7 @@ def build_review(shown: Visibility, record: DecisionRecord) -> PlanReview | None
     )
     if result is None or not (shown.options and shown.round.counted):
         return review
+
     advice = _find_advice(history) if shown.shows_prose else None
     found = _Findings(shown, shown.round, result, advice.suggestions if advice else ())
     return review.replace(findings=found.items, omissions=found.omissions, report=list(found.write_report()))
@@ -106,15 +108,18 @@ async def advise_planner(model: ChatModel, history: RoomHistory, count: Count) -
     config = history.get_config(history.current)
     if config.is_secret and config.wait_for_people:  # Each call's cost would show that the withheld count has changed.
         return PlanAdvised()
+
     shown = Visibility(history, Reader(insider=True, is_guest=config.proposal.admits_guests))
     found = _Findings(shown, replace(history.current, pool=count.pool, counted=count.counted), count.result)
     if not found.sources:
         return PlanAdvised()
+
     content = found.write_prompt()
     earlier = _find_advice(history)
     digest = derive_id("advice", content, *(id for id, _ in found.sources.values())).hex
     if earlier and earlier.digest == digest:
         return PlanAdvised(advice=earlier)
+
     try:
         return PlanAdvised(advice=PlanAdvice(digest=digest, suggestions=await EDIT_PLAN.run(model, found)))
     except LlmError:  # The twins' findings stand without advice.
@@ -122,6 +127,7 @@ async def advise_planner(model: ChatModel, history: RoomHistory, count: Count) -
 
 
 def _find_status(history: RoomHistory, result: Result | None) -> PlanStatus:
+    """Return how far a plan has come, given its room's state and result."""
     if not history.is_settled:
         return "in_review"
     if result is None or result.outcome in ("no_opinion", "incomplete"):
@@ -134,6 +140,7 @@ def _find_status(history: RoomHistory, result: Result | None) -> PlanStatus:
 
 
 def _find_advice(history: RoomHistory) -> PlanAdvice | None:
+    """Return the LLM's latest advice on the plan, unless a withdrawal has hidden it."""
     written = history.debate.advice
     return written[-1].content.advice if written and written[-1].hidden_at is None else None
 
@@ -145,7 +152,7 @@ class _Findings:
         self, shown: Visibility, record: CountState, result: Result, advice: Sequence[Suggestion] = ()
     ) -> None:
         history = shown.history
-        config = shown.history.get_config(record)
+        config = history.get_config(record)
         self._shown = shown
         self._record = record
         self._result = result
@@ -154,11 +161,13 @@ class _Findings:
         self._asked = shown.restrict_config(config).proposal
         assert self._asked.plan is not None
         self._plan = self._asked.plan
+
         self._voters = sorted(record.counted.keys() & record.ballots.keys() & set(self._asked.participants))
         may_quote = shown.shows_prose and not config.is_secret
         self._quotes = {person: history.debate.get_quotes(person) if may_quote else () for person in self._voters}
+
         fields = set(ContextCitation.model_fields)
-        self._rules = [ContextCitation(**x.model_dump(include=fields)) for x in self._asked.project_context.rules]
+        self._rules = [ContextCitation(**rule.model_dump(include=fields)) for rule in self._asked.project_context.rules]
 
     @cached_property
     def items(self) -> list[ItemFinding]:
@@ -171,21 +180,26 @@ class _Findings:
     def omissions(self) -> list[Omission]:
         """What the plan lacks, with the words that call for it."""
         omissions = []
-        for addition in (each for each in self._advice if each.item is None):
+        for addition in self._advice:
+            if addition.item is not None:
+                continue
+
             quotes = []
             for person, own in self._quotes.items():
-                quotes += [PublicQuote(person=person, text=each.text) for each in own if each.id in addition.sources]
-            citations = tuple(each for each in self._rules if each.source in addition.sources)
+                quotes += [PublicQuote(person=person, text=quote.text) for quote in own if quote.id in addition.sources]
+            citations = tuple(rule for rule in self._rules if rule.source in addition.sources)
             omissions.append(Omission(text=addition.text, quotes=tuple(quotes), citations=citations))
         return omissions
 
     @cached_property
     def sources(self) -> dict[int, tuple[str, dict[str, str]]]:
         """The ID and content of what the LLM reads, by number. Members take turns, so that nobody is cut off."""
-        sources = [(each.source, {"settled": each.quote}) for each in self._rules]
+        sources = [(rule.source, {"settled": rule.quote}) for rule in self._rules]
         by_member = []
         for person, quotes in self._quotes.items():
-            by_member.append([(self._asked.get_name(person), each) for each in {x.text: x for x in quotes}.values()])
+            distinct = {quote.text: quote for quote in quotes}
+            by_member.append([(self._asked.get_name(person), quote) for quote in distinct.values()])
+
         space = _MAX_QUOTED_CHARS
         for name, quote in interleave(by_member):
             space -= len(quote.text)
@@ -195,16 +209,19 @@ class _Findings:
 
     def write_report(self) -> Iterator[str]:
         """Yield the findings and omissions as lines of text, with what blocks first."""
-        for finding in sorted(self.items, key=lambda each: not each.blocks):
+        for finding in sorted(self.items, key=lambda item: not item.blocks):
             if problems := self._list_problems(finding):
                 yield f"{'Must change' if finding.blocks else 'Reservation'}: {finding.label}"
-                yield from (f"  {each}" for each in problems)
+                yield from (f"  {problem}" for problem in problems)
             if finding.change:
                 yield f"  Change: {finding.change}"
+
         for omission in self.omissions:
             yield f"Missing: {omission.text}"
-            yield from (f"  {self._asked.get_name(x.person)}'s twin: {quote_text(x.text)}" for x in omission.quotes)
-            yield from (f"  From the project: {quote_text(each.quote)}" for each in omission.citations)
+            for quote in omission.quotes:
+                yield f"  {self._asked.get_name(quote.person)}'s twin: {quote_text(quote.text)}"
+            for citation in omission.citations:
+                yield f"  From the project: {quote_text(citation.quote)}"
 
     def write_prompt(self) -> str:
         """Return the LLM's input."""
@@ -213,6 +230,7 @@ class _Findings:
             owner = item.owner and self._asked.get_name(item.owner)
             work = {"owner": owner, "hours": item.hours, "weekly_hours": item.weekly_hours}
             items[number] = _drop_empty({"text": item.description, **work, "problems": self._list_problems(finding)})
+
         data = {
             "project": self._asked.description,
             "plan": self._asked.issues[0].name,
@@ -226,9 +244,10 @@ class _Findings:
     def read_edits(self, edits: PlanEdits) -> tuple[Suggestion, ...]:
         """Keep the changes, and the omissions with a source. Raises ValueError for an unknown number or no text."""
         items = dict(enumerate(self._plan.items, 1))
+        require_numbers((change.item for change in edits.changes), items, "item")
+        cited = [omission for omission in edits.omissions if omission.sources]
+
         suggestions = []
-        require_numbers((each.item for each in edits.changes), items, "item")
-        cited = [each for each in edits.omissions if each.sources]
         for edit in (*edits.changes, *cited[:MAX_OMISSIONS]):
             require_numbers(edit.sources, self.sources, "source")
             if not (text := shorten(edit.text, _MAX_SUGGESTION_CHARS, placeholder="…")):
@@ -239,6 +258,7 @@ class _Findings:
         return tuple(suggestions)
 
     def _list_standing(self) -> Iterator[tuple[str, Objection]]:
+        """Yield each objection that has not been overruled, after the ID of its person."""
         for person in self._voters:
             cast = self._record.ballots[person].objections
             counted = self._record.counted[person]
@@ -252,25 +272,34 @@ class _Findings:
         (issue,) = proposal.issues
         checks = check_choices(proposal, [issue.choose(issue.candidates[0])])
         adverse = ("violated",) if self._submissions.has_confirmed_context else ("violated", "unknown")
-        return [x for x in (hide_citations(checks) if self._shown.reader.is_guest else checks) if x.status in adverse]
+        visible = hide_citations(checks) if self._shown.reader.is_guest else checks
+        return [check for check in visible if check.status in adverse]
 
     def _judge(self, item: Candidate, standing: list[tuple[str, Objection]], checks: list[ContextCheck]) -> ItemFinding:
-        against = [(person, each) for person, each in standing if each.candidate == item.id]
-        citations = tuple(each for each in checks if each.label == item.label)
-        causes: list[BlockCause] = [each.cause for each in self._result.blockers if each.item == item.id]
+        """Return the finding on one item: whether and why it blocks the plan, who objects, and what to change."""
+        against = [(person, objection) for person, objection in standing if objection.candidate == item.id]
+        citations = tuple(check for check in checks if check.label == item.label)
+        causes: list[BlockCause] = [blocker.cause for blocker in self._result.blockers if blocker.item == item.id]
         for citation in citations:
             cause = "decision" if citation.origin == "result" else "context"
             if citation.status == "violated" and cause not in causes:
                 causes.append(cause)
+
         sentences = [_CAUSES[cause] for cause in causes]
-        if not causes and any(each.kind == "unknown" for _, each in against):
+        if not causes and any(objection.kind == "unknown" for _, objection in against):
             sentences.append("It may not be possible for somebody.")
         if not causes and citations:
             sentences.append("Does it fit what the project has settled? The organiser has to confirm that.")
-        objections = tuple(dict.fromkeys(filter(None, (self._publish(*each) for each in against))))
-        change = next((each.text for each in self._advice if each.item == item.id and (sentences or objections)), "")
+
+        published = (self._publish(person, objection) for person, objection in against)
+        objections = tuple(dict.fromkeys(filter(None, published)))
+
+        change = ""
+        if sentences or objections:
+            change = next((suggestion.text for suggestion in self._advice if suggestion.item == item.id), "")
         if causes and not change:
             change = "Give it to somebody else, reduce it, or leave it out." if item.owner else "Replace or drop it."
+
         return ItemFinding(
             item=item.id,
             label=item.label,
@@ -283,19 +312,25 @@ class _Findings:
         )
 
     def _publish(self, person: str, objection: Objection) -> PublicObjection | None:
-        """A veto or a doubt stays anonymous, even if its person has told the group of the limit."""
-        words = next((each.text for each in self._quotes[person] if each.id == objection.evidence_id), "")
+        """Return an objection as the reader may see it: a quotable dislike, or their own. Otherwise return None.
+
+        A veto or a doubt stays anonymous, even if its person has told the group of the limit.
+        """
+        words = next((quote.text for quote in self._quotes[person] if quote.id == objection.evidence_id), "")
         if words and objection.kind == "dislike":
             return PublicObjection(person=person, kind="dislike", words=words)
         return PublicObjection(person=person, kind=objection.kind) if person == self._shown.reader.person else None
 
     def _list_problems(self, finding: ItemFinding) -> list[str]:
-        problems = [finding.summary, *(f"From the project: {quote_text(each.quote)}" for each in finding.citations)]
-        for each in finding.objections:
-            if each.words:
-                problems.append(f"{self._asked.get_name(each.person)}'s twin objects: {quote_text(each.words)}")
+        """Return a finding's summary, citations and objections as lines of text."""
+        problems = [finding.summary, *(f"From the project: {quote_text(check.quote)}" for check in finding.citations)]
+        for objection in finding.objections:
+            if objection.words:
+                problems.append(
+                    f"{self._asked.get_name(objection.person)}'s twin objects: {quote_text(objection.words)}"
+                )
             else:
-                problems.append(f"Only you see this: {_OWN_OBJECTIONS[each.kind]}.")
+                problems.append(f"Only you see this: {_OWN_OBJECTIONS[objection.kind]}.")
         return list(filter(None, dict.fromkeys(problems)))
 
 
@@ -304,6 +339,7 @@ def _drop_empty(fields: Mapping[str, object]) -> dict[str, object]:
 
 
 async def _edit_with_llm(model: ChatModel, found: _Findings) -> tuple[Suggestion, ...]:
+    """Ask the model how to revise a plan, given the review's findings."""
     request = ChatMessage(role="user", content=found.write_prompt())
     messages = [ChatMessage(role="system", content=EDITOR_PROMPT), request]
     return await ask_and_read(model, messages, PlanEdits, found.read_edits)

@@ -33,15 +33,16 @@ class TextDiff:
         self.sentences = _number_sentences(text)
         before = _number_sentences(previous.text)
         moved = _match_sentences(before, self.sentences)
-        cited = {each.item: each.sentences for each in previous.origins if each.sentences}
+
+        cited = {origin.item: origin.sentences for origin in previous.origins if origin.sentences}
         intact = {id for id, numbers in cited.items() if moved.keys() >= set(numbers)}
         if 2 * len(intact) < len(cited) or 2 * len(moved) < len(self.sentences):
             intact.clear()
         if PLAN_DATES in cited.keys() - intact:  # "on Saturday" is now another day
-            intact -= {each.id for each in previous.items if each.is_dated}
+            intact -= {item.id for item in previous.items if item.is_dated}
 
-        self.unchanged = dict[str, tuple[int, ...]]()
-        reopened = set[int]()
+        self.unchanged: dict[str, tuple[int, ...]] = {}
+        reopened: set[int] = set()
         for id, numbers in cited.items():
             if id in intact:
                 self.unchanged[id] = tuple(moved[number] for number in numbers)
@@ -60,6 +61,7 @@ class TextDiff:
 
 
 def _match_sentences(before: Mapping[int, str], after: Mapping[int, str]) -> dict[int, int]:
+    """Return the new number of each sentence that is unchanged and in order, by its old number."""
     matcher = SequenceMatcher(a=list(before.values()), b=list(after.values()), autojunk=False)
     moved = {}
     for old, new, size in matcher.get_matching_blocks():
@@ -69,10 +71,11 @@ def _match_sentences(before: Mapping[int, str], after: Mapping[int, str]) -> dic
 
 def identify_items(items: Sequence[Candidate], previous: Plan) -> list[Candidate]:
     """Give each item a distinct label and ID. One that says the same as an item of `previous` becomes that item."""
-    earlier = {_list_terms(each): each for each in previous.contents}
-    matches = [earlier.pop(_list_terms(each), None) for each in items]
-    labels = {each.label for each in matches if each}
+    earlier = {_list_terms(item): item for item in previous.contents}
+    matches = [earlier.pop(_list_terms(item), None) for item in items]
+    labels = {match.label for match in matches if match}
     free_ids = (id for id in map("item-{}".format, count(1)) if id not in previous.labels)
+
     identified = []
     for item, match in zip(items, matches, strict=True):
         label = item.label
@@ -85,7 +88,10 @@ def identify_items(items: Sequence[Candidate], previous: Plan) -> list[Candidate
 
 
 def _list_terms(item: Candidate) -> tuple[object, ...]:
-    """An LLM may give the same wording another label or other categories."""
+    """Return the key by which two items count as saying the same.
+
+    An LLM may give the same wording another label or other categories.
+    """
     wording = item.text or (item.label, item.attributes.model_dump_json())
     return wording, item.facts, item.timing, item.attributes.prices, item.owner, item.hours, item.weekly_hours
 
