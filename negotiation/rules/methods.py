@@ -25,6 +25,9 @@ from parley.rooms.submissions import MAX_SCORE
 
 FloatArray = NDArray[np.float64]
 
+APPROVAL_THRESHOLD = 3.0
+"""The score from which a person approves of an option."""
+
 _MAX_SPREAD = 2.0
 """The standard deviation, in points, of a score about which nothing is known. Votes on Polis have 2.1."""
 
@@ -71,7 +74,7 @@ def form_beliefs(ratings: Sequence[Sequence[Rating]], options: int) -> Beliefs:
     """
     cells = []
     for row in ratings:
-        cells += [(each.score, measure_spread(each), each.is_opinion) for each in row]
+        cells += [(rating.score, measure_spread(rating), rating.is_opinion) for rating in row]
     scores, spreads, opinions = np.array(cells, dtype=np.float64).T.reshape(3, len(ratings), options)
 
     is_guessed = spreads > _PARTLY_STATED_SPREAD
@@ -109,9 +112,6 @@ def measure_spread(rating: Rating) -> float:
 def _average(scores: FloatArray, selected: NDArray[np.bool_]) -> FloatArray:
     """Return the mean of the selected scores in each column, or 2.5 if there are none."""
     return NO_OPINION + ((scores - NO_OPINION) * selected).sum(axis=0) / np.maximum(1, selected.sum(axis=0))
-
-
-APPROVAL_THRESHOLD = 3.0
 
 
 @dataclass(frozen=True)
@@ -199,15 +199,17 @@ def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> Ba
     vetoed = {rating.option for ballot in people for rating in ballot.ratings if rating.veto is not None}
     feasible = sorted(set(options) - vetoed)
     ratings = [_read_row(ballot, feasible) for ballot in people]
+
     beliefs = form_beliefs(ratings, len(feasible))
     scores = beliefs.scores.copy()
     spreads = beliefs.spreads.copy()
-    for at, row in enumerate(ratings):
+    for person, row in enumerate(ratings):
         for column, rating in enumerate(row):
             if rating.basis == "inferred" and rating.confidence >= MIN_FIRM_CONFIDENCE:
-                scores[at, column] = rating.score
+                scores[person, column] = rating.score
         if all(rating.basis == "unknown" and not rating.has_stated_part for rating in row):
-            spreads[at] = np.inf
+            spreads[person] = np.inf
+
     return BallotMatrix(
         people=tuple(ballot.person for ballot in people),
         options=tuple(feasible),
@@ -217,6 +219,7 @@ def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> Ba
 
 
 def _read_row(ballot: CountedBallot, options: Sequence[str]) -> list[Rating]:
+    """Return a ballot's ratings in the order of these option IDs. Raises ValueError if one is missing."""
     given = {rating.option: rating for rating in ballot.ratings}
     if missing := [option for option in options if option not in given]:
         raise ValueError(f"the ballot of {ballot.person} has no rating on {missing[0]}")
@@ -231,11 +234,12 @@ def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """
     if len(matrix.options) == 1:
         return RuleResult(matrix.options[0], matrix.options)
+
     pairs = _list_finalist_pairs(matrix)
-    ordered = sorted(pairs, key=lambda pair: sorted(tie_breaker.get_rank(matrix.options[at]) for at in pair))
-    winner = tie_breaker.choose([matrix.options[at] for at in _list_runoff_winners(matrix, ordered[0])])
+    ordered = sorted(pairs, key=lambda pair: sorted(tie_breaker.get_rank(matrix.options[column]) for column in pair))
+    winner = tie_breaker.choose([matrix.options[column] for column in _list_runoff_winners(matrix, ordered[0])])
     possible = {option for pair in pairs for option in _list_runoff_winners(matrix, pair)}
-    tied = tuple(sorted(matrix.options[at] for at in possible))
+    tied = tuple(sorted(matrix.options[column] for column in possible))
     # Report a tie-break only if it could have changed the winner.
     return RuleResult(winner, tied, tied if len(tied) > 1 else ())
 
@@ -248,6 +252,7 @@ def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
         if losses[tied].min() == losses[tied].max():
             break
         advanced, tied = _advance(advanced, tied, (losses < losses[tied].max()).astype(np.float64))
+
     advanced, tied = _advance(advanced, tied, matrix.five_stars)
     return list(product(advanced, tied) if advanced else combinations(tied, 2))
 
@@ -255,27 +260,31 @@ def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
 def _advance(advanced: Sequence[int], tied: Sequence[int], values: FloatArray) -> tuple[list[int], list[int]]:
     """Rank `tied` by `values`. Return the options that are above the runoff's second place, and those that share it."""
     listed: list[float] = values.tolist()
-    second = sorted((listed[at] for at in tied), reverse=True)[1 - len(advanced)]
-    return [*advanced, *(at for at in tied if listed[at] > second)], [at for at in tied if listed[at] == second]
+    second = sorted((listed[column] for column in tied), reverse=True)[1 - len(advanced)]
+    above = [column for column in tied if listed[column] > second]
+    level = [column for column in tied if listed[column] == second]
+    return [*advanced, *above], level
 
 
 def _list_runoff_winners(matrix: BallotMatrix, pair: tuple[int, int]) -> tuple[int, ...]:
     """Return the winner of a runoff, or both options on a full tie."""
     ranks = {
-        at: (matrix.pairwise[at, rival], matrix.totals[at], matrix.five_stars[at]) for at, rival in (pair, pair[::-1])
+        column: (matrix.pairwise[column, rival], matrix.totals[column], matrix.five_stars[column])
+        for column, rival in (pair, pair[::-1])
     }
-    return tuple(at for at in pair if ranks[at] == max(ranks.values()))
+    return tuple(column for column in pair if ranks[column] == max(ranks.values()))
 
 
 def tally_schulze(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """Apply the Schulze method (Schulze, 2011): select by the strongest paths of pairwise margins."""
     leads = matrix.pairwise - matrix.pairwise.T
     strength = _find_strongest_paths(leads)
-    best = [int(at) for at in np.flatnonzero((strength >= strength.T).all(axis=1))]
+    best = [int(column) for column in np.flatnonzero((strength >= strength.T).all(axis=1))]
     return _break_tie(matrix, best, tie_breaker)
 
 
 def _find_strongest_paths(leads: FloatArray) -> FloatArray:
+    """Return the weakest margin on the strongest path between each two options (Floyd-Warshall)."""
     strength = np.where(leads > 0, leads, 0.0)
     for via in range(len(leads)):
         strength = np.maximum(strength, np.minimum(strength[:, via : via + 1], strength[via : via + 1, :]))
@@ -317,7 +326,7 @@ def select_highest(matrix: BallotMatrix, values: FloatArray, tie_breaker: TieBre
 def _break_tie(matrix: BallotMatrix, tied: Sequence[int], tie_breaker: TieBreaker) -> RuleResult:
     """Break a tie by the higher total score, then by the random order."""
     totals = matrix.totals
-    names = tuple(matrix.options[at] for at in tied)
-    top = max(totals[at] for at in tied)
-    remaining = tuple(matrix.options[at] for at in tied if totals[at] == top)
+    names = tuple(matrix.options[column] for column in tied)
+    top = max(totals[column] for column in tied)
+    remaining = tuple(matrix.options[column] for column in tied if totals[column] == top)
     return RuleResult(tie_breaker.choose(remaining), names, remaining if len(remaining) > 1 else ())

@@ -116,25 +116,32 @@ def load_server_rules(paths: str) -> None:
 
 
 def _import_rule(path: str) -> RegisteredRule:
+    """Import the function at `module:function` as a voting rule. Raises ValueError if that fails."""
     if ":" not in path:
         raise ValueError(f"There is no voting rule {path!r}. Use {', '.join(_BUILT_IN)} or a path: module:function.")
+
     try:
         function: VotingRule = resolve_name(path)
     except (ImportError, AttributeError, SyntaxError, ValueError) as cause:
         raise ValueError(f"The voting rule {path} cannot be imported: {cause}. Check it and PYTHONPATH.") from cause
     if not callable(function):
         raise ValueError(f"The voting rule {path} is not a function.")
+
     label = path.rpartition(":")[2].replace("_", " ").capitalize()
     return RegisteredRule(partial(_tally_plugin, path, function), label, f"came first under the rule “{label}”")
 
 
 def _tally_plugin(path: str, function: VotingRule, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """The plugin gets a copy, so that changing the arrays in place cannot alter the tally."""
+    """Select the option that a plugin scores highest. Raises ValueError if it fails or returns invalid numbers.
+
+    The plugin gets a copy, so that changing the arrays in place cannot alter the tally.
+    """
     copy = replace(matrix, scores=matrix.scores.copy(), spreads=matrix.spreads.copy())
     try:
         values = np.asarray(function(copy))
     except Exception as cause:
         raise ValueError(f"The voting rule {path} failed. {type(cause).__name__}: {cause}") from cause
+
     if values.shape != (len(matrix.options),) or values.dtype.kind not in "biuf" or not np.isfinite(values).all():
         raise ValueError(f"The voting rule {path} must return one finite number for each option.")
     return select_highest(matrix, values.astype(np.float64), tie_breaker)
