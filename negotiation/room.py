@@ -34,7 +34,7 @@ log = logging.getLogger(__name__)
 
 
 async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """The `Chat` of a server: an AutoGen team."""
+    """Run a debate as an AutoGen team. This is the `Chat` of a server."""
     from negotiation.group_chat import run_team  # Only a process that holds a debate loads AutoGen.
 
     await run_team(opening, twins, mediator)
@@ -85,12 +85,14 @@ class Room:
         """Hold a pass, or finish the one that was interrupted unless another is wanted by now."""
         if self._history.debate.running is None or self._history.debate.is_pass_wanted:
             await self._journal.write(start)
+
         try:
             if not self._pass.start.is_rewrite:
                 await twins.write_positions()  # 1. positions and notes
                 await self._debate(twins)  # 2. debate and ballots, then 3. the mediator's turn
             elif not self._pass.drafts:
                 await self._write_text(twins, list_heard(self._history))
+
             review = await self._check(twins)  # 4.
             if review and review.needs_revision and len(self._pass.drafts) == 1:
                 await self._write_text(twins, list_heard(self._history), review)  # 5.
@@ -104,6 +106,7 @@ class Room:
         """Post the positions and comments. Each twin casts its ballot and may reply, and then the mediator speaks."""
         if self._pass.drafts or (self._mediator and self._waits_for_text()):
             return
+
         await twins.prepare_options(may_add=self._may_add_options())
         speakers = list_speakers(self._history, self._participants)
         turns = {person: partial(twins.take_turn, person) for person in speakers}
@@ -114,18 +117,23 @@ class Room:
         """Have the mediator write a decision and its record, or revise them. Nobody sees that draft."""
         if self._mediator is None:
             return
+
         count = await twins.count()
         if count.result.waiting_for == "llm":
             twins.raise_llm_failure("unavailable")
         if count.result.outcome == "no_quorum":
             return
+
         await self._stop_if_withdrawn()
         request = brief_mediator(self._history, count, debate, review, may_propose=self._may_propose(count))
         has_rival = bool(count.leader and count.leader.wording)
         await self._journal.write(TextDrafted(text=await self._mediator(request), has_rival=has_rival))
 
     async def _break_deadlock(self, twins: Panel, debate: Sequence[Message]) -> None:
-        """Without a writer, twins add what their people like, and the count decides."""
+        """Let the twins propose what their people like, if the listed options are deadlocked.
+
+        This takes the mediator's turn in a room that has none. The count then decides.
+        """
         is_open = self._may_add_options() and not self._history.get_config().proposal.rules.options_closed
         if is_open and (await twins.count()).is_deadlocked:
             await twins.propose_likes(list_speakers(self._history, self._participants), debate)
@@ -134,6 +142,7 @@ class Room:
         """Have every twin and code check the latest draft. None if there is none, or if a twin is absent."""
         if not self._pass.drafts:
             return None
+
         await self._stop_if_withdrawn()
         draft = self._pass.drafts[-1]
         if not await twins.check(draft):
@@ -141,33 +150,46 @@ class Room:
         return review_draft(self._history, draft, await twins.count(draft.option if draft.is_proposal else None))
 
     async def _stop_if_withdrawn(self) -> None:
-        """The debate or the draft in hand may hold words that were hidden meanwhile. The next round is without them."""
+        """Raise RoundSuperseded if any words have been withdrawn since the round began.
+
+        The debate or the draft in hand may hold words that were hidden meanwhile. The next round is without them.
+        """
         await self._journal.catch_up()
         if self._history.debate.has_hidden_since(self._history.current.input_version):
             raise RoundSuperseded
 
     async def _end_pass(self, text: DraftRecord | None, failure: LlmFailure | None = None) -> None:
+        """Journal the end of the pass, with any checked text. An outage or unread text postpones it."""
         is_postponed = not self._pass.start.is_rewrite and (failure == "unavailable" or self._waits_for_text())
         await self._journal.write(PassEnded(text=text, llm_failure=failure, is_postponed=is_postponed))
 
     @property
     def _pass(self) -> DebateRound:
+        """The latest pass."""
         return self._history.debate.passes[-1]
 
     def _waits_for_text(self) -> bool:
+        """Return whether the pass should wait for a twin that is still importing. One at closing never does."""
         openings = self._history.debate.openings
         return not self._pass.start.is_closing and any(openings[person].importing for person in self._pass.has_opened)
 
     def _may_add_options(self) -> bool:
-        """Where people vote themselves, they would never see an option that is added at closing."""
+        """Return whether this pass may still add options.
+
+        Where people vote themselves, they would never see an option that is added at closing.
+        """
         is_last = self._pass.start.is_closing or is_closing(self._history)
         return not (is_last and self._history.get_config().wait_for_people)
 
     def _may_propose(self, count: Count) -> bool:
-        """Otherwise the count decides, and the text explains it."""
+        """Return whether the mediator may propose a compromise of its own.
+
+        Otherwise the count decides, and the text explains it.
+        """
         asked = self._history.get_config(self._history.current).proposal
         if not self._may_add_options() or (asked.rules.options_closed and not asked.open_issues):
             return False
+
         if self._pass.start.is_rewrite:
             return count.leader is None and len(self._list_passes_of_round()) == 1
         if count.leader is None or count.is_disputed:
@@ -177,41 +199,73 @@ class Room:
     # A round
 
     async def _decide(self) -> None:
-        """Count what is new, after a pass if one is due. A vote alone calls no twin, unless it closes the room."""
-        history = self._history
-        debate = self._history.debate
+        """Take the round to its result: hold a pass if one is due, count, and commit.
+
+        A vote alone calls no twin, unless it closes the room.
+
+        Raises:
+            RoundSuperseded: Something has come in meanwhile that calls for a new round.
+        """
         await self._context.load()
         twins = Panel(self._participants, self._journal, self._context, self._activate_twin)
-        is_due = debate.running or debate.is_pass_wanted or (debate.is_postponed and is_closing(history))
-        if self._config.has_debate and is_due:
-            await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))
+
+        if self._is_pass_due():
+            await self._hold_pass(twins, PassStarted(is_closing=is_closing(self._history)))
         count = await twins.count()
-        is_reading = any(each.importing for each in history.current.ballots.values())
-        if debate.is_postponed and not (is_reading or count.result.waiting_for):
-            await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))
+
+        if self._can_resume_pass(count):
+            await self._hold_pass(twins, PassStarted(is_closing=is_closing(self._history)))
             count = await twins.count()
-        if find_close_reason(history, count.result, self._participants):
+
+        if find_close_reason(self._history, count.result, self._participants):
             count = await self._prepare_closing(twins)
-        if not all(isinstance(each, Vote) for each in history.list_new_submissions()):  # votes must not starve a count
+
+        if self._is_superseded():
             raise RoundSuperseded
+
         await self._context.advise_on_plan(count)
         async with self._context.check_decisions(count.result):
             await commit_result(self._journal, count.result, self._participants, count)
+
+    def _is_pass_due(self) -> bool:
+        """Return whether a pass was interrupted, is wanted, or was postponed and can wait no longer."""
+        if not self._config.has_debate:
+            return False
+
+        debate = self._history.debate
+        if debate.running or debate.is_pass_wanted:
+            return True
+        return debate.is_postponed and is_closing(self._history)
+
+    def _can_resume_pass(self, count: Count) -> bool:
+        """Return whether a pass was postponed, and the count shows that the LLM is back and all text is read."""
+        is_reading = any(ballot.importing for ballot in self._history.current.ballots.values())
+        return self._history.debate.is_postponed and not (is_reading or count.result.waiting_for)
+
+    def _is_superseded(self) -> bool:
+        """Return whether a submission other than a vote awaits counting.
+
+        Votes wait for the next round, because a stream of them must not keep a count from finishing.
+        """
+        return any(not isinstance(submission, Vote) for submission in self._history.list_new_submissions())
 
     async def _prepare_closing(self, twins: Panel) -> Count:
         """Hear the last messages, check every hard limit once more, and have the text word the result."""
         debate = self._history.debate
         if self._config.has_debate and (debate.has_unheard or (debate.is_postponed and not is_closing(self._history))):
             await self._hold_pass(twins, PassStarted(is_closing=True))
+
         count = await twins.count(afresh=True)
-        has_tried = any(each.start.is_rewrite or each.has_failed for each in self._list_passes_of_round())
+
+        has_tried = any(pass_.start.is_rewrite or pass_.has_failed for pass_ in self._list_passes_of_round())
         if self._config.has_debate and self._mediator and not has_tried and not debate.find_text(count.result.winner):
             await self._hold_pass(twins, PassStarted(is_closing=True, is_rewrite=True))
             count = await twins.count()
         return count
 
     def _list_passes_of_round(self) -> list[DebateRound]:
-        return [each for each in self._history.debate.passes if each.version > self._history.current.first_event]
+        """Return the passes that began in the current round."""
+        return [pass_ for pass_ in self._history.debate.passes if pass_.version > self._history.current.first_event]
 
     # Running
 
@@ -227,6 +281,7 @@ class Room:
         """
         journal = self._journal
         history = self._history
+
         await journal.open()
         heartbeat = asyncio.create_task(journal.send_heartbeats())
         try:
@@ -235,6 +290,7 @@ class Room:
                 raise RequestError("This room was opened with a different configuration.", 409, "Use another room ID.")
             await unseat_erased(journal)
             await watch_deadline(journal, self._is_llm_available)
+
             while not history.is_settled or history.has_stale_summary:
                 if history.is_settled:
                     await journal.write(RoomSummarised(summary=summarise_room(history)))
@@ -247,11 +303,16 @@ class Room:
             await journal.close()
         finally:
             heartbeat.cancel()
+
         if history.current.result is None:
             raise RoomSuspended
         return history.current.result
 
     async def _run_round_or_abort(self) -> None:
+        """Run the round, and journal any unexpected error.
+
+        The error is raised, unless it has recurred so often that the round ends as `failed`.
+        """
         try:
             await self._run_round()
         except RoundSuperseded:
@@ -261,19 +322,24 @@ class Room:
                 raise
 
     async def _run_round(self) -> None:
-        """A round may wait long for the LLM. An organiser who cancels, closes or edits the room does not."""
+        """Load the twins and decide the current round, or commit the room's cancellation.
+
+        A round may wait long for the LLM, so it is interrupted if the organiser cancels, closes or edits the room.
+        """
         history = self._history
         config = history.get_config(history.current)
         was_closing = is_closing(history)
         edits = history.get_submissions(history.current).version
 
         def is_stopped() -> bool:
+            """Return whether the room was cancelled, edited or told to close since the round began."""
             is_edited = history.get_submissions().version != edits
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
         if self._load_twins:
             people = (*self._config.proposal.participants, *config.proposal.participants)
             self._participants = await self._load_twins(people)
+
         if history.is_cancelled:
             await cancel_room(self._journal, self._participants)
         elif self._is_llm_available:
