@@ -32,6 +32,8 @@ class AuditSource(Protocol):
 
 
 class _Evidence(NamedTuple):
+    """What a veto cites, and since when the twin has known it."""
+
     entry: Statement | Busy | Booking | OwnChoice
     known_since: datetime
 
@@ -65,16 +67,19 @@ class AuditedParticipant:
         """Return the twin's ballot with unsupported vetoes struck."""
         ballot = await self._participant.cast_ballot(proposal, lines)
         self._evidence.clear()
+
         ratings = []
         for issue in ballot.ratings:
-            audited = [await self._audit_rating(each) for each in issue.ratings]
+            audited = [await self._audit_rating(rating) for rating in issue.ratings]
             ratings.append(issue.replace(ratings=audited))
         mediated = ballot.mediated and await self._audit_rating(ballot.mediated)
-        clashes = [await self._audit_clash(each) for each in ballot.clashes]
-        vetoed_since = max((each.known_since for each in self._evidence.values() if each), default=None)
+        clashes = [await self._audit_clash(clash) for clash in ballot.clashes]
+
+        vetoed_since = max((evidence.known_since for evidence in self._evidence.values() if evidence), default=None)
         return ballot.replace(ratings=ratings, mediated=mediated, clashes=clashes, vetoed_since=vetoed_since)
 
     async def _audit_rating(self, rating: Rating) -> Rating:
+        """Return the rating with an unknown limit for each veto that is only assumed, or is struck as unsupported."""
         for name, veto in (("avoidable_veto", rating.avoidable_veto), ("veto", rating.veto)):
             if veto and veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
                 rating = rating.add_unknown_limits([NIGHT_EVIDENCE])
@@ -86,12 +91,14 @@ class AuditedParticipant:
         return rating
 
     async def _audit_clash(self, clash: Clash) -> Clash:
+        """Return the clash without its veto if that is unsupported. The evidence stays among its limits."""
         if clash.veto is None:
             return clash
         cited = sorted({*clash.limits, clash.veto.evidence_id})
         return clash.replace(veto=await self._audit_veto(clash.veto), limits=cited)
 
     async def _audit_veto(self, veto: Veto) -> Veto | None:
+        """Return the veto, noting whether it rests on a booking, or None if its evidence does not hold."""
         evidence = await self._load_evidence(veto.evidence_id)
         if evidence is None:
             return None
@@ -100,37 +107,47 @@ class AuditedParticipant:
     async def _load_evidence(self, id: str) -> _Evidence | None:
         """Return the evidence with this ID if it can rule something out."""
         found = await self._read(id)
-        return None if found and isinstance(found.entry, Statement) and not found.entry.value.is_hard else found
+        is_soft = found and isinstance(found.entry, Statement) and not found.entry.value.is_hard
+        return None if is_soft else found
 
     async def _read(self, id: str) -> _Evidence | None:
+        """Look evidence up in the person's own stream, once for each ballot. Return None if there is none."""
         if id not in self._evidence:
             trail = await self._records.read_trail(id) if is_journal_id(id) else ()
-            self._evidence[id] = _read_evidence(
-                id, [each for each in trail if each.stream == twin_address(self.person)]
-            )
+            own_trail = [stored for stored in trail if stored.stream == twin_address(self.person)]
+            self._evidence[id] = _read_evidence(id, own_trail)
         return self._evidence[id]
 
 
 def _read_evidence(id: str, trail: Sequence[StoredEvent]) -> _Evidence | None:
-    """Return None if the event is missing or retracted. A repetition dates from its first time."""
-    cited = next((each for each in trail if str(each.id) == id), None)
+    """Return the evidence in the event with this ID, or None if that is missing, retracted or cannot back a veto.
+
+    A repeated statement dates from its first time.
+    """
+    cited = next((stored for stored in trail if str(stored.id) == id), None)
     if cited is None or _is_retracted(id, trail):
         return None
+
     match cited.event:
         case AppointmentImported(busy=entry) | TimeBooked(booking=entry):
             return _Evidence(entry, cited.recorded_at)
         case ChoiceMade(decision=decision) if decision.polarity < 0:
             return _Evidence(decision, cited.recorded_at)
         case PreferenceStated(statement=statement):
-            same = (each for each in select(trail, PreferenceStated) if each.event.statement.value == statement.value)
-            return _Evidence(statement, min(each.recorded_at for each in same))
+            stated = select(trail, PreferenceStated)
+            times = [stored.recorded_at for stored in stated if stored.event.statement.value == statement.value]
+            return _Evidence(statement, min(times))
         case _:
             return None
 
 
 def _is_retracted(id: str, trail: Sequence[StoredEvent]) -> bool:
-    """Forgetting can be undone, and a "not any more" by a "confirm"."""
-    retracted = ended = False
+    """Return whether the entry with this ID is retracted, forgotten or ended after all events of the trail.
+
+    Forgetting can be undone, and a "not any more" by a "confirm".
+    """
+    retracted = False
+    ended = False
     for event in select_events(trail, Retracted, Forgotten, Corrected):
         match event:
             case Retracted() | Forgotten() if id in event.ids:

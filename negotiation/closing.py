@@ -38,20 +38,23 @@ async def commit_result(
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
     """
     history = journal.history
-    record = journal.history.current
+    record = history.current
     if count and (changes := _list_changes(record, count)):
         await journal.write(*changes)
+
     closed_by = find_close_reason(history, result, members)
     now = journal.clock.now()
     if closed_by is None:
         interim = result.replace(questions=keep_most_urgent(result.interim_questions))
         await journal.write(add_summary(ResultReached(round=record.number, result=interim), history, now))
         return
+
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
     related = book_result(history, final, members)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
     closing = ResultReached(round=record.number, result=final, closed_by=closed_by, checked_version=history.version)
+
     try:
         await journal.write(add_summary(closing, history, now), related=related)
     except ClosingConflict as conflict:
@@ -65,6 +68,7 @@ async def commit_result(
 
 
 def _list_changes(record: CountState, count: Count) -> list[RoomEvent]:
+    """Return the events that bring a round's stored pool and counted ballots up to date with a count."""
     changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
     for person in sorted({*record.counted, *count.counted}):
         ballot = count.counted.get(person)
@@ -80,9 +84,12 @@ async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
 
 async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
     """Journal an error without its message, and return whether it has recurred so often that the round has `failed`."""
-    other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
-    failure = RoundFailed(code=error.code if isinstance(error, ServerError) else other, error=type(error).__name__)
+    generic_code = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
+    failure = RoundFailed(
+        code=error.code if isinstance(error, ServerError) else generic_code, error=type(error).__name__
+    )
     await journal.write(failure)
+
     if journal.history.current.failures.count(failure) < MAX_FAILURES:
         return False
     log.error("room aborted after repeated failures", exc_info=error)
@@ -95,6 +102,7 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
     history = journal.history
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
+
     if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
         if await journal.set_alarm(deadline):
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
@@ -108,12 +116,16 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
 
 
 async def unseat_erased(journal: RoomJournal) -> None:
-    """An erased person has left for good. A closed room keeps their pseudonym, unless its result waits for them."""
+    """Record that erased people have left the room.
+
+    A closed room keeps their pseudonym, unless its result waits only for them: then it is reopened first.
+    """
     history = journal.history
     erased = list(filter(is_pseudonym, history.get_config().veto_holders))
     now = journal.clock.now()
     if history.status == "closed" and any(waits_only_for(history, person, now) for person in erased):
         await journal.write(Submitted(submission=Reopened()))
+
     for person in erased:
         if history.status == "open":
             await journal.write(Submitted(submission=Left(person=person)))

@@ -40,8 +40,10 @@ from parley.schedule import Period
 from parley.text.words import find_duplicate
 
 MAX_QUESTION_LENGTH = 2000
-DEADLINE_S, LLM_DEADLINE_S = 600.0, 3600.0
-"""The time for one count. With an LLM, it includes queueing behind other rooms under the provider's limits."""
+DEADLINE_S = 600.0
+"""The time for one count."""
+LLM_DEADLINE_S = 3600.0
+"""The same with an LLM. It includes queueing behind other rooms under the provider's limits."""
 _CALLS_PER_TWIN = 4  # that may need an LLM: a position, a ballot and two checks
 
 
@@ -96,18 +98,19 @@ def build_room_config(
         RequestError: The request is invalid (400) or names an unknown person (404).
     """
     parse_request = make_parse_request(request, environment)
-    parsed = apply_budget(
-        parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
-    )
+    group_size = max(len(request.participants), request.expected or 0)
+    parsed = apply_budget(parsed or parse_question(parse_request), group_size)
     _check_issues(parsed.issues, parse_request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
+
     request = request.replace(
         optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
     )
     check_deadline(request.closes_at, environment.asked_at)
+
     has_llm_failed = environment.model is not None and parsed.parsed_by == "rules"
     config = RoomConfig(
-        proposal=_make_proposal(request, environment, parse_request, parsed),
+        proposal=_build_question(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
         rule=request.rule or "star",
         quorum=_resolve_quorum(request),
@@ -122,19 +125,24 @@ def build_room_config(
         has_fixed_quorum=request.quorum is not None,
         unused=parsed.unused,
     )
+
     if request.seed is not None:
         return config
     return config.replace(seed=int(config.hash[:12], 16))
 
 
 def _compute_time_factor(issues: Sequence[Issue]) -> int:
-    """Only tasks can be more than `MAX_ISSUES`, and a twin has to judge each of them."""
+    """Return the factor by which a twin's time to answer is extended for these issues.
+
+    Only tasks can exceed `MAX_ISSUES`, and a twin has to judge each of them.
+    """
     return max(ceil(len(issues) / (2 * MAX_ISSUES)), *(issue.time_factor for issue in issues))
 
 
-def _make_proposal(
+def _build_question(
     request: RoomRequest, environment: RoomEnvironment, parse_request: ParseRequest, parsed: ParsedQuestion
 ) -> RoomQuestion:
+    """Build the room's question from the request and what was parsed. What the request states takes precedence."""
     question = " ".join(parse_request.question.split())
     has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
     proposal = RoomQuestion(
@@ -157,12 +165,14 @@ def _make_proposal(
         is_new_matter=request.is_new_matter,
         rules=_merge_rules(parsed.rules, request.rules),
     )
+
     if request.topics is None:
         return proposal.replace(topics=find_topics(proposal))
     return proposal.replace(topics=sorted(set(request.topics)), has_fixed_topics=True)
 
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:
+    """Override the parsed rules with those given. Raises RequestError if the limits on tasks contradict each other."""
     rules = parsed.replace(**given.model_dump(exclude_unset=True, exclude_none=True)) if given else parsed
     if rules.max_tasks_each and (rules.min_tasks_each or 0) > rules.max_tasks_each:
         raise RequestError("min_tasks_each is more than max_tasks_each", what_to_do="change one of them in `rules`")
@@ -173,6 +183,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
     """Return what a parser needs. Raises RequestError if the question cannot be put to these people."""
     _check_people(request, environment)
     _check_terms(request)
+
     parse_request = ParseRequest(
         question=request.question.strip(),
         participants=_name_participants(request, environment),
@@ -208,6 +219,7 @@ async def parse_correction(
         raise RequestError(
             "A plan cannot be corrected in place.", 409, "Submit a revision: POST /plans with `revises`."
         )
+
     group_size = max(len(config.proposal.participants), config.expected or 0)
     parsed = apply_budget(await parser.parse(parse_request), group_size)
     _check_issues(parsed.issues, parse_request)
@@ -217,12 +229,15 @@ async def parse_correction(
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest) -> None:
-    _check_tasks([issue for issue in issues if issue.subject_kind == "task"])
+    """Raise RequestError if the issues cannot be put to the participants."""
+    _check_assignees([issue for issue in issues if issue.subject_kind == "task"])
     check_issues(issues, tuple(parse_request.participants))
 
 
-def _check_tasks(tasks: Sequence[Issue]) -> None:
-    if len(assignees := {each.id for task in tasks for each in task.candidates}) > MAX_ASSIGNEES:
+def _check_assignees(tasks: Sequence[Issue]) -> None:
+    """Raise RequestError if the tasks have more than `MAX_ASSIGNEES` possible owners."""
+    assignees = {candidate.id for task in tasks for candidate in task.candidates}
+    if len(assignees) > MAX_ASSIGNEES:
         raise RequestError(
             f"tasks cannot be shared out among {len(assignees)} people",
             what_to_do=f"name at most {MAX_ASSIGNEES} people, as the participants or as the options of the tasks",
@@ -230,6 +245,7 @@ def _check_tasks(tasks: Sequence[Issue]) -> None:
 
 
 def _check_terms(request: RoomRequest) -> None:
+    """Raise RequestError if the voting rule is unknown, or if `optional` or `hours` names an outsider."""
     if request.rule is not None:
         get_rule(request.rule)
     named = {*request.optional, *request.hours}
@@ -241,12 +257,16 @@ def _check_terms(request: RoomRequest) -> None:
 
 
 def _name_participants(request: RoomRequest, environment: RoomEnvironment) -> dict[str, str]:
-    """Names are numbered in the project's order, so a newcomer never takes the plain name of an earlier member."""
+    """Return a safe and distinct display name for each participant, by person ID.
+
+    Names are numbered in the project's order, so a newcomer never takes the plain name of an earlier member.
+    """
     names = distinguish_names({uid: quote_unsafe_name(name) for uid, name in environment.names.items()})
     return {uid: names[uid] for uid in sorted(request.participants)}
 
 
 def _resolve_quorum(request: RoomRequest) -> int:
+    """Return the requested quorum, or else a majority. Raises RequestError if it cannot be met."""
     people = len(request.participants)
     if request.quorum is not None and not 1 <= request.quorum <= people:
         raise RequestError(
@@ -257,7 +277,10 @@ def _resolve_quorum(request: RoomRequest) -> int:
 
 
 def _resolve_deadline(request: RoomRequest, environment: RoomEnvironment) -> float:
-    """By default, a room whose twins have to queue gets the time for that."""
+    """Return the seconds that one count may take. Raises RequestError if they are out of range.
+
+    By default, a room whose twins have to queue gets the time for that.
+    """
     queued = ceil(max(len(request.participants), request.expected or 0) / CONCURRENT_TWINS) - 1
     default = min(WEEK_S, environment.deadline_s + queued * _CALLS_PER_TWIN * environment.answer_s)
     seconds = default if request.deadline_s is None else request.deadline_s
@@ -267,6 +290,7 @@ def _resolve_deadline(request: RoomRequest, environment: RoomEnvironment) -> flo
 
 
 def _check_people(request: RoomRequest, environment: RoomEnvironment) -> None:
+    """Raise RequestError unless the participants are known, distinct, and from 1 to `MAX_PARTICIPANTS` in number."""
     people = request.participants
     if not people:
         raise RequestError("the room has no participants", what_to_do="name at least one participant")
@@ -274,6 +298,7 @@ def _check_people(request: RoomRequest, environment: RoomEnvironment) -> None:
         raise RequestError(
             f"{len(people)} people are too many for one room", what_to_do=f"name at most {MAX_PARTICIPANTS}"
         )
+
     if duplicate := find_duplicate(people):
         raise RequestError(f"{duplicate} is listed twice", what_to_do="name every participant once")
     if wrong := [uid for uid in people if not re.fullmatch(UID_PATTERN, uid)]:
@@ -287,6 +312,7 @@ def _check_people(request: RoomRequest, environment: RoomEnvironment) -> None:
 
 
 def _check_question(parse_request: ParseRequest, timezone: str) -> None:
+    """Raise RequestError if the question is empty or too long, or lacks a valid time zone."""
     if not parse_request.question:
         raise RequestError("there is no question", what_to_do="ask one, such as: Where should we go on vacation?")
     if len(parse_request.question) > MAX_QUESTION_LENGTH:
@@ -294,6 +320,7 @@ def _check_question(parse_request: ParseRequest, timezone: str) -> None:
             "the question is too long",
             what_to_do=f"ask in at most {MAX_QUESTION_LENGTH} characters; put the rest into the project's context",
         )
+
     if parse_request.asked_at.tzinfo is None:
         raise RequestError("the room's time has no zone", what_to_do="give a time with its zone")
     try:

@@ -28,9 +28,15 @@ async def read_correction(
     current: dict[str, Issue] = {}
     if history.get_submissions().select(Vote):
         current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
-        requests = [_identify_options(each, current.get(each.name), _list_ids(history, each.name)) for each in requests]
+        requests = [
+            _identify_options(request, current.get(request.name), _list_ids(history, request.name))
+            for request in requests
+        ]
+
     parsed = await parse_correction(config, requests, parser)
-    issues = [_restore_options(each, current[each.name]) if each.name in current else each for each in parsed.issues]
+    issues = [
+        _restore_options(issue, current[issue.name]) if issue.name in current else issue for issue in parsed.issues
+    ]
     return parsed.replace(issues=issues)
 
 
@@ -40,14 +46,20 @@ def _list_ids(history: RoomHistory, name: str) -> set[str]:
     issues = list(history.opening.proposal.issues)
     for review in history.get_submissions().select(IssuesReviewed):
         issues += review.issues
-    ids = set[str]()
+
+    ids: set[str] = set()
     for issue in issues:
         if issue.name == name and issue.judges_candidates:
-            ids.update(each.original.id for each in issue.candidates)
+            ids.update(candidate.original.id for candidate in issue.candidates)
     return ids
 
 
 def _identify_options(request: IssueRequest, current: Issue | None, used_ids: Collection[str]) -> IssueRequest:
+    """Give each requested option the ID that it has in `current`, or else one that was never used.
+
+    Raises:
+        RequestError: A listed option is edited (409).
+    """
     options = []
     for option in request.options:
         listed = _find_listed(option, current.candidates if current else ())
@@ -67,11 +79,12 @@ def _identify_options(request: IssueRequest, current: Issue | None, used_ids: Co
 def _find_listed(option: OptionRequest, candidates: Sequence[Candidate]) -> Candidate | None:
     """Find an option by its ID or, if it gives none, by its label."""
     if option.id:
-        return next((each for each in candidates if each.id == option.id), None)
-    return next((each for each in candidates if each.label.casefold() == option.label.casefold()), None)
+        return next((listed for listed in candidates if listed.id == option.id), None)
+    return next((listed for listed in candidates if listed.label.casefold() == option.label.casefold()), None)
 
 
 def _choose_new_id(wanted: str, used_ids: Collection[str]) -> str:
+    """Return `wanted`, with a number added if that ID has been used."""
     id = wanted
     numbers = count(2)
     while id in used_ids:
@@ -80,7 +93,7 @@ def _choose_new_id(wanted: str, used_ids: Collection[str]) -> str:
 
 
 def _is_edit(option: OptionRequest, listed: Candidate) -> bool:
-    """Whether it states anything that differs from what is listed. Leaving a detail out changes nothing."""
+    """Return whether a requested option differs from the listed one. Leaving a detail out changes nothing."""
     for name in option.model_dump(exclude={"id", "label", "attributes"}, exclude_defaults=True):
         if getattr(option, name) != getattr(listed, name):
             return True
@@ -91,10 +104,14 @@ def _is_edit(option: OptionRequest, listed: Candidate) -> bool:
 
 
 def _restore_options(parsed: Issue, current: Issue) -> Issue:
-    """Put back what stays, because a parser may read the same words differently a second time."""
+    """Return the parsed issue with the current details of the options that stay.
+
+    A parser may read the same words differently a second time. Only the price is taken anew, as the budget may be new.
+    """
     issue = parsed.as_listed()
     if isinstance(issue, SubjectIssue) and isinstance(current, SubjectIssue) and issue.kind == current.kind:
         issue = issue.replace(subject=current.subject)
-    listed = {each.id: each for each in current.candidates}
-    candidates = [listed.get(each.id, each).replace(price=each.price) for each in issue.candidates]  # for a new budget
+
+    listed = {candidate.id: candidate for candidate in current.candidates}
+    candidates = [listed.get(candidate.id, candidate).replace(price=candidate.price) for candidate in issue.candidates]
     return issue.with_candidates(candidates).with_goal(parsed.goal)

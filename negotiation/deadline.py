@@ -18,7 +18,7 @@ from parley.rooms.submissions import (
 )
 
 _RETRY_PAUSES = (timedelta(minutes=5), timedelta(hours=1), timedelta(days=1))
-_LLM_PAUSES = tuple(timedelta(minutes=each) for each in (0.25, 1, 2, 5, 15, 60, 180))
+_LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15, 60, 180))
 CLOSING_S = 120.0
 """How long a room that has to close now still waits for the LLM."""
 _NOTICE = timedelta(hours=2)  # between the result and the earliest option
@@ -29,10 +29,12 @@ def find_deadline(history: RoomHistory) -> datetime | None:
     """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
     if history.status != "open" or not (history.get_config().wait_for_people or history.waiting_for):
         return None
+
     assert history.open_since is not None
     chosen = _find_chosen_deadline(history)
     if chosen is not None and chosen > history.open_since:  # a draft can outlast its deadline
         return chosen
+
     listed_at = history.open_since
     for stored in history.submissions:
         if isinstance(stored.event.submission, IssuesReviewed) and stored.event.submission.issues:
@@ -42,7 +44,7 @@ def find_deadline(history: RoomHistory) -> datetime | None:
 
 def has_noted_deadline(history: RoomHistory) -> bool:
     """Return whether the room has recorded that its present deadline has passed."""
-    return any(each.closes_at == find_deadline(history) for each in history.list_since_closing(DeadlinePassed))
+    return any(passed.closes_at == find_deadline(history) for passed in history.list_since_closing(DeadlinePassed))
 
 
 def find_retry(history: RoomHistory) -> datetime | None:
@@ -52,6 +54,7 @@ def find_retry(history: RoomHistory) -> datetime | None:
         return None
     if latest is None or not (latest.event.result.outcome == "failed" or history.waiting_for == "llm"):
         return None
+
     retries = len(history.list_since_closing(CountRetried))
     pauses = _LLM_PAUSES if history.waiting_for == "llm" else _RETRY_PAUSES
     return latest.occurred_at + pauses[min(retries, len(pauses) - 1)]
@@ -74,6 +77,7 @@ def find_llm_time(history: RoomHistory, now: datetime) -> float:
 
 
 def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
+    """Return the deadline that was last set explicitly since the room opened or reopened, if any."""
     chosen = None if history.decision else history.get_config().closes_at
     for submission in (*history.list_since_closing(Reopened), *history.list_since_closing(DeadlineChanged)):
         chosen = submission.closes_at or chosen
@@ -90,7 +94,10 @@ def _list_limits(proposal: RoomQuestion, listed_at: datetime) -> Iterator[dateti
 
 
 def _list_periods(proposal: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
-    """Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short."""
+    """Yield the start and end of each listed time, and of each short window in which a time is sought.
+
+    Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
+    """
     zone = ZoneInfo(proposal.timezone)
     for issue in proposal.issues:
         if isinstance(issue, TimeIssue) and not issue.candidates:

@@ -135,7 +135,8 @@ class Debate:
     @property
     def passes_left(self) -> int:
         """How many more passes participants can start."""
-        held = [each for each in self.passes if not (each.start.is_rewrite or (each.end and each.end.is_postponed))]
+        started = [pass_ for pass_ in self.passes if not pass_.start.is_rewrite]
+        held = [pass_ for pass_ in started if not (pass_.end and pass_.end.is_postponed)]
         return max(0, MAX_PASSES - len(held))
 
     def list_messages(self, *, with_withdrawn: bool = False) -> list[Message]:
@@ -144,7 +145,7 @@ class Debate:
         Args:
             with_withdrawn: Also those that their people took back, for a caller that leaves out their words.
         """
-        latest = {each.person: each.content for each in self.messages if each.content.kind == "position"}
+        latest = {posted.person: posted.content for posted in self.messages if posted.content.kind == "position"}
         standing: dict[str, Message] = {}
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
@@ -155,17 +156,21 @@ class Debate:
 
     def list_hidden_ids(self) -> list[str]:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
-        standing = {each.content.id for each in self.messages if each.hidden_at is None}
-        return [each.content.id for each in self.messages if each.content.id not in standing]
+        standing = {posted.content.id for posted in self.messages if posted.hidden_at is None}
+        return [posted.content.id for posted in self.messages if posted.content.id not in standing]
 
     def select_for_ballot(self, person: str, messages: Iterable[Message]) -> list[Message]:
         """Return what a twin's ballot reads. Only a veto, which an offer may answer, is worth reading the replies."""
         reads_replies = person in self._vetoers
-        return [x for x in messages if x.kind != "reply" or (reads_replies and x.person != person and not x.proposed)]
+        return [
+            message
+            for message in messages
+            if message.kind != "reply" or (reads_replies and message.person != person and not message.proposed)
+        ]
 
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""
-        return any((each.hidden_at or 0) > version for each in self.contributions)
+        return any((contribution.hidden_at or 0) > version for contribution in self.contributions)
 
     def find_unsent(self, person: str) -> Message | None:
         """Return the position that only the mediator reads until the person sends it."""
@@ -176,7 +181,8 @@ class Debate:
 
     def get_note(self, person: str) -> tuple[Source, ...]:
         """Return a person's confidential note: their own correction, or else their twin's."""
-        note = _find_latest([each for each in self.notes if each.is_own], person) or _find_latest(self.notes, person)
+        corrections = [note for note in self.notes if note.is_own]
+        note = _find_latest(corrections, person) or _find_latest(self.notes, person)
         return note.content if note and note.hidden_at is None else ()
 
     def get_quotes(self, person: str) -> tuple[Source, ...]:
@@ -190,17 +196,24 @@ class Debate:
 
     def has_taken_over(self, person: str) -> bool:
         """Return whether a person has sent or withdrawn a position, after which their twin writes none here."""
-        own = [x for x in (*self.messages, *self.unsent) if x.person == person and x.content.kind == "position"]
-        return any(each.content.id in self._withdrawn or (each.is_own and not each.hidden_at) for each in own)
+        return any(
+            position.content.id in self._withdrawn or (position.is_own and not position.hidden_at)
+            for position in self._list_positions(person)
+        )
+
+    def _list_positions(self, person: str) -> list[Contribution[Message]]:
+        """Return all of a person's positions, including those that are unsent or hidden."""
+        written = (*self.messages, *self.unsent)
+        return [message for message in written if message.person == person and message.content.kind == "position"]
 
     def may_reply(self, person: str) -> bool:
         """Return whether a twin speaks for its person, who has withdrawn none of its messages here."""
-        said = {each.content.id for each in self.messages if each.person == person and not each.is_own}
+        said = {posted.content.id for posted in self.messages if posted.person == person and not posted.is_own}
         return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
 
     def find_text(self, winner: Option | None) -> DraftRecord | None:
         """Return the latest pass's checked text, if it stands and words this result. Else code writes the record."""
-        ended = [each.end for each in self.passes if each.end]
+        ended = [pass_.end for pass_ in self.passes if pass_.end]
         if not (ended and ended[-1].text) or self.texts[-1].hidden_at:
             return None
         return ended[-1].text if ended[-1].text.explains(winner) else None
@@ -212,19 +225,24 @@ class Debate:
         """
         found = [line for opening in self.openings.values() for line in opening.red_lines]
         checked = self.texts[-1].content.red_lines if self.texts else ()
-        drafted = next((each.drafts[-1].red_lines for each in reversed(self.passes) if each.end and each.drafts), ())
-        found += [*checked, *(line for line in drafted if all(line.message != each.message for each in checked))]
-        standing = {each.id for each in self.list_messages()}
+        with_drafts = [pass_ for pass_ in self.passes if pass_.end and pass_.drafts]
+        drafted = with_drafts[-1].drafts[-1].red_lines if with_drafts else ()
+        checked_messages = {line.message for line in checked}
+        found += checked
+        found += [line for line in drafted if line.message not in checked_messages]
+
+        standing = {message.id for message in self.list_messages()}
         return [line for line in found if line.message in standing and line.is_crossed_by(winner)]
 
     def list_proposed(self, input_version: int, end: int) -> list[Mapping[str, tuple[Candidate, ...]]]:
         """Return the candidates that messages add to a round, by issue name. See `Contribution.stands_in`."""
-        standing = {each.content.id: each.content for each in self.messages if each.stands_in(input_version, end)}
-        return [each.proposed for each in standing.values() if each.proposed]
+        messages = [posted.content for posted in self.messages if posted.stands_in(input_version, end)]
+        distinct = {message.id: message for message in messages}
+        return [message.proposed for message in distinct.values() if message.proposed]
 
     def find_mediated(self, input_version: int, end: int) -> Option | None:
         """Return the mediator's proposal in a round. One that was adopted outlasts a withdrawal."""
-        options = {each.version: each.content for each in self._adopted if each.version <= input_version}
+        options = {adopted.version: adopted.content for adopted in self._adopted if adopted.version <= input_version}
         for text in self.texts:
             if text.content.is_proposal and text.content.option and text.stands_in(input_version, end):
                 options[text.version] = text.content.option
@@ -235,6 +253,7 @@ class Debate:
         version = stored.version
         if isinstance(stored.event, BallotCast) and _has_dealbreaker(stored.event.ballot):
             self._vetoers.add(stored.event.ballot.person)
+
         match stored.event:
             case Submitted(submission=submission):
                 self._record_submission(submission, version)
@@ -246,7 +265,8 @@ class Debate:
             case PassStarted() as start:
                 self.passes.append(DebateRound(start, version))
                 if not start.is_rewrite:
-                    self.is_pass_wanted = self.has_unheard = False
+                    self.is_pass_wanted = False
+                    self.has_unheard = False
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
             case TwinReplied(person=person, message=message):
@@ -256,7 +276,7 @@ class Debate:
             case BallotCast(ballot=ballot, is_check=True):
                 self.passes[-1].checks[ballot.person] = ballot.struck_lines
             case BallotCast(ballot=ballot) if ballot.quotes or self.quotes:
-                ids = [each.id for each in ballot.quotes]
+                ids = [quote.id for quote in ballot.quotes]
                 self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
             case TextDrafted(text=text, has_rival=has_rival):
                 self.passes[-1].drafts.append(text)
@@ -273,6 +293,7 @@ class Debate:
                 self._adopted.append(Contribution(result.winner, version))
 
     def _record_submission(self, submission: Submission, version: int) -> None:
+        """Take in what a submission says or withdraws, and note whether it calls for another pass."""
         match submission:
             case Message():
                 self._add_message(self.messages, submission, version)
@@ -295,68 +316,87 @@ class Debate:
                 self._hide(version, submission)
 
     def _record_opening(self, opening: Opening, version: int) -> None:
-        """What a twin has failed to write stands as it was."""
+        """Take in a twin's position and note. The position is posted only if the twin speaks for its person.
+
+        What a twin has failed to write stands as it was.
+        """
         person = opening.person
         earlier = self.openings.get(opening.person)
         self.passes[-1].has_opened.add(person)
         if earlier and opening.is_absent:
             self.openings[person] = earlier.replace(importing=False, llm_failure=None)
             return
+
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position, red_lines=earlier.red_lines)
-        self._add(self.notes, Contribution(opening.note, version, person, [each.id for each in opening.note]))
+
+        self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
         if opening.position:
             is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
             self._add_message(self.messages if is_posted else self.unsent, opening.position, version)
 
     def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
-        is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
-        for earlier in (*self.messages, *self.unsent) if message.kind == "position" else ():
-            if (earlier.person, earlier.content.kind) == (message.person, "position"):
+        """Add a message to one of the lists, with the IDs whose withdrawal will hide it."""
+        if message.kind == "position":
+            for earlier in self._list_positions(message.person):
                 earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
+
+        is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
         ids = [message.id, *message.sources]
         self._add(to, Contribution(message, version, message.person, ids, not message.by_twin, is_derived))
 
     def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
+        """Append a contribution to a list, and apply the withdrawals that came while it was being written."""
         to.append(contribution)
         self.contributions.append(contribution)
         for version, cause in self._racing:
             self._hide(version, cause)
 
     def _hide(self, version: int, cause: Withdrawal | GuestsAdmitted) -> None:
+        """Hide what the cause names, and all that an LLM derived afterwards. Hiding generated words asks for a pass."""
         is_tainted = False
-        for each in self.contributions:
-            if each.hidden_at not in (None, version):
+        for contribution in self.contributions:
+            if contribution.hidden_at not in (None, version):
                 continue
-            is_named = _is_named(each, cause)
+
+            is_named = _is_named(contribution, cause)
             is_tainted = is_tainted or is_named
-            if is_named or (is_tainted and each.is_derived):
-                each.hidden_at, each.is_withdrawn = version, is_named and isinstance(cause, Withdrawal)
-                if each.is_generated:
+            if is_named or (is_tainted and contribution.is_derived):
+                contribution.hidden_at = version
+                contribution.is_withdrawn = is_named and isinstance(cause, Withdrawal)
+                if contribution.is_generated:
                     self._request_pass(by_organiser=cause.person is None)
 
     def _request_pass(self, *, by_organiser: bool = False) -> None:
+        """Note that another pass is wanted, if one is left or the organiser asks."""
         if by_organiser or self.passes_left:
             self.is_pass_wanted = True
 
     def _is_current(self, position: Message, latest: Message) -> bool:
-        """A twin's position lapses when its next opening has none."""
+        """Return whether a position is its person's latest, and has not lapsed.
+
+        A twin's position lapses when its next opening has none.
+        """
         return position.id == latest.id and not (position.by_twin and self.openings[position.person].position is None)
 
     def _place(self, posted: Contribution[Message]) -> tuple[int, str, str]:
-        """Within a pass, twins speak in turn, whichever of them was quicker."""
+        """Return the sort key that gives a message its place in the debate.
+
+        Within a pass, twins speak in turn, whichever of them was quicker.
+        """
         if posted.is_own:
             return posted.version, "", ""
-        start = max(each.version for each in self.passes if each.version < posted.version)
+        start = max(pass_.version for pass_ in self.passes if pass_.version < posted.version)
         return start, posted.content.kind, posted.content.person
 
 
 def _has_dealbreaker(ballot: Ballot) -> bool:
-    return any(each.veto and each.veto.kind == "dealbreaker" for each in ballot.index_ratings().values())
+    return any(rating.veto and rating.veto.kind == "dealbreaker" for rating in ballot.index_ratings().values())
 
 
 def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitted) -> bool:
+    """Return whether a withdrawal or the admission of guests applies directly to a contribution."""
     if isinstance(cause, GuestsAdmitted) or cause.person is None:
         return contribution.is_generated
     if contribution.person != cause.person:
@@ -366,4 +406,4 @@ def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitte
 
 
 def _find_latest[Content](contributions: list[Contribution[Content]], person: str) -> Contribution[Content] | None:
-    return next((each for each in reversed(contributions) if each.person == person), None)
+    return next((contribution for contribution in reversed(contributions) if contribution.person == person), None)

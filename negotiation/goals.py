@@ -28,6 +28,7 @@ def apply_goal(issues: Sequence[Issue], goal: Goal | None) -> tuple[Issue, ...]:
     """
     if goal != "give_up":
         return tuple(issue.with_goal(goal or issue.goal) for issue in issues)
+
     reversible = [issue for issue in issues if issue.is_reversible]
     if not reversible:
         raise RequestError("this question lists nothing that could be dropped", what_to_do="list the options first")
@@ -47,6 +48,7 @@ def describe_assumption(issues: Sequence[Issue], *, is_guessed: bool) -> str:
         return f"For {names}, what is liked least is dropped."
     if given_up:
         return _REVERSED.get(given_up[0].kind, "This decides what to drop: the least-liked option goes.")
+
     for issue in issues:
         if is_guessed and _depends_on_taste(issue):
             return _ASSUMED[issue.kind]
@@ -54,6 +56,7 @@ def describe_assumption(issues: Sequence[Issue], *, is_guessed: bool) -> str:
 
 
 def _depends_on_taste(issue: Issue) -> bool:
-    subjects = [each.original for each in issue.list_subjects() if each.is_choice]
-    are_times = bool(subjects) and all(each.is_only_a_time(issue.subject_kind) for each in subjects)
+    """Return whether likes and dislikes decide an issue: a choice, a set or a yes/no that is not only about times."""
+    subjects = [subject.original for subject in issue.list_subjects() if subject.is_choice]
+    are_times = bool(subjects) and all(subject.is_only_a_time(issue.subject_kind) for subject in subjects)
     return issue.kind in _ASSUMED and not are_times

@@ -28,12 +28,15 @@ async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediat
     graph = DiGraphBuilder()
     last = _Agent("mediator", mediator, turns)
     graph.add_node(last)
+
     start = asyncio.Barrier(len(twins) or 1)
     for number, turn in enumerate(twins.values()):
         twin = _Agent(f"twin_{number:02}", partial(_start_together, start, turn), turns)
         graph.add_node(twin).add_edge(twin, last)
+
     team = GraphFlow(graph.get_participants(), graph.build(), custom_message_types=[_Post])
-    run = asyncio.create_task(team.run(task=[_Post(content=each, source=_ROOM) for each in opening] or None))
+    posts = [_Post(content=message, source=_ROOM) for message in opening]
+    run = asyncio.create_task(team.run(task=posts or None))
     try:
         await asyncio.shield(run)
     except asyncio.CancelledError as cancelled:  # A cancelled `team.run` would let the agents talk on to the end.
@@ -45,7 +48,10 @@ async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediat
 
 
 async def _start_together(start: asyncio.Barrier, turn: Turn, heard: Sequence[Message]) -> Message | None:
-    """AutoGen wakes its agents one by one, and only calls that start together reach the twins in one message."""
+    """Take a turn once all twins have reached the barrier.
+
+    AutoGen wakes its agents one by one, and only calls that start together reach the twins in one message.
+    """
     await start.wait()
     return await turn(heard)
 
@@ -58,9 +64,12 @@ class _Turns:
         self._tasks: list[asyncio.Task[Message | None]] = []
 
     async def take(self, turn: Turn, heard: Sequence[Message]) -> Message | None:
+        """Run a turn and return its message. Return None if it says nothing, or if this or an earlier turn failed."""
         if self.error:
             return None
-        self._tasks.append(task := asyncio.create_task(turn(heard)))
+
+        task = asyncio.create_task(turn(heard))
+        self._tasks.append(task)
         [outcome] = await asyncio.gather(task, return_exceptions=True)
         if isinstance(outcome, BaseException):
             self.stop(outcome)
@@ -68,6 +77,7 @@ class _Turns:
         return outcome
 
     def stop(self, error: BaseException) -> None:
+        """Cancel all turns, and keep the error if it is the first."""
         self.error = self.error or error
         for task in self._tasks:
             task.cancel()
@@ -88,14 +98,14 @@ class _Agent(BaseChatAgent):
 
     @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
-        in_turn = sorted(messages, key=lambda each: (each.source != _ROOM, each.source))
-        said = await self._turns.take(
-            self._turn, [each.content for each in in_turn if isinstance(each, StructuredMessage)]
-        )
+        """Take the agent's turn on what it has heard, and post its message. An empty text stands for silence."""
+        in_turn = sorted(messages, key=lambda message: (message.source != _ROOM, message.source))
+        heard = [message.content for message in in_turn if isinstance(message, StructuredMessage)]
+        said = await self._turns.take(self._turn, heard)
         if said is None:
             return Response(chat_message=TextMessage(content="", source=self.name))
         return Response(chat_message=_Post(content=said, source=self.name))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
-        """It keeps nothing between turns."""
+        """Do nothing, because the agent keeps no state between turns."""

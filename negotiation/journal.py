@@ -47,27 +47,31 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     An unchanged booking keeps its ID, because answers cite it.
     """
     before = _list_held(history)
-    wanted = {person: each.release() for person, each in before.items()}
+    wanted = {person: booking.release() for person, booking in before.items()}
     decided = _Decision(history, history.current, result).book()
-    wanted |= {person: each for person, each in decided.items() if person in members}
+    wanted |= {person: booking for person, booking in decided.items() if person in members}
+
     events = []
     for person, booking in wanted.items():
         old = before.get(person)
         is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
         if not (old and is_same) or old.work or booking.work or old.replaces != booking.replaces:
-            events.append(_build_event(history, person, booking))
+            events.append(_build_booking_event(history, person, booking))
     return events
 
 
 def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
     """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
     leaver = submission.person if isinstance(submission, Left | Removed) else None
-    events = list[NewEvent]()
-    for person, held in _list_held(history).items() if leaver or reopens else ():
+    if not (leaver or reopens):
+        return []
+
+    events: list[NewEvent] = []
+    for person, held in _list_held(history).items():
         if person == leaver:
-            events.append(_build_event(history, person, held.release()))
+            events.append(_build_booking_event(history, person, held.release()))
         elif reopens and held.work:
-            events.append(_build_event(history, person, held.replace(work={}, checked_version=None)))
+            events.append(_build_booking_event(history, person, held.replace(work={}, checked_version=None)))
     return events
 
 
@@ -76,12 +80,15 @@ def _list_held(history: RoomHistory) -> dict[str, Booking]:
     record = history.decision
     if record is None or record.result is None:
         return {}
-    gone = {each.person for each in (*history.list_since_closing(Left), *history.list_since_closing(Removed))}
+
+    departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
+    gone = {departure.person for departure in departures}
     booked = _Decision(history, record, record.result).book()
-    return {person: each for person, each in booked.items() if person not in gone}
+    return {person: booking for person, booking in booked.items() if person not in gone}
 
 
-def _build_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
+def _build_booking_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
+    """Build the event that records a booking in the stream of a person's twin."""
     assert history.last is not None
     key = f"booking:{booking.room}:{history.version}"
     at = history.last.occurred_at
@@ -89,8 +96,9 @@ def _build_event(history: RoomHistory, person: str, booking: Booking) -> NewEven
 
 
 def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Period, float]]:
-    merged = list[tuple[Period, float]]()
-    for period, hours in sorted(tasks, key=lambda each: each[0].start):
+    """Join the (period, hours) pairs whose periods overlap, adding up their hours."""
+    merged: list[tuple[Period, float]] = []
+    for period, hours in sorted(tasks, key=lambda task: task[0].start):
         if merged and period.start <= merged[-1][0].end:
             earlier, more = merged.pop()
             period = earlier.replace(end=max(earlier.end, period.end))
@@ -118,18 +126,23 @@ class _Decision:
         winner = self._result.winner
         if winner is None or self._history.awaits_acceptance(self._record):
             return {}
+
         has_work = bool(proposal.tasks) or (proposal.plan is not None and winner.label == "yes")
         parts = list(self._list_timed_parts(winner))
         effects = list_effects(proposal.project_context, self._result)
-        replaces = proposal.list_replaced(each for each, effect in effects.items() if effect == "replaced")
+        replaces = proposal.list_replaced(precedent for precedent, effect in effects.items() if effect == "replaced")
         ballots = self._record.ballots
-        bookings = dict[str, Booking]()
         absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
-        for person in (each for each in proposal.participants if not is_pseudonym(each)):
-            own = {
-                uid: slots if issue.commits(person, candidate) and person not in absent[uid] else []
-                for uid, issue, candidate, slots in parts
-            }
+
+        bookings: dict[str, Booking] = {}
+        for person in proposal.participants:
+            if is_pseudonym(person):
+                continue
+
+            own: dict[str, list[Slot]] = {}
+            for uid, issue, candidate, slots in parts:
+                attends = issue.commits(person, candidate) and person not in absent[uid]
+                own[uid] = slots if attends else []
             bookings[person] = Booking(
                 room=proposal.room,
                 project=proposal.project,
@@ -140,12 +153,18 @@ class _Decision:
                 work=self._spread_work(person, winner) if has_work else {},
                 replaces=replaces if has_work else (),
             )
-        return {person: each for person, each in bookings.items() if each.uids or each.work or each.replaces}
+
+        return {
+            person: booking for person, booking in bookings.items() if booking.uids or booking.work or booking.replaces
+        }
 
     def _spread_work(self, person: str, winner: Option) -> Daily:
-        """Spread work evenly over its days. A plan's review does not know the person's own, so it takes weekdays."""
+        """Return a person's hours of work by day, each task spread evenly over its days.
+
+        A plan's review does not know the person's working days, so it takes weekdays.
+        """
         proposal = self._proposal
-        work = defaultdict[date, float](float)
+        work: defaultdict[date, float] = defaultdict(float)
         if proposal.plan:
             for item, period in proposal.plan.date_work(person, ZoneInfo(proposal.timezone)).items():
                 days = period.list_days() if period else []
@@ -154,12 +173,14 @@ class _Decision:
                     work[day] += item.hours / len(days) if item.hours else (item.weekly_hours or 0) / 5
         elif proposal.period and (tasks := proposal.list_work(winner.choices, person)):
             hours = find_working_hours(person, Opinions(proposal, self._record.ballots), proposal.period)
-            hours = hours.if_need_be if hours.if_need_be and hours.is_exceeded(tasks) else hours
+            if hours.if_need_be and hours.is_exceeded(tasks):
+                hours = hours.if_need_be
             for period, needed in _merge_overlapping(tasks):
                 work.update(spread_hours(needed, hours.select(period)))
         return {day: hours for day, hours in sorted(work.items()) if hours}
 
     def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:
+        """Yield the calendar UID, issue, candidate and slots of each part of the winner that has a time."""
         issues = {issue.name: issue for issue in self._proposal.issues}
         for choice in winner.choices:
             issue = issues[choice.issue]
@@ -169,11 +190,16 @@ class _Decision:
                     yield derive_event_uid(self._proposal.room, issue.name, number), issue, candidate, slots
 
     def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
-        """A month takes no time, and nor does the day on which a menu is served or a task is due."""
+        """Return the calendar slots that a winning candidate takes.
+
+        A month takes no time, and nor does the day on which a menu is served or a task is due.
+        """
         subject = issue.find_booked(candidate)
         zone = ZoneInfo(self._proposal.timezone)
-        slots = (build_slot(each, option, zone) for each in subject.list_times(zone, self._proposal.asked_at))
-        return [x for x in slots if x.end - x.start <= MAX_FIXED_PERIOD and (issue.decides_time or not x.all_day)]
+        times = subject.list_times(zone, self._proposal.asked_at)
+        slots = [build_slot(interval, option, zone) for interval in times]
+        short = [slot for slot in slots if slot.end - slot.start <= MAX_FIXED_PERIOD]
+        return [slot for slot in short if issue.decides_time or not slot.all_day]
 
 
 class RoundSuperseded(Exception):
@@ -199,7 +225,7 @@ def build_opening(config: RoomConfig) -> NewEvent:
 def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[NewEvent]:
     """Build the events that give guests access to a room that opens with them. `guests` has their links' IDs."""
     proposal = config.proposal
-    events = list[NewEvent]()
+    events: list[NewEvent] = []
     for person in sorted(guests.keys() & proposal.participants):
         join = Joined(person=person, name=config.names[person], link=guests[person])
         key = f"submission:{derive_id('guest', proposal.room, person).hex}"
@@ -226,12 +252,16 @@ def build_submission_events(
         admitted = [Reopened(person=submission.person), submission]
     else:
         admitted = admit_submission(history, submission, clock.now())
-    events = _release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
+
+    reopens = any(isinstance(step, Reopened) for step in admitted)
+    events = _release_bookings(history, submission, reopens=reopens)
     if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
-    for each in admitted:
-        events.append(build_submission_event(each, name if each is submission else f"{name}:reopen", history, clock))
+
+    for step in admitted:
+        key = name if step is submission else f"{name}:reopen"
+        events.append(build_submission_event(step, key, history, clock))
     return events
 
 
@@ -278,6 +308,7 @@ class RoomJournal:
         self._apply_new(await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize))
 
     def _apply_new(self, events: Sequence[StoredEvent]) -> None:
+        """Apply to the history those events that it does not have yet."""
         for stored in events:
             if stored.version > self.history.version:  # or a concurrent call has read it
                 apply_event(self.history, stored)
@@ -312,11 +343,12 @@ class RoomJournal:
                 if key in self._answers:
                     batch = dict(self._answers)
                     await self._write(batch.values())
-                    self._answers = {other: each for other, each in self._answers.items() if other not in batch}
+                    self._answers = {other: answer for other, answer in self._answers.items() if other not in batch}
         finally:
             self._answers.pop(key, None)
 
     async def _write(self, events: Collection[RoomEvent], related: Sequence[NewEvent] = ()) -> None:
+        """Give events their keys and timestamps, and append them. The caller holds the write lock."""
         at = self.history.last.occurred_at if self.history.last else None
         new_events: list[NewEvent] = []
         for place, event in enumerate(events, self.history.version + 1):
@@ -380,6 +412,7 @@ class RoomJournal:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
 
     async def _append(self, events: Sequence[NewEvent], related: Sequence[NewEvent] = ()) -> None:
+        """Append events under the room's fence, and bring the history up to date with them."""
         written = await self._journal.append([*events, *related], self._transaction, fence=self._fence)
         for stored in written[: len(events)]:
             if stored.version == self.history.version + 1:
@@ -389,5 +422,6 @@ class RoomJournal:
 
 
 async def _cancel(task: asyncio.Task[Any]) -> None:
+    """Cancel a task and wait for it to end, ignoring its outcome."""
     task.cancel()
     await asyncio.gather(task, return_exceptions=True)

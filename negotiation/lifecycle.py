@@ -48,10 +48,12 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
         return "organiser"
     if history.has_new_submissions or (result.outcome == "failed" and history.has_result):
         return None
+
     if history.list_since_closing(CloseRequested):
         return "organiser"
     if has_noted_deadline(history):
         return "deadline"
+
     if result.waiting_for == "llm" or (result.waiting_for == "text" and history.get_config().model):
         return None
     if not history.get_config().wait_for_people:
@@ -60,10 +62,13 @@ def find_close_reason(history: RoomHistory, result: Result, members: Collection[
 
 
 def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
-    """A reopened room does not wait for its turnout a second time."""
+    """Return whether the room has heard enough from its people to close.
+
+    A reopened room does not wait for its turnout a second time.
+    """
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
-        return result.winner is not None and not any(each.stays_open for each in reopenings)
+        return result.winner is not None and not any(reopening.stays_open for reopening in reopenings)
     return result.turnout is not None and result.turnout.is_complete and not has_doubted_vote(history, result, members)
 
 
@@ -74,10 +79,10 @@ def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Quest
     """
     if closed_by == "twins":
         return list(result.questions)
-    binding = [each for each in result.questions if each.is_binding]
+    binding = [question for question in result.questions if question.is_binding]
     if not result.winner:
         return binding
-    return [each for each in binding if result.provisional and not each.disputed_evidence]
+    return [question for question in binding if result.provisional and not question.disputed_evidence]
 
 
 def admit_submission(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -94,12 +99,14 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         return [submission]
     if isinstance(submission, ProfileChanged | ContextChanged) and history.status != "open":
         return []
+
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
     if isinstance(submission, PassRequested):
         _check_pass(history, submission)
     if isinstance(submission, NoteCorrected) or (isinstance(submission, Message) and submission.kind == "position"):
         return _admit_position(history, submission, now)
+
     match history.status:
         case "draft":
             if isinstance(submission, Vote | RoomAnswer | CloseRequested | Reopened):
@@ -114,6 +121,11 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
 
 
 def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now: datetime) -> list[Submission]:
+    """Return what to append for a position or note: itself, after a reopening if the room is closed.
+
+    Raises:
+        RequestError: The room takes none from this person now (409).
+    """
     if not takes_position(history, position.person, now):
         raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
     if history.status == "closed":
@@ -122,9 +134,12 @@ def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now
 
 
 def _check_guests(history: RoomHistory) -> None:
-    """An adopted wording is never hidden, and may rest on what only members know."""
-    winners = [each.result.winner for each in history.closings if each.result]
-    if any(each and each.wording for each in winners):
+    """Raise RequestError (409) if guests cannot join, because the room has adopted a proposal of the mediator.
+
+    An adopted wording is never hidden, and may rest on what only members know.
+    """
+    winners = [closing.result.winner for closing in history.closings if closing.result]
+    if any(winner and winner.wording for winner in winners):
         raise RequestError(
             "This room's decision was written for the project's members, so guests cannot join it.",
             409,
@@ -133,6 +148,7 @@ def _check_guests(history: RoomHistory) -> None:
 
 
 def _check_pass(history: RoomHistory, request: PassRequested) -> None:
+    """Raise RequestError (409) if the room cannot hold another pass of the debate on this request."""
     if not history.get_config().has_debate:
         raise RequestError("A poll or a plan has no debate.", 409, "Vote, or write a comment.")
     if history.status != "open":
@@ -142,15 +158,23 @@ def _check_pass(history: RoomHistory, request: PassRequested) -> None:
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
-    """An open secret poll refuses every option alike, so that trying them reveals nothing."""
+    """Raise RequestError (409) unless the option is among the best attended, which the organiser may accept.
+
+    An open secret poll refuses every option alike, so that trying them reveals nothing.
+    """
     result = history.last_count.result
     is_hidden = history.status == "open" and history.is_secret
     offered = (*result.best_attended, result.accepted) if result and not is_hidden else ()
-    if not any(each and each.option == option for each in offered):
+    if not any(offer and offer.option == option for offer in offered):
         raise RequestError("That is not one of the best attended options.", 409, "Choose one that the result offers.")
 
 
 def _admit_while_open(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+    """Return what an open room appends: anything but a reopening.
+
+    Raises:
+        RequestError: A vote or a reopening comes after voting has ended (409).
+    """
     if not isinstance(submission, Vote | Reopened):
         return [submission]
     if _has_voting_ended(history, now):
@@ -159,6 +183,7 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
 
 
 def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
+    """Return whether the deadline has passed, or the room is working on a request to close."""
     deadline = find_deadline(history)
     is_overdue = deadline is not None and deadline <= now
     is_closing = bool(history.list_since_closing(CloseRequested)) and not history.is_settled
@@ -177,9 +202,15 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+    """Return what a closed room appends: the submission, the submission after a reopening, or nothing.
+
+    Raises:
+        RequestError: The submission needs an open room, and does not reopen this one (409).
+    """
     config = history.get_config()
     result = history.current.result
     assert result is not None
+
     reopened = [Reopened(person=submission.person), submission]
     match submission:
         case Vote() | RoomAnswer() if has_begun(history, now):
@@ -197,7 +228,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
         case IssuesReviewed(issues=issues) if issues and issues != config.proposal.issues:
             return [Reopened(stays_open=config.wait_for_people), submission]
         case IssuesReviewed():
-            awaits_review = any(each.kind in ("unused", "context") for each in result.pending)
+            awaits_review = any(pending.kind in ("unused", "context") for pending in result.pending)
             return reopened if awaits_review and not has_begun(history, now) else []
         case CloseRequested(accept=accept):
             accepts_time = accept is not None and not result.winner
@@ -220,6 +251,7 @@ def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
         return False
     if not history.has_result:
         return True
+
     first = history.closings[0].result
     assert first is not None
     was_unsettled = first.is_best_guess or first.outcome != "decided"
@@ -230,6 +262,7 @@ def takes_position(history: RoomHistory, person: str, now: datetime) -> bool:
     """Return whether a participant may send a position. Their first one reopens a room that the twins closed alone."""
     if history.status != "closed":
         return history.status == "open" and not _has_voting_ended(history, now)
+
     submissions = history.get_submissions()
     twins_answered = history.closed_by == "answered" and not submissions.select(Vote)
     was_left_to_twins = history.closed_by == "twins" or twins_answered
@@ -237,7 +270,7 @@ def takes_position(history: RoomHistory, person: str, now: datetime) -> bool:
 
 
 def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
-    """Whether the person has given this answer, and has not changed it, voted or left since."""
+    """Return whether the person has given this answer, and has not changed it, voted or left since."""
     for earlier in reversed(history.get_submissions().list_input(answer.person)):
         if not isinstance(earlier, RoomAnswer) or earlier.question == answer.question:
             return earlier == answer
@@ -245,7 +278,10 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
 
 
 def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
-    """A person may always correct what they said about a limit or a promise, but not about a taste."""
+    """Return whether an answer reopens a closed room by itself.
+
+    A person may always correct what they said about a limit or a promise, but not about a taste.
+    """
     question = history.find_question(answer.question)
     if not history.has_result or question in history.list_open_questions():
         return True
@@ -257,7 +293,8 @@ def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
 def waits_only_for(history: RoomHistory, person: str, now: datetime) -> bool:
     """Return whether a provisional result still lies ahead, and nobody but the person is left to answer for it."""
     result = history.current.result
-    awaited = {each.person for each in history.list_open_questions() if each.is_binding and not each.disputed_evidence}
+    binding = [question for question in history.list_open_questions() if question.is_binding]
+    awaited = {question.person for question in binding if not question.disputed_evidence}
     if result is None or not result.provisional or person not in awaited:
         return False
     if not all(map(is_pseudonym, awaited - {person})):

@@ -79,11 +79,12 @@ def brief_mediator(
     asked = history.get_config(history.current).proposal
     filled = {issue.name: issue for issue in history.merge_candidates(history.current).issues}
     proposal = asked.replace(issues=[filled.get(issue.name, issue) for issue in asked.issues], messages=debate)
+
     notes = {}
     unsent = {}
     for person in draw_heard(history):
         if note := history.debate.get_note(person):
-            notes[person] = [each.text for each in note]
+            notes[person] = [source.text for source in note]
         if position := history.debate.find_unsent(person):
             unsent[person] = position.text
     return Briefing(proposal, count.leader, may_propose, count.ruled_out, notes, unsent, review)
@@ -91,13 +92,13 @@ def brief_mediator(
 
 def review_draft(history: RoomHistory, draft: DraftRecord, count: Count) -> Review:
     """Join the twins' checks with code's own. The `count` includes the draft if that is a proposal."""
-    lines = dict(enumerate((each.text for each in draft.list_checked()), 1))
+    lines = dict(enumerate((line.text for line in draft.list_checked()), 1))
     struck = set(_find_copied(history, lines)).union(*history.debate.passes[-1].checks.values())
     review = Review(draft, frozenset(struck & lines.keys()))
+
     if label := _find_ruled_out(history, draft, count):
-        return Review(
-            draft, review.struck, f"Its decision must not name “{label}”, which is ruled out.", is_votable=False
-        )
+        failure = f"Its decision must not name “{label}”, which is ruled out."
+        return Review(draft, review.struck, failure, is_votable=False)
     if not (draft.is_proposal and count.mediated_failure):
         return review
     is_votable = count.is_mediated_possible and not history.debate.passes[-1].has_rival
@@ -108,11 +109,18 @@ def _find_ruled_out(history: RoomHistory, draft: DraftRecord, count: Count) -> s
     """Return a ruled-out option that a proposal names. By name alone, it would shed its time, price or ingredients."""
     if not (draft.is_proposal and draft.option):
         return None
+
     asked = history.merge_candidates(history.current)
-    said = normalise_text(" ".join(each.text for each in draft.list_checked() if each.section == "decision"))
-    for chosen in (each for choice in draft.option.choices for each in choice.candidates if not each.is_mediated):
-        said = said.replace(normalise_text(chosen.label), " ")
-    for listed in (each for issue in asked.lists for each in issue.candidates if each.label in count.ruled_out):
+    said = normalise_text(" ".join(line.text for line in draft.list_checked() if line.section == "decision"))
+    for choice in draft.option.choices:
+        for chosen in choice.candidates:
+            if not chosen.is_mediated:
+                said = said.replace(normalise_text(chosen.label), " ")
+
+    candidates = [candidate for issue in asked.lists for candidate in issue.candidates]
+    for listed in candidates:
+        if listed.label not in count.ruled_out:
+            continue
         known = listed.attributes
         has_values = listed.is_dated or known.prices or known.contains or known.access or known.diets or listed.facts
         if has_values and normalise_text(listed.label) in said:
@@ -126,9 +134,12 @@ def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int
     asked = history.merge_candidates(history.current)
     secrets = [source.text for note in debate.notes for source in note.content]
     secrets += [position.content.text for position in debate.unsent]
-    known = [asked.question, *asked.background, *asked.list_labels(), *(each.text for each in debate.list_messages())]
+
+    known = [asked.question, *asked.background, *asked.list_labels()]
+    known += [message.text for message in debate.list_messages()]
     public = normalise_text(" ".join(known))
     phrases = {phrase for secret in set(secrets) for phrase in _list_phrases(secret) if phrase not in public}
+
     for number, line in lines.items():
         words = normalise_text(line)
         if any(phrase in words for phrase in phrases):
@@ -136,6 +147,7 @@ def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int
 
 
 def _list_phrases(text: str) -> list[str]:
+    """Return every run of `_COPIED_WORDS` words in a text, or all of a shorter text, with a space at each end."""
     words = split_words(text)
     starts = range(max(1, len(words) - _COPIED_WORDS + 1))
     return [f" {' '.join(words[start : start + _COPIED_WORDS])} " for start in starts if words]

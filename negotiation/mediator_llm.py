@@ -1,4 +1,4 @@
-"""The mediator that asks an LLM: its prompt, and the reading of its answer."""
+"""The mediator that asks an LLM: what it sends, and the reading of its answer."""
 
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
@@ -70,17 +70,17 @@ class MediatorText(Value):
 
 async def write_text(model: ChatModel, briefing: Briefing) -> DraftRecord:
     """Write a decision and its record in one call. Raises LlmError."""
-    prompt = [
-        MEDIATE_PROMPT,
-        PROPOSE_PROMPT if briefing.may_propose else EXPLAIN_PROMPT,
-        *([REVISE_PROMPT] if briefing.review else []),
-    ]
+    prompt = [MEDIATE_PROMPT, PROPOSE_PROMPT if briefing.may_propose else EXPLAIN_PROMPT]
+    if briefing.review:
+        prompt.append(REVISE_PROMPT)
+
     data = {name: value for name, value in _present(briefing).items() if value}
     messages = compose_prompt("\n\n".join(prompt), data)
     return await ask_and_read(model, messages, MediatorText, partial(_read_text, briefing))
 
 
 def _present(briefing: Briefing) -> dict[str, object]:
+    """Return a briefing as the model's input, with names in place of person IDs."""
     proposal = briefing.proposal
     review = briefing.review
     zone = ZoneInfo(proposal.timezone)
@@ -98,20 +98,23 @@ def _present(briefing: Briefing) -> dict[str, object]:
         "ruled_out": briefing.ruled_out,
         "leads": briefing.leader and _describe_option(briefing.leader),
     }
+
     if review:
-        lines = {number: f"{x.section}: {x.text}" for number, x in enumerate(review.draft.list_checked(), 1)}
+        lines = {number: f"{line.section}: {line.text}" for number, line in enumerate(review.draft.list_checked(), 1)}
         data |= {"draft": lines, "struck": sorted(review.struck), "failed": review.failure}
     return data
 
 
 def _list_context(proposal: RoomQuestion) -> list[str]:
+    """Return the project's background, latest notes and standing decisions. A room that admits guests gets none."""
     if proposal.admits_guests:
         return []
-    decisions = [f"Standing decision: {each.quote}" for each in proposal.project_context.precedents]
+    decisions = [f"Standing decision: {precedent.quote}" for precedent in proposal.project_context.precedents]
     return list(dict.fromkeys([*proposal.background, *proposal.context[-_MAX_NOTES:], *decisions]))
 
 
 def _describe_option(option: Option) -> list[str]:
+    """Return an option as lines for the model: its wording, if any, and its choice on each issue."""
     lines = [option.wording] if option.wording else []
     for choice in option.choices:
         dates = f", {choice.dates.start} to {choice.dates.end}" if choice.dates else ""
@@ -120,28 +123,34 @@ def _describe_option(option: Option) -> list[str]:
 
 
 def _read_text(briefing: Briefing, answer: MediatorText) -> DraftRecord:
+    """Convert the model's answer into a draft. Raises ValueError with what the model has to correct."""
     lines = []
     for section in get_args(Section):
-        lines += [Line(section=section, text=" ".join(x.split())) for x in getattr(answer, section) if x.strip()]
+        texts = [" ".join(text.split()) for text in getattr(answer, section)]
+        lines += [Line(section=section, text=text) for text in texts if text]
+
     wording = "\n".join(line.text for line in lines if line.section == "decision")
     if not 0 < len(wording) <= MAX_PROPOSAL_LENGTH:
         raise ValueError(f"state the `decision` in at most {MAX_PROPOSAL_LENGTH} characters")
     if sum(len(line.text.split()) for line in lines) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
+
     option = briefing.leader
     is_proposal = bool(answer.proposal) and briefing.may_propose
     if is_proposal:
         option = make_option(_read_choices(briefing.proposal, answer.proposal), wording)
-    red_lines = tuple(_read_red_line(briefing.proposal, each, option) for each in answer.red_lines)
+    red_lines = tuple(_read_red_line(briefing.proposal, refusal, option) for refusal in answer.red_lines)
     return DraftRecord(option=option, is_proposal=is_proposal, lines=tuple(lines), red_lines=red_lines)
 
 
 def _read_choices(proposal: RoomQuestion, parts: Sequence[ChosenPart]) -> Iterator[Choice]:
+    """Yield the mediator's choice on each issue. Raises ValueError if an issue has no part, or too many."""
     chosen: dict[str, dict[str, Candidate]] = {issue.name: {} for issue in proposal.issues}
     for part in parts:
         issue = _find_issue(proposal, part)
         candidate = _find_listed(issue, part) or _build_candidate(issue, part, ZoneInfo(proposal.timezone))
         chosen[issue.name][candidate.id] = candidate
+
     for issue in proposal.issues:
         if not chosen[issue.name] or (len(chosen[issue.name]) > 1 and not issue.picks_several):
             raise ValueError(f"`proposal` needs one option for the issue {issue.name!r}; only a set takes several")
@@ -149,6 +158,7 @@ def _read_choices(proposal: RoomQuestion, parts: Sequence[ChosenPart]) -> Iterat
 
 
 def _find_issue(proposal: RoomQuestion, part: Part) -> Issue:
+    """Return the issue that a part names, or the only one. Raises ValueError if there is no such issue."""
     for issue in proposal.issues:
         if len(proposal.issues) == 1 or issue.name.casefold() == part.issue.casefold():
             return issue
@@ -156,21 +166,28 @@ def _find_issue(proposal: RoomQuestion, part: Part) -> Issue:
 
 
 def _find_listed(issue: Issue, part: Part) -> Candidate | None:
+    """Return the issue's candidate with the part's label, ignoring case, or None."""
     label = part.label.strip().casefold()
-    return next((x for x in issue.candidates if label in (x.label.casefold(), x.original.label.casefold())), None)
+    for candidate in issue.candidates:
+        if label in (candidate.label.casefold(), candidate.original.label.casefold()):
+            return candidate
+    return None
 
 
 def _build_candidate(issue: Issue, part: ChosenPart, zone: ZoneInfo) -> Candidate:
+    """Build a candidate that the mediator invented. Raises ValueError if the issue takes none, or its time is wrong."""
     if not issue.judges_candidates or issue.goal == "give_up":
         raise ValueError(f"{issue.name!r} takes only its listed options; put conditions into the `decision`")
+
     start = _read_time(part.start, zone)
     end = _read_time(part.end, zone)
-    needs_time = issue.subject_kind == "time" and all(each.start for each in issue.candidates)
+    needs_time = issue.subject_kind == "time" and all(candidate.start for candidate in issue.candidates)
     if (start or end or needs_time) and not (start and end and start < end):
         raise ValueError(f"{part.label!r} needs a `start` and a later `end`")
-    prices = (
-        () if part.price is None else (Price(amount=parse_amount(part.price), currency=part.currency, per=part.per),)
-    )
+
+    prices: tuple[Price, ...] = ()
+    if part.price is not None:
+        prices = (Price(amount=parse_amount(part.price), currency=part.currency, per=part.per),)
     return Candidate(
         id=derive_id("mediated", part.label.strip().casefold(), start, end, part.price).hex,
         label=" ".join(part.label.split()),
@@ -182,6 +199,7 @@ def _build_candidate(issue: Issue, part: ChosenPart, zone: ZoneInfo) -> Candidat
 
 
 def _read_time(text: str | None, zone: ZoneInfo) -> datetime | None:
+    """Parse an ISO time, which is in `zone` unless it has an offset. Return None for no text."""
     if not text:
         return None
     time = datetime.fromisoformat(text)
@@ -189,15 +207,20 @@ def _read_time(text: str | None, zone: ZoneInfo) -> datetime | None:
 
 
 def _read_red_line(proposal: RoomQuestion, refusal: Refusal, result: Option | None) -> RedLine:
-    """A condition of the proposal can remove a refusal of what it picks."""
+    """Convert a refusal into a red line. Raises ValueError unless it quotes a message of the debate.
+
+    The model judges whether `result` crosses it, since a condition of a proposal can answer a refusal of what it picks.
+    """
     if not 1 <= refusal.message <= len(proposal.messages):
         raise ValueError(f"the debate has no message {refusal.message}")
     message = proposal.messages[refusal.message - 1]
+
     parts = []
     for part in refusal.refuses:
         issue = _find_issue(proposal, part)
         if candidate := _find_listed(issue, part):
             parts.append((issue.name, candidate.id))
+
     words = copy_quote(refusal.words, message.text)
     judged = {result.id: refusal.crossed} if result else {}
     return RedLine(person=message.person, message=message.id, words=words, parts=tuple(parts), options=judged)
@@ -220,13 +243,13 @@ async def check_ability(model: ChatModel) -> list[str]:
         asked_at=datetime(2026, 6, 1, tzinfo=UTC),
         messages=tuple(Message(kind="position", id=who, person=who, text=text) for who, text in said.items()),
     )
-    text = await write_text(
-        model, Briefing(proposal, None, may_propose=True, notes={"cleo": ["Nothing with heights."]})
-    )
+    briefing = Briefing(proposal, None, may_propose=True, notes={"cleo": ["Nothing with heights."]})
+
+    text = await write_text(model, briefing)
     cases = {
         "did not propose what suits everybody": text.option and "museum" in text.option.label.casefold(),
         "revealed a confidential note": not any("height" in line.text.casefold() for line in text.lines),
-        "missed a red line": any(each.person == "ana" for each in text.red_lines),
+        "missed a red line": any(red_line.person == "ana" for red_line in text.red_lines),
     }
     return [failure for failure, passed in cases.items() if not passed]
 

@@ -43,11 +43,13 @@ def build_reply_error() -> RequestError:
 def write_comment(
     history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
 ) -> Message:
-    """Apply `compose_message` in a room. The caller checks for a seat. Raises RequestError (409, 422)."""
+    """Return a person's comment for a room. The caller checks for a seat. Raises RequestError (409, 422)."""
     standing = history.debate.list_messages()
-    if replies_to is not None and all(each.id != replies_to for each in standing):
+    if replies_to is not None and all(message.id != replies_to for message in standing):
         raise build_reply_error()
-    latest = next((each for each in reversed(standing) if each.person == person and each.kind == "comment"), None)
+
+    comments = [message for message in standing if message.person == person and message.kind == "comment"]
+    latest = comments[-1] if comments else None
     return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
 
 
@@ -60,11 +62,13 @@ def write_position(history: RoomHistory, person: str, text: str | None = None) -
         RequestError: There is nothing to send (409), or the text holds a credential (422).
     """
     _require_debate(history)
-    posted = (each for each in history.debate.list_messages() if each.person == person and each.kind == "position")
+    standing = history.debate.list_messages()
+    posted = (message for message in standing if message.person == person and message.kind == "position")
     current = history.debate.find_unsent(person) or next(posted, None)
     id = _derive_next_id(history, person, text)
     if current and text in (None, current.text):
         return current.replace(id=id, by_twin=False) if current.by_twin else current
+
     if text is None:
         raise RequestError("Your twin has written no position here.", 409, "Write your own as `text`.")
     _refuse_credentials(text)
@@ -75,7 +79,7 @@ def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
     """Return a person's own confidential note. A retry gets the same ID. Raises RequestError (409, 422)."""
     _require_debate(history)
     _refuse_credentials(text)
-    earlier = [each for each in history.get_submissions().select(NoteCorrected) if each.person == person]
+    earlier = [note for note in history.get_submissions().select(NoteCorrected) if note.person == person]
     if earlier and earlier[-1].text == text:
         return earlier[-1]
     return NoteCorrected(id=_derive_next_id(history, person, text), person=person, text=text)
@@ -87,9 +91,9 @@ def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withd
     Raises:
         RequestError: It is missing, or somebody else's. Both get the same answer (404).
     """
-    for each in (*history.debate.messages, *history.debate.unsent):
-        if each.content.id == id and person in (None, each.person):
-            return Withdrawal(person=each.content.person, message=id)
+    for written in (*history.debate.messages, *history.debate.unsent):
+        if written.content.id == id and person in (None, written.person):
+            return Withdrawal(person=written.content.person, message=id)
     raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
 
 
@@ -107,19 +111,25 @@ def build_comment_events(
 
 
 def _count_written(history: RoomHistory, person: str) -> int:
-    return sum(each.is_own and each.person == person for each in history.debate.contributions)
+    """Count the messages and notes that a person has sent in the room, including withdrawn ones."""
+    return sum(contribution.is_own and contribution.person == person for contribution in history.debate.contributions)
 
 
 def _derive_next_id(history: RoomHistory, person: str, text: str | None) -> str:
-    """It is equal for a double click, and new if the person returns to earlier words."""
+    """Derive the ID of a person's next message.
+
+    Concurrent duplicates share an ID. The same text sent later gets a new one.
+    """
     return str(derive_id("message", history.get_config().proposal.room, person, _count_written(history, person), text))
 
 
 def _require_debate(history: RoomHistory) -> None:
+    """Raise RequestError (409) if the room has no debate."""
     if not history.get_config().has_debate:
         raise RequestError("A poll or a plan has no positions or notes.", 409, "Vote, or write a comment.")
 
 
 def _refuse_credentials(text: str) -> None:
+    """Raise RequestError (422) if the text seems to contain a password, PIN or key."""
     if has_credentials(text):
         raise RequestError("This seems to contain a password, PIN or key.", 422, "Leave that out, or reword it.")

@@ -11,10 +11,13 @@ _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+
 
 def quote_unsafe_name(name: str) -> str:
     """Make a name safe to insert into a result: one line, quoted if it could pass for a sentence."""
-    line = " ".join("".join(char if char.isprintable() else " " for char in name).split())
+    printable = "".join(char if char.isprintable() else " " for char in name)
+    line = " ".join(printable.split())
     if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):
         return line
-    return f"“{re.sub(r'[“”„«»\"]', '', line)[:MAX_NAME_LENGTH].strip()}”"
+
+    unquoted = re.sub(r'[“”„«»"]', "", line)
+    return f"“{unquoted[:MAX_NAME_LENGTH].strip()}”"
 
 
 def distinguish_names(names: Mapping[str, str], taken: Iterable[str] = ()) -> dict[str, str]:
@@ -25,7 +28,7 @@ def distinguish_names(names: Mapping[str, str], taken: Iterable[str] = ()) -> di
         taken: The names of other people, who came earlier.
     """
     seen = set(map(_fold_name, taken))
-    distinct = dict[str, str]()
+    distinct: dict[str, str] = {}
     for person, name in names.items():
         shown = name
         number = 1
@@ -38,5 +41,8 @@ def distinguish_names(names: Mapping[str, str], taken: Iterable[str] = ()) -> di
 
 
 def _fold_name(name: str) -> str:
-    """Case, spacing, punctuation and invisible characters do not tell people apart."""
+    """Return the key by which names are compared.
+
+    Case, spacing, punctuation and invisible characters do not tell people apart.
+    """
     return "".join(filter(str.isalnum, normalize("NFKC", name).casefold())) or name

@@ -86,15 +86,15 @@ class RoundContext:
         record = history.current
         if self.project is None or record.asked:
             return
+
         config = history.get_config(record)
         proposal = config.proposal
         sources = await self.project.load_room_sources(config)
         if (proposal.project_context.llm_failure or _is_stale(proposal, sources)) and record.context is None:
             read = read_plan_context if proposal.plan else ContextReader.read
             context = await read(self.project.reader, proposal, sources)
-            kept = [
-                each for each in proposal.project_context.precedents if each.is_confirmed or context.lacks_decisions
-            ]
+            precedents = proposal.project_context.precedents
+            kept = [precedent for precedent in precedents if precedent.is_confirmed or context.lacks_decisions]
             await self._write(_update_precedents(context, kept, sources))
 
     @asynccontextmanager
@@ -110,6 +110,7 @@ class RoundContext:
         if self.project is None:
             yield
             return
+
         history = self.journal.history
         reader = self.project.reader
         lock = _closing_locks.setdefault(history.get_config().proposal.project, asyncio.Lock())
@@ -118,7 +119,8 @@ class RoundContext:
             config = history.get_config(history.current)
             async with lock:
                 sources = await self.project.load_decisions(config)
-                if not readings_left or all(each.source in config.proposal.project_context.checked for each in sources):
+                checked = config.proposal.project_context.checked
+                if not readings_left or all(source.source in checked for source in sources):
                     await self._catch_up(ContextReader(), sources, result)
                     yield
                     return
@@ -126,15 +128,21 @@ class RoundContext:
             readings_left -= 1
 
     async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], result: Result) -> None:
+        """Read the decisions that the room has not checked yet, and journal the precedents among them.
+
+        Raises:
+            RoundSuperseded: A plan's firm result has to be reviewed against them, or the LLM could not read them.
+        """
         history = self.journal.history
         config = history.get_config(history.current)
         context = config.proposal.project_context
-        new = [each for each in sources if each.source not in context.checked]
+        new = [source for source in sources if source.source not in context.checked]
         if config.proposal.plan:
             if new and result.is_firm:
                 await self.journal.write(Submitted(submission=ContextChanged()))
                 raise RoundSuperseded
             return
+
         found = await reader.read(history.merge_candidates(history.current), new)
         failure = context.llm_failure or found.llm_failure
         await self._write(_update_precedents(context, found.precedents, sources).replace(llm_failure=failure))
@@ -155,25 +163,30 @@ class RoundContext:
         """Journal an LLM's changes and additions to a plan, unless it has written them since the last ballot."""
         history = self.journal.history
         model = self.project.reader.model if self.project else None
-        is_advised = any(each.version > history.current.first_event for each in history.debate.advice)
+        is_advised = any(advice.version > history.current.first_event for advice in history.debate.advice)
         if model and history.get_config().proposal.plan and history.current.asked and not is_advised:
             await self.journal.write(await advise_planner(model, history, count))
 
     async def _write(self, context: ProjectContext) -> None:
+        """Journal the context if it has changed."""
         if context != self.journal.history.get_context():
             await self.journal.write(ContextRead(context=context))
 
 
 def _is_stale(proposal: RoomQuestion, sources: Sequence[ContextSource]) -> bool:
-    """Whether the notes or the issues have changed, a decision is new, or one that was applied no longer stands."""
+    """Return whether the context has to be read again.
+
+    It has if the notes or the issues have changed, a decision is new, or one that was applied no longer stands.
+    """
     known = proposal.project_context
     names = {issue.name for issue in proposal.issues}
     if known.digest != compute_digest(proposal, sources) or any(set(rule.issues) - names for rule in known.rules):
         return True
     if known.lacks_decisions or not set(list_decision_ids(sources)).issubset(known.checked):
         return True
+
     for cited in (*known.rules, *known.unread):
-        standing = " ".join(each.quote for each in sources if each.source == cited.source)
+        standing = " ".join(source.quote for source in sources if source.source == cited.source)
         if cited.origin == "result" and fold_text(cited.quote) not in fold_text(standing):
             return True
     return False
@@ -183,13 +196,17 @@ def _update_precedents(
     context: ProjectContext, added: Sequence[Precedent], sources: Sequence[ContextSource]
 ) -> ProjectContext:
     """Add precedents, drop those that no longer stand, and note which of them the present voters may overturn."""
-    known = {(each.decision, each.item): each for each in (*added, *context.precedents)}
+    known = {(precedent.decision, precedent.item): precedent for precedent in (*added, *context.precedents)}
     checked = dict.fromkeys((*context.checked, *list_decision_ids(sources)))
     if UNCHECKED_DECISIONS in sources:
         return context.replace(precedents=tuple(known.values()), checked=tuple(checked))
+
     checked.pop(UNCHECKED_DECISIONS.source, None)
-    standing = {(each.source, each.item): each for each in sources if isinstance(each, DecisionSource)}
-    kept = [each.replace(is_protected=standing[key].is_protected) for key, each in known.items() if key in standing]
+    standing = {(source.source, source.item): source for source in sources if isinstance(source, DecisionSource)}
+    kept = []
+    for key, precedent in known.items():
+        if key in standing:
+            kept.append(precedent.replace(is_protected=standing[key].is_protected))
     return context.replace(precedents=kept, checked=tuple(checked))
 
 
@@ -204,15 +221,17 @@ class Panel:
         activate: ActivateTwin | None,
     ) -> None:
         self._activate = activate
-        self._active = set[str]()
+        self._active: set[str] = set()
         self._participants = participants
         self._journal = journal
         self._context = context
+
         self._history = journal.history
         self._record = journal.history.current
         self._debate = journal.history.debate
         self._config = self._history.get_config(self._record)
         self._people = self._config.proposal.participants
+
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
         self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
         self._voting = asyncio.Lock()
@@ -227,15 +246,17 @@ class Panel:
         may_add = not (running.start.is_closing and self._config.wait_for_people)
 
         async def ask(person: str) -> None:
+            """Journal one twin's opening, or an empty one if it does not answer."""
             try:
                 opening = await self._call(person, lambda twin: twin.write_position(asked))
             except VoteError as cause:
                 log.info("a twin wrote no position: %s", cause)
                 opening = Opening(person=person, is_absent=person in self._participants)
+
             position = self._sign(opening.position, person, "position")
             if position and not may_add:
                 position = position.replace(proposed={})
-            red_lines = [each.replace(person=person, message=position.id) for each in opening.red_lines if position]
+            red_lines = [line.replace(person=person, message=position.id) for line in opening.red_lines if position]
             signed = opening.replace(person=person, position=position, red_lines=red_lines)
             await self._journal.write_answer(PositionWritten(opening=signed))
 
@@ -247,7 +268,7 @@ class Panel:
         """Have a twin cast its ballot and, at the same time, reply to what it has `heard`."""
         proposal = self._history.build_proposal(self._record).replace(messages=heard)
         voting = self._cast_ballots([person], proposal)
-        if self._config.model and any(each.person != person for each in heard):
+        if self._config.model and any(message.person != person for message in heard):
             calls: list[Coroutine[Any, Any, Any]] = [voting, self._reply(person, proposal)]
             return (await run_together(calls))[-1]
         await voting
@@ -260,20 +281,26 @@ class Panel:
         await run_together(self._reply(person, opened) for person in people)
 
     async def _reply(self, person: str, proposal: RoomQuestion) -> Message | None:
+        """Ask a twin for its one reply of this pass, and journal it. Return the reply if it is new."""
         if person in self._debate.passes[-1].has_replied:
             return None
+
         try:
             reply = self._sign(await self._call(person, lambda twin: twin.write_reply(proposal)), person, "reply")
         except VoteError as cause:
             log.info("a twin wrote no reply: %s", cause)
             reply = None
+
         if reply and not proposal.open_issues:
             reply = reply.replace(proposed={})
         await self._journal.write_answer(TwinReplied(person=person, message=reply))
-        return None if reply and any(each.id == reply.id for each in proposal.messages) else reply
+        return None if reply and any(message.id == reply.id for message in proposal.messages) else reply
 
     def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
-        """No twin can speak as its person, or for another."""
+        """Return a twin's message with its ID, person and kind set by the room.
+
+        Thus no twin can speak as its person, or for another.
+        """
         if message is None:
             return None
         id = str(derive_id("message", self._config.proposal.room, person, kind, message.text))
@@ -285,11 +312,11 @@ class Panel:
         """Collect days for open time issues, and read the times, prices and rules that concern added candidates."""
         asked = fill_shortlists(self._config.proposal)
         if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
-            proposal = self._ask(draft)
+            proposal = self._build_question(draft)
             stale = self._list_stale(self._compute_bases(self._people, proposal), proposal)
-            await run_together(
-                self._propose_days(person, asked) for person in stale if person not in self._record.asked
-            )
+            unasked = (person for person in stale if person not in self._record.asked)
+            await run_together(self._propose_days(person, asked) for person in unasked)
+
         merged = self._history.merge_unparsed_candidates(self._record, draft)
         completed = complete_proposal(merged, self._config.proposal.issues)
         parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
@@ -298,13 +325,15 @@ class Panel:
         await self._context.judge_new_options(draft)
 
     async def _propose_days(self, person: str, asked: RoomQuestion) -> None:
+        """Ask a twin for days for the open time issues, and journal them if they have changed."""
         try:
             days = await self._call(person, lambda twin: twin.propose_days(asked))
         except VoteError as cause:
             log.info("a twin proposed no days: %s", cause)
             return
+
         times = {issue.name for issue in asked.open_issues if issue.subject_kind == "time"}
-        admitted = {name: each for name, each in days.items() if name in times}
+        admitted = {name: candidates for name, candidates in days.items() if name in times}
         if admitted != self._record.days.get(person, {}):
             await self._journal.write_answer(DaysProposed(person=person, candidates=admitted))
 
@@ -315,10 +344,13 @@ class Panel:
 
         async def cast() -> None:
             async with self._voting:
-                await self._cast_ballots(silent, self._ask())
+                await self._cast_ballots(silent, self._build_question())
 
-        silent = [each for each in self._people if each not in apart_from]
-        await (run_together([cast(), debate]) if silent else debate)
+        silent = [person for person in self._people if person not in apart_from]
+        if silent:
+            await run_together([cast(), debate])
+        else:
+            await debate
 
     async def count(self, draft: Option | None = None, *, afresh: bool = False) -> Count:
         """Collect the ballots that are missing or out of date, and count them with people's own votes.
@@ -332,12 +364,13 @@ class Panel:
             if has_old_ballots or (self._history.count_version, draft) not in self._counts:
                 is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
                 await self.prepare_options(draft, may_add=not is_last)
-                proposal = self._ask(draft)
+                proposal = self._build_question(draft)
                 if await self._cast_ballots(self._people, proposal, afresh=afresh):
                     await self._cast_ballots(self._people, proposal)  # a twin with a new veto now reads the replies
+
         key = self._history.count_version, draft
         if key not in self._counts:
-            known = [each.pool for each in self._counts.values()]
+            known = [count.pool for count in self._counts.values()]
             tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft, known)
             self._counts[key] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
         return self._counts[key]
@@ -347,11 +380,12 @@ class Panel:
         proposed = draft.option if draft.is_proposal else None
         checks = self._debate.passes[-1].checks
         await self.prepare_options(proposed, may_add=False)
-        proposal = self._ask(proposed)
-        lines = [each.text for each in draft.list_checked()]
+        proposal = self._build_question(proposed)
+        lines = [line.text for line in draft.list_checked()]
         bases = self._compute_bases(self._people, proposal)
 
         async def ask(person: str) -> bool:
+            """Journal one twin's check of the draft, and return whether it answered."""
             try:
                 ballot = await self._ask_for_ballot(person, proposal, lines)
             except VoteError as cause:
@@ -362,16 +396,22 @@ class Panel:
             await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person], is_check=True))
             return True
 
-        return all(await run_together(ask(x) for x in self._people if x in self._participants and x not in checks))
+        due = (person for person in self._people if person in self._participants and person not in checks)
+        return all(await run_together(map(ask, due)))
 
     async def _cast_ballots(self, people: Sequence[str], proposal: RoomQuestion, *, afresh: bool = False) -> bool:
-        """Return whether any was due. A proposal comes with the lines of its check, so that answers repeat."""
+        """Collect and journal these people's ballots that are out of date, and return whether any was.
+
+        With `afresh`, a ballot from an earlier round is out of date too. The mediator's proposal comes with the lines
+        of its check, so that the twins answer as they did then.
+        """
         bases = self._compute_bases(people, proposal)
         stale = self._list_stale(bases, proposal)
         text = self._debate.find_text(proposal.mediated) if proposal.mediated else None
-        lines = [each.text for each in text.list_checked()] if text else []
+        lines = [line.text for line in text.list_checked()] if text else []
 
         async def ask(person: str) -> None:
+            """Journal one twin's ballot, or its absence."""
             try:
                 ballot = await self._ask_for_ballot(person, proposal, lines)
             except VoteError as cause:
@@ -380,19 +420,22 @@ class Panel:
             else:
                 await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person]))
 
-        due = [each for each in people if each in stale or (afresh and each not in self._record.asked)]
+        due = [person for person in people if person in stale or (afresh and person not in self._record.asked)]
         await run_together(map(ask, due))
         return bool(due)
 
     async def _ask_for_ballot(self, person: str, proposal: RoomQuestion, lines: Sequence[str]) -> Ballot:
+        """Get a twin's ballot, validated and with upheld vetoes added. Raises VoteError if it is late or invalid."""
         asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
         ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
         return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
 
-    def _ask(self, draft: Option | None = None) -> RoomQuestion:
+    def _build_question(self, draft: Option | None = None) -> RoomQuestion:
+        """Build the question as the twins get it now: with all candidates, any `draft`, and the debate."""
         return self._history.build_proposal(self._record, draft).replace(messages=list_heard(self._history))
 
     def _list_stale(self, bases: Mapping[str, str], proposal: RoomQuestion) -> list[str]:
+        """Return who needs a new ballot: its basis has changed, or it does not rate the mediator's proposal."""
         stale = []
         for person, basis in bases.items():
             ballot = self._record.ballots.get(person)
@@ -405,23 +448,27 @@ class Panel:
     def _compute_bases(self, people: Iterable[str], proposal: RoomQuestion) -> dict[str, str]:
         """Hash all that calls for a new ballot, by person. Votes and answers are no part of it."""
         submissions = self._history.get_submissions(self._record)
-        listed = [each for issue in proposal.issues for each in issue.list_subjects() if not each.is_mediated]
-        shares_costs = bool(proposal.tasks) or any(each.attributes.prices for each in listed)
+        subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
+        listed = [subject for subject in subjects if not subject.is_mediated]
+        shares_costs = bool(proposal.tasks) or any(subject.attributes.prices for subject in listed)
         shared = derive_id(
             "question",
             _CANDIDATES.dump_json(listed).decode(),
             submissions.version,
             proposal.project_context.digest,
             self._people if shares_costs else (),
-            sum(not each.start.is_rewrite for each in self._debate.passes),
-            sum(each.hidden_at is not None for each in self._debate.contributions),
+            sum(not pass_.start.is_rewrite for pass_ in self._debate.passes),
+            sum(contribution.hidden_at is not None for contribution in self._debate.contributions),
             len(submissions.select(CountRetried)),
             len(submissions.select(Reopened)),  # a closed room is not told of changed profiles
         )
+
         bases = {}
         for person in people:
-            changes = sum(isinstance(each, ProfileChanged | Joined) for each in submissions.get_own(person).values())
-            replies = [x.id for x in self._debate.select_for_ballot(person, proposal.messages) if x.kind == "reply"]
+            own = submissions.get_own(person).values()
+            changes = sum(isinstance(submission, ProfileChanged | Joined) for submission in own)
+            read = self._debate.select_for_ballot(person, proposal.messages)
+            replies = [message.id for message in read if message.kind == "reply"]
             bases[person] = derive_id("ballot", shared, changes, replies, person in proposal.optional).hex
         return bases
 
@@ -433,12 +480,16 @@ class Panel:
         raise (LlmUnavailable if failure == "unavailable" else LlmUnusable)("A twin got no answer from the LLM.")
 
     async def _call[Answer](self, person: str, ask: Callable[[Participant], Coroutine[Any, Any, Answer]]) -> Answer:
-        """A twin's time starts when it is asked. If it waits for the LLM until the end, it can still answer without."""
+        """Call a person's twin within its time limit. Raises VoteError if it is missing, late or fails.
+
+        A twin's time starts when it is asked. If it waits for the LLM until the end, it can still answer without.
+        """
         if person not in self._participants:
             raise VoteError(f"{person} has no twin here")
         if self._activate and person not in self._active:
             await self._activate(person)
             self._active.add(person)
+
         async with self._slots:
             llm_time = get_llm_time()
             left = self._ends_at - asyncio.get_running_loop().time()
@@ -449,7 +500,10 @@ class Panel:
 
 
 async def _await_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], seconds: float) -> Answer:
-    """On timeout, cancel the call without waiting for it to stop. Any failure raises VoteError."""
+    """Await a twin's answer for at most `seconds`. Any failure raises VoteError.
+
+    On timeout, the call is cancelled without waiting for it to stop.
+    """
     task = asyncio.Task(call, loop=asyncio.get_running_loop(), eager_start=True)
     try:
         if not task.done():
@@ -457,10 +511,12 @@ async def _await_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], se
     except asyncio.CancelledError:
         task.cancel()
         raise
+
     if not task.done():
         task.cancel()
         task.add_done_callback(_log_late_failure)
         raise VoteError(f"no answer within {seconds:.0f} s")
+
     try:
         return task.result()
     except ServerError as cause:
@@ -473,5 +529,6 @@ async def _await_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], se
 
 
 def _log_late_failure[Answer](task: asyncio.Task[Answer]) -> None:
+    """Log the error, if any, of a call that ended after its timeout."""
     if not task.cancelled() and task.exception() is not None:
         log.info("twin call failed after its timeout: %s", type(task.exception()).__name__)

@@ -53,7 +53,7 @@ class Confirmations:
         members: Sequence[Member],
         not_attending: Collection[str],
     ) -> None:
-        self._offered = {(each.issue, each.id) for each in members if each.status == "optional"}
+        self._offered = {(member.issue, member.id) for member in members if member.status == "optional"}
         self._inputs = inputs
         self._ending = ending
         self._submissions = submissions
@@ -61,7 +61,8 @@ class Confirmations:
         self._counted = {ballot.person: ballot for ballot in inputs.counted}
         self._votes = {person: votes[person] for person in inputs.proposal.participants}
         self._listings = index_listings(inputs.proposal.issues)
-        self._absent = {each.person for each in inputs.absences}
+        self._absent = {absence.person for absence in inputs.absences}
+
         self._parts: dict[str, list[QuestionPart]] = {}
         for person in inputs.proposal.participants:
             if ending.winner and person not in not_attending:
@@ -73,13 +74,15 @@ class Confirmations:
             for person in self._votes:
                 if reason in _list_reasons(self._parts.get(person, ())) or reason in self._list_missing_views(person):
                     yield PendingCheck(kind=reason, person=person)
+
         for person in self._parts:
             ballot = self._inputs.ballots.get(person)
             if ballot and ballot.has_unread:
                 yield PendingCheck(kind="unread", person=person)
+
         if self._inputs.config.unused and self._ending.winner:
             yield PendingCheck(kind="unused")
-        if any(each.status == "unknown" for each in context) and not self._submissions.has_confirmed_context:
+        if any(check.status == "unknown" for check in context) and not self._submissions.has_confirmed_context:
             yield PendingCheck(kind="context")
 
     def list_questions(self) -> list[Question]:
@@ -103,17 +106,21 @@ class Confirmations:
                 if rating and _is_in_doubt(rating):
                     doubts.append((rating, self._build_part(*listing, rating.unknown_limits)))
             if doubts and person not in questions:
-                rating, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
+                rating, part = max(doubts, key=lambda doubt: (doubt[0].is_disputed, doubt[0].score))
                 questions[person] = self._build_question(person, [part], rating.veto.evidence_id if rating.veto else "")
         return tuple(questions.values())
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
-        """A doubt about a combination is asked about all of its parts, even those that are accepted alone."""
+        """Return the parts of an option that may not be possible for a person, and that they have not confirmed.
+
+        A doubt about a combination is asked about all of its parts, even those that are accepted alone.
+        """
         own = self._votes[person]
         gaps = set(self._list_gaps(person))
         whole = self._counted[person].find_rating(option.id) if person in self._counted else None
         doubts = set(whole.unknown_limits if whole else ())
         joint = doubts.intersection(whole.joint_limits if whole else ())
+
         parts: list[QuestionPart] = []
         for issue, candidate in self._list_commitments(person, option):
             cleared = own.get_consent((issue.name, candidate.id), option.id).doubts
@@ -121,8 +128,9 @@ class Confirmations:
                 parts.append(self._build_part(issue, candidate, left))
         if not option.wording:
             return parts
+
         doubts.update(gaps - own.get_consent((MEDIATED, option.id)).doubts, *(part.evidence for part in parts))
-        return [_build_mediated_part(option.id, doubts)] if doubts else []
+        return [build_mediated_part(option.id, doubts)] if doubts else []
 
     def _list_commitments(self, person: str, option: Option) -> Iterator[tuple[Issue, Candidate]]:
         """Yield the parts of an option that ask something of the person."""
@@ -135,6 +143,7 @@ class Confirmations:
                 yield self._listings[target]
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
+        """Return the evidence IDs of the person's limits that a candidate may break."""
         rating = self._opinions.find_rating(person, issue.name, candidate.id)
         ids = set(rating.unknown_limits if rating else ())
         if rating and rating.veto and rating.veto.skippable:  # it goes ahead without them
@@ -156,11 +165,15 @@ class Confirmations:
             yield from self._inputs.ballots[person].gaps
 
     def _list_missing_views(self, person: str) -> Sequence[PendingReason]:
-        """A twin's gaps bear on any result, even one that asks nothing of its person, until they answer themselves."""
+        """Return the gaps in the ballot of a person's twin, unless the person has answered.
+
+        A twin's gaps bear on any result, even one that asks nothing of its person, until they answer themselves.
+        """
         ballot = self._inputs.ballots.get(person)
         return ballot.gaps if ballot and not self._votes[person].is_given else ()
 
     def _ask_about_added_times(self) -> Iterator[Question]:
+        """Yield a question for each person who has not answered times that were added after their vote."""
         for person, own in self._votes.items():
             parts = []
             for target in sorted(own.unseen_times & self._listings.keys()):
@@ -170,14 +183,19 @@ class Confirmations:
                 yield self._build_question(person, parts)
 
     def _build_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str = "") -> Question:
-        """A question about another version of its parts has another ID, so an earlier answer does not settle it."""
-        *others, last = map(_name_part, parts)
+        """Build the question of whether these parts are possible for a person.
+
+        A question about another version of its parts has another ID, so an earlier answer does not settle it.
+        """
+        *others, last = map(name_part, parts)
         asked = f"Are {', '.join(others)} and {last} all" if others else f"Is {last}"
         key = person, self._submissions.version, disputed_evidence, *(part.model_dump_json() for part in parts)
+
         answers = [YES, *map(format_refusal, parts if others else ()), NO]
         skippable = {issue.name for issue in self._inputs.proposal.issues if issue.may_be_skipped}
         if all(part.issue in skippable for part in parts):
             answers.insert(1, SKIP)
+
         hints = [self._explain_question(person, parts, disputed_evidence), *self._name_items(person, parts)]
         return Question(
             id=derive_id("question", *key).hex[:16],
@@ -192,6 +210,7 @@ class Confirmations:
         )
 
     def _explain_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str) -> str:
+        """Return the sentence that tells a person why they are asked."""
         targets = [(part.issue, part.candidate) for part in parts]
         own = self._votes[person]
         if not own.unseen_times.isdisjoint(targets):
@@ -210,64 +229,73 @@ class Confirmations:
         ballot = self._inputs.ballots.get(person)
         if plan is None or ballot is None:
             return []
-        doubted = {each.candidate for each in ballot.objections if each.evidence_id in parts[0].evidence}
-        labels = [f"“{each.label}”" for each in plan.items if each.id in doubted]
+        doubted = {objection.candidate for objection in ballot.objections if objection.evidence_id in parts[0].evidence}
+        labels = [f"“{item.label}”" for item in plan.items if item.id in doubted]
         return [f"Check {', '.join(labels)}."] if labels else []
 
     def _ask_about_disputed_vetoes(self) -> Iterator[Question]:
         """Ask about the candidates that only disputed vetoes rule out, the best liked first."""
         opinions = self._opinions
-        ineligible = {(each.issue, each.id) for each in self._inputs.eligibility.ineligible}
+        ineligible = {(part.issue, part.id) for part in self._inputs.eligibility.ineligible}
         for issue in self._inputs.proposal.issues:
             totals = {
-                each.id: sum(opinions.get_score(person, issue.name, each.id) for person in opinions.people)
-                for each in issue.candidates
+                candidate.id: sum(opinions.get_score(person, issue.name, candidate.id) for person in opinions.people)
+                for candidate in issue.candidates
             }
-            for candidate in sorted(issue.candidates, key=lambda each: -totals[each.id]):
+
+            for candidate in sorted(issue.candidates, key=lambda listed: -totals[listed.id]):
                 if candidate.is_mediated or (issue.name, candidate.id) in ineligible:
                     continue
+
                 vetoers = opinions.list_vetoers(issue, candidate.id)
                 ratings = {person: opinions.find_rating(person, issue.name, candidate.id) for person in vetoers}
-                if not all(each and each.is_disputed and not each.refuses for each in ratings.values()):
+                if not all(rating and rating.is_disputed and not rating.refuses for rating in ratings.values()):
                     continue
+
                 for person, rating in ratings.items():
                     if rating and rating.veto and person in self._votes:
                         part = self._build_part(issue, candidate, rating.unknown_limits)
                         yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
     def _ask_about_vetoed_proposal(self) -> Iterator[Question]:
+        """Ask those whose twins veto the mediator's proposal, if all of these vetoes are disputed."""
         mediated = self._inputs.proposal.mediated
         ratings = self._inputs.collect_ratings(mediated) if mediated else {}
-        if all(each.is_disputed for each in ratings.values() if each.veto):
+        if all(rating.is_disputed for rating in ratings.values() if rating.veto):
             for person, rating in ratings.items():
                 if rating.veto and person in self._votes:
-                    part = _build_mediated_part(rating.option, rating.unknown_limits)
+                    part = build_mediated_part(rating.option, rating.unknown_limits)
                     yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Collection[str]) -> QuestionPart:
+        """Build the part of a question that asks about a candidate, citing the evidence with these IDs."""
         label = issue.find_subject(candidate).label
         return QuestionPart(issue=issue.name, candidate=candidate.id, label=label, evidence=tuple(sorted(ids)))
 
 
-def _build_mediated_part(option: str, doubts: Collection[str]) -> QuestionPart:
-    """It has none of the mediator's words, which a withdrawal may hide."""
+def build_mediated_part(option: str, doubts: Collection[str]) -> QuestionPart:
+    """Build the part of a question that asks about the mediator's proposal.
+
+    It has none of the mediator's words, which a withdrawal may hide.
+    """
     return QuestionPart(issue=MEDIATED, candidate=option, label=_MEDIATED_LABEL, evidence=tuple(sorted(doubts)))
 
 
-def _name_part(part: QuestionPart) -> str:
+def name_part(part: QuestionPart) -> str:
+    """Return a part's label for a sentence: in quotation marks, unless it is the mediator's proposal."""
     return part.label if part.issue == MEDIATED else f"“{part.label}”"
 
 
 def _is_in_doubt(rating: Rating) -> bool:
+    """Return whether a rating has a disputed veto or, without a veto, a limit that may be broken."""
     return rating.is_disputed if rating.veto else bool(rating.unknown_limits)
 
 
 def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:
+    """Return why these parts are in doubt. Evidence that is no `PendingReason` counts as a limit."""
     found = {id if id in _QUESTION_HINTS else "limit" for part in parts for id in part.evidence}
     return [reason for reason in _QUESTION_HINTS if reason in found]
 
-
-# Cards, and questions about what no twin knows
 
 _MAX_RATINGS = 3
 _MAX_PLAIN_QUESTIONS = 3
@@ -292,11 +320,11 @@ def select_questions(
     """
     config = inputs.config
     answered = submissions.answered_questions
-    excused = {each.person for each in required} | submissions.skipped_by
-    cards = deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
+    excused = {question.person for question in required} | submissions.skipped_by
+    cards = deal_cards(inputs, [rating for rating in ratings if rating.person not in excused], submissions)
     excused.update(card.person for card in cards)
 
-    found = list[Question]()
+    found: list[Question] = []
     limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
         found += _ask_unknowns(inputs, ending.winner, submissions)
@@ -310,14 +338,16 @@ def select_questions(
             limit = len(silent)
     elif inputs.proposal.mediated:
         found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
-    others = keep_most_urgent([each for each in found if each.person not in excused and each.id not in answered])
+
+    askable = [question for question in found if question.person not in excused and question.id not in answered]
+    others = keep_most_urgent(askable)
     return [*required, *cards, *others[:limit]]
 
 
 def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
     """Keep one question for each person. The count that follows its answer asks the next."""
     kept: dict[str, Question] = {}
-    for question in sorted(questions, key=lambda each: _URGENCY.index(each.kind)):
+    for question in sorted(questions, key=lambda asked: _URGENCY.index(asked.kind)):
         kept.setdefault(question.person, question)
     return list(kept.values())
 
@@ -332,12 +362,14 @@ def deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions:
 
 
 def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submissions: Submissions) -> Question:
-    """The rows are in the ballot's order, which says nothing about the count.
+    """Build the card that asks a person to rate the targets in `hand`.
+
+    The rows are in the ballot's order, which says nothing about the count.
 
     Each cites the limits that are in doubt for it, so that a yes needs no second question.
     """
     proposal = opinions.proposal
-    parts = [_build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
+    parts = [build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
     may_veto = bool(parts)
     is_no_a_veto = False
     for issue in proposal.issues:
@@ -349,18 +381,21 @@ def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submi
                 rating = opinions.find_rating(person, issue.name, id)
                 doubts = rating.unknown_limits if rating else ()
                 parts.append(QuestionPart(issue=issue.name, candidate=id, label=label, evidence=doubts))
-    listed = join_phrases(list(map(_name_part, parts)))
+
+    listed = join_phrases(list(map(name_part, parts)))
     text = f"How would you rate {listed}?\nYour twin is not sure, and your answer could change the result."
     if may_veto:
         text += " “Cannot” rules an option out: use it only for what is impossible for you."
     if is_no_a_veto:
         text += " “No” to a time or a task means the same."
+
     moment = f"{submissions.version}:{len(submissions.list_votes(person))}"
-    id = _derive_question_id(person, moment, *(part.model_dump_json() for part in parts))
+    id = derive_question_id(person, moment, *(part.model_dump_json() for part in parts))
     return Question(id=id, person=person, kind="rating", text=text, answers=(SKIP_CARD,), parts=tuple(parts))
 
 
 def _label_row(issue: Issue, shown: Candidate, proposal: RoomQuestion) -> str:
+    """Return a label for a row of a card that makes sense without the rest of the ballot."""
     if issue.subject_kind == "task":
         return f"your task: {shown.label}"
     if shown.given_up and not issue.judges_candidates:
@@ -370,12 +405,16 @@ def _label_row(issue: Issue, shown: Candidate, proposal: RoomQuestion) -> str:
     return shown.label
 
 
-def _derive_question_id(*key: str) -> str:
+def derive_question_id(*key: str) -> str:
+    """Derive a question's ID from what it is about, so that asking it again gives the same ID."""
     return derive_id("question", *key).hex[:16]
 
 
 def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[str]) -> Iterator[Question]:
-    """Rotate through people and issues, so that few questions cover as many of both as possible."""
+    """Yield a question for each person's opinion on each issue.
+
+    Rotate through people and issues, so that few questions cover as many of both as possible.
+    """
     for turn in range(len(issues)):
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
@@ -384,7 +423,7 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
 
 def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Question:
     return Question(
-        id=_derive_question_id(person, issue.name),
+        id=derive_question_id(person, issue.name),
         person=person,
         kind="opinion",
         text=issue.ask_opinion(asked.question if len(asked.issues) == 1 else None),
@@ -396,7 +435,9 @@ def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Q
 def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) -> Iterator[Question]:
     """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
     whole = inputs.collect_ratings(winner)
-    answered = {(each.person, *mark.target) for each in submissions.select(CandidateAnswer) for mark in each.marks}
+    answers = submissions.select(CandidateAnswer)
+    answered = {(answer.person, *mark.target) for answer in answers for mark in answer.marks}
+
     for issue, candidate in inputs.proposal.list_parts(winner):
         for person in inputs.opinions.people:
             rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
@@ -404,7 +445,7 @@ def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) 
             if is_open and not (winner.wording and whole[person].is_own):
                 subject = candidate.label if issue.judges_candidates else issue.name
                 yield Question(
-                    id=_derive_question_id(person, issue.name, candidate.id),
+                    id=derive_question_id(person, issue.name, candidate.id),
                     person=person,
                     kind="unknown",
                     text=f"Is “{subject}” possible for you?",
@@ -412,9 +453,6 @@ def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) 
                     issue=issue.name,
                     candidate=candidate.id,
                 )
-
-
-# Answers to cards
 
 
 def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, CardAnswer | float]) -> Vote:
@@ -429,8 +467,10 @@ def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, Ca
     """
     if card.kind != "rating":
         raise RequestError("This question asks for no ratings.", 422, "Give an `answer`.")
-    record = next(each for each in reversed(history.rounds) if card.id in each.questions)
+
+    record = next(state for state in reversed(history.rounds) if card.id in state.questions)
     issues = {issue.name: issue for issue in history.build_proposal(record).issues}
+
     marks: list[Mark] = []
     for name, rating in ratings.items():
         part = _find_part(card, name)
@@ -445,7 +485,7 @@ def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, Ca
 
 def read_ratings(card: Question, answer: str) -> dict[str, CardAnswer | float]:
     """Read one rating for each part of a card, in its order: "yes, if_need_be, 2". Raises RequestError (422)."""
-    ratings = [each.strip().casefold().replace(" ", "_") for each in answer.split(",")]
+    ratings = [word.strip().casefold().replace(" ", "_") for word in answer.split(",")]
     valid: dict[str, CardAnswer | float] = {word: word for word in get_args(CardAnswer)}
     valid |= {str(score): float(score) for score in range(int(MAX_SCORE) + 1)}
     if len(ratings) != len(card.parts) or not valid.keys() >= set(ratings):
@@ -458,10 +498,12 @@ def read_ratings(card: Question, answer: str) -> dict[str, CardAnswer | float]:
 
 
 def _mark_part(issue: Issue, part: QuestionPart, rating: CardAnswer | float) -> list[Mark]:
+    """Return the marks for one answer on a card. Raises RequestError (422) for "cannot" on dropping something."""
     if rating != "cannot":
         score = ANSWER_SCORES[rating] if isinstance(rating, str) else rating
-        return [each.replace(evidence=part.evidence) for each in mark_row(issue, part.candidate, score)]
-    rated = (each for each in issue.candidates if each.id == part.candidate)
+        return [mark.replace(evidence=part.evidence) for mark in mark_row(issue, part.candidate, score)]
+
+    rated = (candidate for candidate in issue.candidates if candidate.id == part.candidate)
     if any(map(issue.gives_up, rated)):  # a veto would keep the very thing that they cannot have
         raise RequestError("Dropping something is possible for everybody.", 422, "Answer yes to drop it, or no.")
     veto = Mark(issue=issue.name, candidate=part.candidate, says="impossible")
@@ -469,6 +511,7 @@ def _mark_part(issue: Issue, part: QuestionPart, rating: CardAnswer | float) -> 
 
 
 def _find_part(card: Question, name: str) -> QuestionPart:
+    """Return the one part of a card with this label or candidate ID. Raises RequestError (422) otherwise."""
     found = [part for part in card.parts if part.label.casefold() == name.strip().casefold()]
     if len(found) != 1:
         found = [part for part in card.parts if part.candidate == name]

@@ -92,13 +92,15 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         byline=_write_byline(history),
         headline=_write_headline(shown),
     )
+
     sealed = shown.round.result
     result = shown.result
     if sealed is None or result is None or history.is_cancelled or result.outcome != sealed.outcome:
         note = _compare_with_last_closing(history, None) if history.status == "open" else ""
         return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
+
     writer = _Writer(shown, result)
-    lines = defaultdict[SectionName, list[str]](list)
+    lines: defaultdict[SectionName, list[str]] = defaultdict(list)
     text = history.debate.find_text(writer.winner) if shown.shows_prose and result.outcome != "failed" else None
     if text:
         for line in text.lines:
@@ -107,11 +109,14 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
         lines.update(writer.write_sections())
     if writer.winner and writer.winner.wording:
         lines["decision"] = writer.winner.wording.splitlines()
-    lines["open_points"], lines["notes"] = list(writer.list_open_points()), list(writer.list_notes(sealed))
+    lines["open_points"] = list(writer.list_open_points())
+    lines["notes"] = list(writer.list_notes(sealed))
+
     sections = []
     for name, title in (_OPEN_TITLES if history.status == "open" else _TITLES).items():
         if kept := tuple(filter(None, dict.fromkeys(lines[name]))):
             sections.append(RecordSection(name=name, title=title, lines=kept))
+
     count = [writer.state_count()]
     if text and writer.winner:  # the mediator reads no votes, so its dissent lacks these
         count += writer.report_votes(writer.winner, in_favour=False)
@@ -126,8 +131,10 @@ def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
         return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
     if history.is_secret:
         return f"The result is secret until the room closes. {_describe_wait(result.turnout, result)}"
+
     winner = result.winner
-    is_withdrawable = winner and (winner.wording or any(_proposes(x.content, winner) for x in history.debate.messages))
+    messages = [posted.content for posted in history.debate.messages]
+    is_withdrawable = winner and (winner.wording or any(_proposes(message, winner) for message in messages))
     return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
 
 
@@ -136,7 +143,7 @@ def label_winner(winner: Option, asked: RoomQuestion) -> str:
     tasks = {task.name for task in asked.tasks}
     if len(tasks) < 2:
         return format_option(winner, asked.issues)
-    others = (each.label for each in winner.choices if each.issue not in tasks)
+    others = (choice.label for choice in winner.choices if choice.issue not in tasks)
     return " · ".join([*others, f"a split of {len(tasks)} tasks"])
 
 
@@ -148,19 +155,19 @@ def format_markdown(record: DecisionRecord) -> str:
     return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
 
 
-# The headline
-
-
 def _write_byline(history: RoomHistory) -> str:
+    """Return the line with the day on which the room was asked or closed, and its participants."""
     closing = history.current.result_event if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
     proposal = config.proposal
-    verb, at = ("Closed", closing.occurred_at) if closing else ("Asked", proposal.asked_at)
+    verb = "Closed" if closing else "Asked"
+    at = closing.occurred_at if closing else proposal.asked_at
     day = at.astimezone(ZoneInfo(proposal.timezone))
     return f"{verb} on {day.day} {day:%B %Y}. Participants: {config.format_names(proposal.participants or ['none'])}."
 
 
 def _write_headline(shown: Visibility) -> str:
+    """Return a record's headline: the outcome or how the room stands, after any red line that is crossed."""
     history = shown.history
     result = shown.round.result
     if history.status == "draft":
@@ -172,12 +179,14 @@ def _write_headline(shown: Visibility) -> str:
         return f"The result is secret until the room closes. {wait}" if history.is_secret else wait
     if result.winner and not shown.publish_option(result.winner):
         return "What led has been withdrawn, so the room counts again."
+
     config = history.get_config(shown.round)
     is_open = history.status == "open"
     headline = _state_lead(history, result) if is_open else _state_outcome(config.proposal, result)
     if result.winner is None or (is_open and result.outcome == "tied"):
         return headline
-    people = {each.person for each in history.debate.list_crossed(result.winner)}
+
+    people = {red_line.person for red_line in history.debate.list_crossed(result.winner)}
     if not people:
         return headline
     if not shown.shows_prose:
@@ -188,12 +197,14 @@ def _write_headline(shown: Visibility) -> str:
 
 
 def _state_outcome(asked: RoomQuestion, result: Result) -> str:
+    """Return one sentence on what a closed room decided and how firmly, or why it decided nothing."""
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
-    if result.outcome == "no_opinion" and any(each.reason == "unrated" for each in result.ineligible):
+    if result.outcome == "no_opinion" and any(part.reason == "unrated" for part in result.ineligible):
         return "Nothing was decided: too few have rated the options."
     if result.winner is None:
         return f"{_OUTCOMES[result.outcome]}."
+
     status = "Best guess" if result.is_best_guess else _OUTCOMES[result.outcome]
     if result.provisional:
         status = "Provisional, and chosen at random after a tie" if result.outcome == "tied" else "Provisional"
@@ -210,6 +221,7 @@ def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
     winner = result.winner
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
+
     if winner is None or result.outcome == "tied":
         lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
     elif not label and _is_refusal(winner, asked):
@@ -222,6 +234,7 @@ def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
 
 
 def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
+    """Return a sentence on what an open room waits for."""
     awaited = result.waiting_for if result else None
     if awaited == "llm":
         return "Waiting for the LLM, which is unavailable."
@@ -229,14 +242,12 @@ def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
         return "Waiting until everybody's files and messages have been read."
     if turnout is None:
         return "The twins are still at work."
+
     missing = (turnout.expected or 0) - turnout.answered
     if missing <= 0:
         return f"{turnout.describe()}." if turnout.answered else "Nobody has answered yet."
     number = f"{missing} more" if turnout.answered else missing
     return f"Waiting for {number} {'person' if missing == 1 else 'people'}."
-
-
-# The sections
 
 
 class _Writer:
@@ -247,10 +258,12 @@ class _Writer:
         self._history = shown.history
         self._result = result
         self._config = shown.restrict_config(self._history.get_config(shown.round))
-        self._asked, self._is_open = self._config.proposal, self._history.status == "open"
+        self._asked = self._config.proposal
+        self._is_open = self._history.status == "open"
         self._tasks = shown.round.pool.tasks if shown.round.pool and result.outcome != "failed" else TaskReport()
-        visible = {each.id for each in shown.list_messages()}
-        self._messages = [each for each in self._history.debate.list_messages() if each.id in visible]
+
+        visible = {message.id for message in shown.list_messages()}
+        self._messages = [message for message in self._history.debate.list_messages() if message.id in visible]
         self.winner = None if self._is_open and result.outcome == "tied" else result.winner
 
     def state_count(self) -> str:
@@ -259,6 +272,7 @@ class _Writer:
         by_hand = len(self._shown.votes.voters)
         if not present:
             return ""
+
         counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
         if not self._shown.shows_votes or present == 1:
             return f"{counted}."
@@ -273,10 +287,12 @@ class _Writer:
         if winner is None:
             reasons = [self._explain_no_winner()]
             return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
-        proposing = [each for each in self._messages if _proposes(each, winner)]
-        crossed = {each.message: each.words for each in self._history.debate.list_crossed(winner)}
-        refusals = [each.replace(text=crossed[each.id]) for each in self._messages if crossed.get(each.id)]
-        others = [each for each in self._messages if each not in proposing and each.text != crossed.get(each.id)]
+
+        proposing = [message for message in self._messages if _proposes(message, winner)]
+        crossed = {red_line.message: red_line.words for red_line in self._history.debate.list_crossed(winner)}
+        refusals = [message.replace(text=crossed[message.id]) for message in self._messages if crossed.get(message.id)]
+        remaining = [message for message in self._messages if message not in proposing]
+        others = [message for message in remaining if message.text != crossed.get(message.id)]
         support = self.report_votes(winner, in_favour=True)
         return {
             "decision": list(self._state_decision(winner)),
@@ -293,9 +309,10 @@ class _Writer:
         if result.llm_failure:
             yield _LLM_FAILURES[result.llm_failure]
         for reason, sentence in _PENDING.items():
-            if people := [each.person or "somebody" for each in result.pending if each.kind == reason]:
+            if people := [check.person or "somebody" for check in result.pending if check.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)
         yield from self._cite_context("unknown")
+
         if result.best_guess and not self._is_open:
             yield "Twins had to guess, and people's own answers could change the result."
         if result.best_attended and not self.winner:
@@ -311,10 +328,12 @@ class _Writer:
         yield _compare_with_last_closing(self._history, self.winner)
         if not self._is_open:
             yield from describe_effects(asked.project_context, sealed)
+
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."
         if config.removed:  # the same words whether or not they had a veto
             yield "Somebody was removed. What they had ruled out stays out, but new options are not checked for them."
+
         yield from describe_ignored_dates(config)
         yield from self._cite_context("not_applied")
         yield from self._list_task_assumptions()
@@ -323,20 +342,27 @@ class _Writer:
             yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
 
     def _state_decision(self, winner: Option) -> Iterator[str]:
+        """Yield the lines of the decision: each issue's choice, any optional items, and each person's tasks."""
         asked = self._asked
-        chosen = {each.issue: each for each in winner.choices}
+        chosen = {part.issue: part for part in winner.choices}
         for issue in () if asked.plan else asked.shared_issues:
             choice = chosen.get(issue.name)
             label = choice.label if choice else "left open, because nobody proposed anything"
             yield _capitalise(f"{issue.name}: {label}" if len(asked.issues) > 1 else label)
-        optional = [each.label for each in self._result.members if each.status == "optional"]
-        yield _list_labels("Optional, for those who want it", optional)
+
+        optional = [member.label for member in self._result.members if member.status == "optional"]
+        yield _format_list("Optional, for those who want it", optional)
+
         for share in self._result.tasks:
-            tasks = [f"{x} ({dates.describe()})" if (dates := chosen[x].dates) else x for x in share.tasks]
+            tasks = []
+            for name in share.tasks:
+                dates = chosen[name].dates
+                tasks.append(f"{name} ({dates.describe()})" if dates else name)
             hours = f" ({share.hours:g} h)" if share.hours else ""
             yield f"{share.name}{hours}: {'; '.join(tasks)}" if tasks else ""
 
     def _explain_winner(self, winner: Option) -> str:
+        """Return one sentence on why the winner won, or "" if there is nothing useful to say."""
         result = self._result
         asked = self._asked
         if result.accepted:
@@ -350,18 +376,20 @@ class _Writer:
             return "The plan was counted item by item. Its review has the findings."
         if asked.counting_note:
             return asked.counting_note
-        barred = {each.option for each in self._shown.list_totals() if each.ruled_out} | {winner.id}
-        ineligible = {(each.issue, each.id) for each in result.ineligible}
-        rivals = [x for x in self._shown.options if x.is_choice and x.id not in barred]
+
+        barred = {total.option for total in self._shown.list_totals() if total.ruled_out} | {winner.id}
+        ineligible = {(part.issue, part.id) for part in result.ineligible}
+        rivals = [option for option in self._shown.options if option.is_choice and option.id not in barred]
         if _is_refusal(winner, asked) and not result.ruled_out and not self._cite_context("violated"):
-            return "" if any(x.reason == "past" for x in result.ineligible) else "There is no majority for it."
-        if all(ineligible & {("", each.id), *each.parts} for each in rivals):
+            return "" if any(part.reason == "past" for part in result.ineligible) else "There is no majority for it."
+        if all(ineligible & {("", rival.id), *rival.parts} for rival in rivals):
             return "It is the only option that nobody ruled out." if result.ruled_out and not rivals else ""
-        if all(_is_refusal(each, asked) for each in rivals):
+        if all(_is_refusal(rival, asked) for rival in rivals):
             return "On balance, the ballots are for it."
         return _PLAIN_RULES.get(self._config.rule) or describe_win(self._config.rule)
 
     def _explain_no_winner(self) -> str:
+        """Return one sentence on why nothing won, or "" if there is nothing to add to the headline."""
         result = self._result
         pool = self._shown.round.pool
         if result.outcome == "incomplete" and pool and not (pool.exact or pool.options):
@@ -369,19 +397,21 @@ class _Writer:
         if result.outcome == "all_vetoed" and self._tasks.shortfall:
             return self._tasks.shortfall.bottleneck
         if result.outcome == "no_quorum" and result.tally.absences:
-            return f"No twin answered for {self._config.format_names(x.person for x in result.tally.absences)}."
+            names = self._config.format_names(absence.person for absence in result.tally.absences)
+            return f"No twin answered for {names}."
         return ""
 
     def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
         """Name who voted by hand for the result, or against it."""
         rows = list(self._list_rows(winner))
-        subjects = defaultdict[tuple[str, str], list[str]](list)
+        subjects: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
         for answer, sentence in _VOTES.items():
             for subject, is_chosen, scores in rows:
                 people = [person for person, score in scores.items() if find_answer(score) == answer]
                 agrees = is_chosen == (answer != "no")
                 if people and agrees == in_favour:
                     subjects[sentence, self._config.format_names(people)].append(subject)
+
         lines = [sentence.format(names, _join(listed)) for (sentence, names), listed in subjects.items()]
         return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
 
@@ -390,7 +420,10 @@ class _Writer:
         votes = self._shown.votes
         asked = self._asked
         yield "it", True, votes.collect_whole_scores(winner)
-        for issue, chosen in [] if winner.wording else asked.list_parts(winner):  # a wording may add conditions
+
+        if winner.wording:  # a wording may add conditions to its parts
+            return
+        for issue, chosen in asked.list_parts(winner):
             scores = votes.collect_scores(issue, chosen)
             subject = chosen.label
             if issue in asked.tasks:
@@ -399,7 +432,8 @@ class _Writer:
             elif issue not in asked.lists:  # its one row is the "yes"
                 scores = votes.collect_scores(issue, issue.candidates[0])
                 subject = f"“{issue.name}”" if len(asked.issues) > 1 else "it"
-            for abstention in (each for each in issue.candidates if each.attributes.stands_for == "abstention"):
+
+            for abstention in (listed for listed in issue.candidates if listed.attributes.stands_for == "abstention"):
                 abstained = votes.collect_scores(issue, abstention)
                 scores = {person: score for person, score in scores.items() if score >= abstained.get(person, 0)}
             yield subject, not issue.declines(chosen), scores
@@ -408,22 +442,24 @@ class _Writer:
         """Name each option that could not win once, under the first reason that applies."""
         result = self._result
         reasons = {
-            "Over budget": [each.label for each in self._asked.list_over_budget()],
-            "Already past": [each.label for each in result.ineligible if each.reason == "past"],
+            "Over budget": [candidate.label for candidate in self._asked.list_over_budget()],
+            "Already past": [part.label for part in result.ineligible if part.reason == "past"],
             "Not possible for somebody": [] if result.accepted or self._asked.plan else result.ruled_out,
-            "Refused on most ballots": [each.label for each in result.ineligible if each.reason == "refused"],
-            "Rated by too few": [each.label for each in result.ineligible if each.reason == "unrated"],
+            "Refused on most ballots": [part.label for part in result.ineligible if part.reason == "refused"],
+            "Rated by too few": [part.label for part in result.ineligible if part.reason == "unrated"],
         }
-        named = {each.label for each in result.members if each.status != "out"}
+
+        named = {member.label for member in result.members if member.status != "out"}
         for reason, labels in reasons.items():
-            yield _list_labels(reason, [f"“{x}”" if x == "yes" else x for x in labels if x not in named])
+            new = [label for label in labels if label not in named]
+            yield _format_list(reason, [f"“{label}”" if label == "yes" else label for label in new])
             named.update(labels)
         yield from self._cite_context("violated")
 
     def _suggest_repair(self) -> str:
         """Say what to do about a count that lacked an answer of the LLM or of a twin."""
         result = self._result
-        gaps = {each.kind for each in self._result.pending}
+        gaps = {check.kind for check in self._result.pending}
         if result.llm_failure == "unavailable" and self._is_open:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if self._is_open:
@@ -433,9 +469,11 @@ class _Writer:
         return ""
 
     def _suggest_next_step(self) -> str:
+        """Say what people can do about a result without a winner, or return ""."""
         if self._result.best_attended:
             which = "it" if len(self._result.best_attended) == 1 else "one of these"
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
+
         match self._result.outcome:
             case "no_opinion" | "no_quorum" if not self._is_open:
                 is_final = self._config.wait_for_people
@@ -455,6 +493,7 @@ class _Writer:
                 return ""
 
     def _list_task_assumptions(self) -> Iterator[str]:
+        """Yield a sentence on each gap in the plan of tasks: unknown working hours, efforts or dates."""
         if self._tasks.assumed:
             yield f"Where no working hours are known, {FULL_DAY_HOURS:g} h a working day were assumed."
         unmeasured = [quote_text(task.name) for task in self._asked.tasks if not (task.hours or task.is_fixed)]
@@ -464,15 +503,18 @@ class _Writer:
             yield f"The tasks have an order, but no dates. {PERIOD_QUESTION}"
 
     def _format_attendance(self, attendance: PublicAttendance) -> str:
+        """Return an option's label with who cannot come, as far as they may be named."""
         if not attendance.cannot_come:
             return f"{attendance.label} (not everybody can come)"
         others = ", among others" if attendance.misses_others else ""
         return f"{attendance.label} (without {self._config.format_names(attendance.cannot_come)}{others})"
 
     def _cite_context(self, status: ContextStatus) -> list[str]:
-        return describe_checks(each for each in self._result.context if each.status == status)[:_MAX_LISTED]
+        """Return sentences on the first few checks against the project's context that have this status."""
+        return describe_checks(check for check in self._result.context if check.status == status)[:_MAX_LISTED]
 
     def _quote(self, messages: list[Message]) -> list[str]:
+        """Return the first few messages as shortened quotations, with their speakers."""
         lines = []
         for message in messages[:_MAX_LISTED]:
             name = self._config.format_names([message.person])
@@ -485,29 +527,36 @@ class _Writer:
 
 
 def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> str:
+    """Say how a reopened room relates to its earlier result, or return "" if it has none."""
     earlier = history.closings if history.status == "open" else history.closings[:-1]
     before = earlier[-1].result.winner if earlier and earlier[-1].result else None
     if before is None:
         return ""
+
     label = label_winner(before, history.get_config(earlier[-1]).proposal)
     if history.status == "open":
         return f"The room was reopened. Its earlier result holds until it closes again: {label}."
-    if winner and winner.id == before.id and [x.dates for x in winner.choices] == [x.dates for x in before.choices]:
+
+    earlier_dates = [choice.dates for choice in before.choices]
+    if winner and winner.id == before.id and [choice.dates for choice in winner.choices] == earlier_dates:
         return "The room was counted again, and the result is unchanged."
     return f"The room was counted again. This replaces its earlier result: {label}."
 
 
 def _proposes(message: Message, option: Option) -> bool:
-    labels = {each.label.casefold() for choice in option.choices for each in choice.candidates}
-    return any(each.label.casefold() in labels for each in chain(*message.proposed.values()))
+    """Return whether a message put forward any part of an option, judging by labels."""
+    labels = {candidate.label.casefold() for choice in option.choices for candidate in choice.candidates}
+    return any(candidate.label.casefold() in labels for candidate in chain(*message.proposed.values()))
 
 
 def _is_refusal(option: Option, asked: RoomQuestion) -> bool:
+    """Return whether every part of an option is a "no"."""
     parts = asked.list_parts(option)
     return bool(parts) and all(issue.declines(candidate) for issue, candidate in parts)
 
 
-def _list_labels(heading: str, labels: list[str]) -> str:
+def _format_list(heading: str, labels: list[str]) -> str:
+    """Return "Heading: a, b and c.", or "" without labels."""
     return f"{heading}: {_join(labels)}." if labels else ""
 
 
@@ -515,7 +564,8 @@ def _join(items: Iterable[str]) -> str:
     """Join one or more items, and only count the end of a long list: "a, b, c and 2 more"."""
     *others, last = dict.fromkeys(items)
     if len(others) > _MAX_LISTED:
-        others, last = others[:_MAX_LISTED], f"{len(others) + 1 - _MAX_LISTED} more"
+        last = f"{len(others) + 1 - _MAX_LISTED} more"
+        others = others[:_MAX_LISTED]
     return f"{', '.join(others)} and {last}" if others else last
 
 
@@ -527,7 +577,8 @@ def _capitalise(label: str) -> str:
 def _escape(text: str) -> str:
     """Put text on one line, and disarm its inline markup and any list marker at its start."""
     line = " ".join(text.split())
-    line = "".join(each for each in line if each >= " ").translate(_ESCAPES)  # a terminal would obey control characters
+    line = "".join(char for char in line if char >= " ").translate(_ESCAPES)  # a terminal would obey control characters
+
     rest = line.lstrip(digits)
     if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
         return f"{line.removesuffix(rest)}\\{rest}"

@@ -37,6 +37,7 @@ class RoomHost:
         self._activated[room] = True
         if running:
             return
+
         try:
             while self._activated[room]:
                 self._activated[room] = False
@@ -62,4 +63,5 @@ class RoomHost:
                     log.exception("room failed", extra={"room": room})
                     return
                 log.warning("store unavailable, retrying the room in %.0f s: %s", pause, cause, extra={"room": room})
+
             await self._sleep(pause)

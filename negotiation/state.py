@@ -113,11 +113,11 @@ class CountState:
 
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
-        ratings = {who: ballot.find_rating(option.id) for who, ballot in self.counted.items()}
-        vetoers = {who for who, rating in ratings.items() if rating and rating.veto}
-        for who, ballot in self.ballots.items():
-            if ratings.get(who) is None and _vetoes_part(ballot, option):
-                vetoers.add(who)
+        ratings = {person: ballot.find_rating(option.id) for person, ballot in self.counted.items()}
+        vetoers = {person for person, rating in ratings.items() if rating and rating.veto}
+        for person, ballot in self.ballots.items():
+            if ratings.get(person) is None and _vetoes_part(ballot, option):
+                vetoers.add(person)
         return vetoers
 
 
@@ -140,12 +140,16 @@ class RoomHistory:
         self.last: StoredEvent | None = None
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
-        self.changed_version = self.summary_version = self.count_version = 0
+        self.changed_version = 0
+        self.summary_version = 0
+        self.count_version = 0
         self.consents = ConsentLog()
         self.debate = Debate()
+
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
         self._proposals: dict[int, RoomQuestion] = {}  # by the number of a complete round
+
         for stored in events:
             apply_event(self, stored)
 
@@ -209,9 +213,11 @@ class RoomHistory:
     def find_llm_failure(self) -> LlmFailure | None:
         """Return why the current round lacks an answer of the LLM. An outage comes first."""
         latest = self.debate.current
-        failures = {each.llm_failure for each in (*self.current.ballots.values(), self.get_context())}
+        failures = {ballot.llm_failure for ballot in self.current.ballots.values()}
+        failures.add(self.get_context().llm_failure)
         if latest and latest.end and not latest.start.is_rewrite:
             failures.add(latest.end.llm_failure)
+
         if "unavailable" in failures:
             return "unavailable"
         return "failed" if "failed" in failures else None
@@ -233,6 +239,7 @@ class RoomHistory:
             return "understanding"
         if self.is_settled:
             return "done"
+
         running = self.debate.running
         if running is None:
             return "recount" if self.completed_rounds else "ballots"
@@ -265,29 +272,30 @@ class RoomHistory:
     def list_since_closing[Selected](self, kind: type[Selected]) -> list[Selected]:
         """Return the submissions of one type since the room last closed, or all if it never has. Oldest first."""
         counted = self._count_submissions(self.decision) if self.decision else 0
-        later = (each.event.submission for each in self.submissions[counted:])
-        return [each for each in later if isinstance(each, kind)]
+        later = (stored.event.submission for stored in self.submissions[counted:])
+        return [submission for submission in later if isinstance(submission, kind)]
 
     def list_late_removals(self) -> list[Removed]:
         """Return the removals of people whom a closed room still counted, unless they are back."""
         if self.status != "closed":
             return []
         gone = set(self.get_config(self.current).veto_holders).difference(self.get_config().proposal.participants)
-        return [each for each in self.list_since_closing(Removed) if each.person in gone]
+        return [removal for removal in self.list_since_closing(Removed) if removal.person in gone]
 
     def find_record(self, version: int) -> CountState:
         """Return the round in which the event with this stream version occurred."""
-        return self.rounds[bisect_right(self.rounds, version, key=lambda each: each.first_event) - 1]
+        return self.rounds[bisect_right(self.rounds, version, key=lambda record: record.first_event) - 1]
 
     def get_option(self, id: str, record: CountState) -> Option:
         """Return an option of a round, or else of the latest one before it that had this ID."""
-        return next(each for one in reversed(self.rounds[: record.number]) for each in one.options if each.id == id)
+        latest_first = reversed(self.rounds[: record.number])
+        return next(option for earlier in latest_first for option in earlier.options if option.id == id)
 
     def get_submissions(self, record: CountState | None = None) -> Submissions:
         """Return the submissions that a round includes, or all if None."""
         count = self._count_submissions(record)
         if count not in self._included:
-            by_id = {str(each.id): each.event.submission for each in self.submissions[:count]}
+            by_id = {str(stored.id): stored.event.submission for stored in self.submissions[:count]}
             self._included[count] = Submissions(by_id, self.consents)
         return self._included[count]
 
@@ -295,9 +303,10 @@ class RoomHistory:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
         count = self._count_submissions(record)
         if count not in self._configs:
-            known = max((each for each in self._configs if each < count), default=0)
-            later = (each.event.submission for each in self.submissions[known:count])
+            known = max((cached for cached in self._configs if cached < count), default=0)
+            later = (stored.event.submission for stored in self.submissions[known:count])
             self._configs[count] = apply_submissions(self._configs.get(known) or self._get_opening(), later)
+
         config = self._configs[count]
         context = self.get_context(record)
         if context is config.proposal.project_context:
@@ -308,10 +317,11 @@ class RoomHistory:
     def get_context(self, record: CountState | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
         context = self._get_opening().proposal.project_context
-        confirmations = list[SupersessionConfirmed]()
-        for each in self.rounds[: (record or self.current).number]:
-            context = each.context or context
-            confirmations += each.confirmations
+        confirmations: list[SupersessionConfirmed] = []
+        for earlier in self.rounds[: (record or self.current).number]:
+            context = earlier.context or context
+            confirmations += earlier.confirmations
+
         for answer in confirmations:
             context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
@@ -333,11 +343,12 @@ class RoomHistory:
         merged = self.merge_unparsed_candidates(record, draft)
         if not record.parsed:
             return merged
-        parsed = {(issue.name, each.id): each for issue in record.parsed for each in issue.candidates}
-        issues = [
-            issue.with_candidates(parsed.get((issue.name, each.id), each) for each in issue.candidates)
-            for issue in merged.issues
-        ]
+
+        parsed = {(issue.name, candidate.id): candidate for issue in record.parsed for candidate in issue.candidates}
+        issues = []
+        for issue in merged.issues:
+            candidates = [parsed.get((issue.name, candidate.id), candidate) for candidate in issue.candidates]
+            issues.append(issue.with_candidates(candidates))
         return merged.with_issues(issues)
 
     def merge_unparsed_candidates(self, record: CountState, draft: Option | None = None) -> RoomQuestion:
@@ -345,7 +356,7 @@ class RoomHistory:
         end = record.result_event.version if record.result_event else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
-        added += [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
+        added += [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
         mediated = draft or self.debate.find_mediated(record.input_version, end)
         return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
 
@@ -353,24 +364,29 @@ class RoomHistory:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
         if not self.debate.has_hidden_since(record.input_version):
             return {}
+
         now = self.merge_unparsed_candidates(CountState(record.number, self.version, days=record.days))
-        kept = {each.id for issue in now.issues for each in issue.candidates}
+        kept = {candidate.id for issue in now.issues for candidate in issue.candidates}
         if record.closed_by and record.result and record.result.winner:
             kept.update(id for _, id in record.result.winner.parts)
+
         then = self.merge_candidates(record)
-        return {each.id: each.label for issue in then.issues for each in issue.candidates if each.id not in kept}
+        candidates = [candidate for issue in then.issues for candidate in issue.candidates]
+        return {candidate.id: candidate.label for candidate in candidates if candidate.id not in kept}
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""
-        return next((each.questions[id] for each in reversed(self.rounds) if id in each.questions), None)
+        return next((record.questions[id] for record in reversed(self.rounds) if id in record.questions), None)
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
         answered = self.get_submissions().answered_questions
         seated = set(self.get_config().proposal.participants)
         lost = self.find_lost_candidates(self.last_count)
-        asked = (x for x in self.last_count.questions.values() if x.person in seated and not _names_any(x, lost))
-        return [each for each in asked if person in (None, each.person) and each.id not in answered]
+
+        asked = self.last_count.questions.values()
+        standing = (question for question in asked if question.person in seated and not _names_any(question, lost))
+        return [question for question in standing if person in (None, question.person) and question.id not in answered]
 
     def find_accepted(self, record: CountState) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
@@ -392,36 +408,41 @@ class RoomHistory:
         result = self.current.result
         if self.status in ("draft", "closed") or (result is not None and result.outcome == "cancelled"):
             return []
-        new = (each.event.submission for each in self.submissions[self._count_submissions(self.current) :])
-        return [each for each in new if each.kind != "comment"]
+        new = (stored.event.submission for stored in self.submissions[self._count_submissions(self.current) :])
+        return [submission for submission in new if submission.kind != "comment"]
 
     def preview_result(self, event: ResultReached, at: datetime) -> "RoomHistory":
         """Return the room as it will be once its current round has this result. It is only for reading."""
         assert self.last is not None
         stored = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
-        questions = {each.id: each for each in event.result.questions}
+        questions = {question.id: question for question in event.result.questions}
+
         later = copy(self)
         later.rounds = [*self.rounds[:-1], replace(self.current, result_event=stored, questions=questions)]
-        later.last, later._proposals = stored, dict(self._proposals)  # noqa: SLF001
+        later.last = stored
+        later._proposals = dict(self._proposals)  # noqa: SLF001
         _advance_status(later, stored)
         return later
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
+        """Return an option's attendance as the last result before a stream version offered it, or None."""
         for record in reversed(self.rounds):
             stored = record.result_event
             if stored and stored.version < before_version:
-                return next((each for each in stored.event.result.best_attended if each.option == option), None)
+                return next((offer for offer in stored.event.result.best_attended if offer.option == option), None)
         return None
 
     def _get_opening(self) -> RoomConfig:
+        """Return the configuration with which the room opened. Raises LookupError if it has not."""
         if self.opening is None:
             raise LookupError("the room has not been opened")
         return self.opening
 
     def _count_submissions(self, record: CountState | None) -> int:
+        """Count the submissions that a round includes, or all if None."""
         if record is None:
             return len(self.submissions)
-        return bisect_right(self.submissions, record.input_version, key=lambda each: each.version)
+        return bisect_right(self.submissions, record.input_version, key=lambda stored: stored.version)
 
 
 def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
@@ -429,14 +450,17 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     history.last = stored
     history.consents.record(stored)
     history.debate.record(stored)
+
     event = stored.event
     record = history.current
     if not isinstance(event, RoomEvent):  # it has been erased
         return
+
     _advance_status(history, stored)
     _track_summary(history, stored)
     if not _is_silence(event):
         history.count_version = stored.version
+
     match event:
         case RoomOpened(config=config):
             history.opening = config
@@ -466,7 +490,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
             record.failures += (event,)
         case ResultReached(result=result):
             record.result_event = stored.narrow(ResultReached)
-            record.questions |= {each.id: each for each in result.questions}
+            record.questions |= {question.id: question for question in result.questions}
         case SupersessionConfirmed():
             record.confirmations += (event,)
         case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded() | PlanAdvised():
@@ -482,6 +506,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 
 
 def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
+    """Open, close or cancel the room if the event does so."""
     match history.status, stored.event:
         case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=IssuesReviewed()):
             history.status = "open"
@@ -496,6 +521,7 @@ def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
 
 
 def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
+    """Note the version of an event that brings a summary, or that makes the stored one out of date."""
     match stored.event:
         case ResultReached(summary=summary) | RoomSummarised(summary=summary) if summary:
             history.summary_version = summary.version
@@ -506,27 +532,34 @@ def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
 
 
 def _is_silence(event: RoomEvent) -> bool:
+    """Return whether an event only says that a twin or the mediator added nothing."""
     if isinstance(event, PassEnded):
         return not (event.text or event.llm_failure)
     return isinstance(event, TwinReplied) and event.message is None
 
 
 def _names_any(question: Question, labels: dict[str, str]) -> bool:
+    """Return whether a question mentions any of the candidates whose `labels` are given by ID."""
     ids = {question.candidate, *(part.candidate for part in question.parts)}
     return any(id in ids or label in question.answers for id, label in labels.items())
 
 
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> CountState:
+    """Build a new round that takes over the last one's options, and the ballots of those who are still seated."""
     last = history.current
     record = CountState(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
+
     seated = set(history.get_config(record).proposal.participants)
-    record.ballots = {person: each for person, each in last.ballots.items() if person in seated}
-    record.absences = {person: each for person, each in last.absences.items() if person in seated}
-    record.days, record.bases, record.counted = dict(last.days), dict(last.bases), dict(last.counted)
+    record.ballots = {person: ballot for person, ballot in last.ballots.items() if person in seated}
+    record.absences = {person: absence for person, absence in last.absences.items() if person in seated}
+    record.days = dict(last.days)
+    record.bases = dict(last.bases)
+    record.counted = dict(last.counted)
     return record
 
 
 def _vetoes_part(ballot: Ballot, option: Option) -> bool:
+    """Return whether a ballot vetoes any candidate of an option."""
     for issue in ballot.ratings:
         if any(rating.veto and (issue.issue, rating.option) in option.parts for rating in issue.ratings):
             return True

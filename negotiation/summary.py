@@ -30,7 +30,8 @@ def summarise_room(history: RoomHistory) -> Summary:
     shown = history.published.result if history.published else None
     decided = history.decision.result if history.decision else None
     warnings = [] if history.is_cancelled else list_warnings(config.proposal)
-    closings = tuple(describe_closing(history, each) for each in history.closings)
+    closings = tuple(describe_closing(history, record) for record in history.closings)
+
     return Summary(
         version=history.version,
         status=history.status,
@@ -52,10 +53,10 @@ def summarise_room(history: RoomHistory) -> Summary:
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),
         voters=_list_voters(history),
-        questions=() if history.is_cancelled else tuple(each.id for each in history.list_open_questions()),
+        questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
         unsent=_locate_unsent(history),
         best_attended=list_offered_times(history),
-        precedents=tuple(each for each in warnings if each.decision and each.replaces is None),
+        precedents=tuple(warning for warning in warnings if warning.decision and warning.replaces is None),
     )
 
 
@@ -69,7 +70,10 @@ def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
 
 
 def _name_winner(history: RoomHistory, result: Result) -> str | None:
-    """What a twin or the mediator has proposed can be withdrawn until it is adopted."""
+    """Return the winner's label for the summary, or None if there is no winner or it may yet be withdrawn.
+
+    What a twin or the mediator has proposed can be withdrawn until it is adopted.
+    """
     asked = history.get_config(history.last_count).proposal
     if result.winner is None:
         return None
@@ -78,16 +82,20 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 
 
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:
+    """Return who has voted, rated something in an answer, or accepted their twin's ballot."""
     submissions = history.get_submissions()
-    opinions = [each for each in submissions.select(CandidateAnswer) if any(mark.is_rating for mark in each.marks)]
-    return tuple(sorted({each.person for each in (*submissions.select(Vote), *opinions)} | submissions.accepted_by))
+    answers = submissions.select(CandidateAnswer)
+    voters = {answer.person for answer in answers if any(mark.is_rating for mark in answer.marks)}
+    voters.update(vote.person for vote in submissions.select(Vote))
+    return tuple(sorted(voters | submissions.accepted_by))
 
 
 def _locate_unsent(history: RoomHistory) -> dict[str, int]:
+    """Return the stream version of each unsent position that its person can still send, by person."""
     assert history.last is not None
     debate = history.debate
     now = history.last.occurred_at
-    versions = {each.content.person: each.version for each in debate.unsent}
+    versions = {position.content.person: position.version for position in debate.unsent}
     return {
         person: versions[person]
         for person in filter(debate.find_unsent, versions)

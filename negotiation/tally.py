@@ -94,14 +94,16 @@ def count_room(
     unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
     contest = teller.bar_unrated(free, unrated)
     result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
+
     pool = contest.whole.pool
-    counted = {each.person: each for each in contest.counted}
+    counted = {ballot.person: ballot for ballot in contest.counted}
     if teller.config.wait_for_people:
         record = replace(history.current, pool=pool, counted=counted)
         turnout = count_turnout(history, record, result, members, teller.votes)
         result = result.replace(turnout=turnout)
         if not turnout.answered and teller.awaits_first_answer:
             result = _withhold_winner(result)
+
     return Count(
         proposal=teller.proposal,
         pool=pool,
@@ -156,13 +158,16 @@ class _Teller:
         self._now = now
         self._submissions = history.get_submissions(self._record)
         self.config = history.get_config(self._record)
+
         merged = history.merge_candidates(self._record, draft)
         listed = remove_mediated(merged)
         self.proposal = apply_context(merged)
         self._listed = apply_context(listed)
         self._excluded = list_violations(listed) if listed.project_context.rules else []
+
         self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
         self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
+
         self._mediated = None
         self.breach = ""
         if draft or merged.mediated:
@@ -180,15 +185,19 @@ class _Teller:
         return self.waits and not (has_input or self._history.has_result or is_closing(self._history))
 
     def _gather_ballots(self) -> Iterator[Ballot]:
-        """An absent twin keeps its last ballot. Somebody who was removed and has no veto leaves no trace."""
+        """Yield the ballot of each person who holds a veto, with their own vote applied.
+
+        An absent twin keeps its last ballot. Somebody who was removed and has no veto leaves no trace.
+        """
         for person, own in self.votes.items():
             cast = self._record.ballots.get(person) or recall_ballot(person, self._submissions, self.proposal)
             if cast is None and not own.is_given:
                 continue
+
             cast = cast or Ballot(person=person)
             is_removed = person in self.config.removed
             if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
-                cast = _forget_event(cast, self.proposal)
+                cast = _forget_draft(cast, self.proposal)
             ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
             if not is_removed or _may_veto(ballot, own):
                 yield ballot
@@ -198,12 +207,14 @@ class _Teller:
         listed = self._count_listed(known, unrated)
         whole = self._add_mediated(listed)
         ending = find_winner(listed)
+
         offer = self._history.find_accepted(self._record) if ending.outcome == "all_vetoed" else None
-        if accepted := offer and confirm_acceptance(listed, offer):
+        accepted = confirm_acceptance(listed, offer) if offer else None
+        if accepted:
             listed = excuse_absences(listed, accepted)
-            return _Contest(
-                listed, excuse_absences(whole, accepted), whole.counted, find_winner(listed), None, accepted
-            )
+            excused = excuse_absences(whole, accepted)
+            return _Contest(listed, excused, whole.counted, find_winner(listed), accepted=accepted)
+
         if self._mediated is None:
             return _Contest(listed, whole, whole.counted, ending)
         challenge = Challenge(whole, self._mediated, ending.winner)
@@ -216,26 +227,31 @@ class _Teller:
         return _Contest(listed, whole, whole.counted, ending, challenge)
 
     def _count_listed(self, known: Sequence[Pool], unrated: Collection[Target]) -> TallyInput:
+        """Build the pool of listed options, and everybody's ratings on them."""
         opinions = Opinions(self._listed, self._ballots, self._now, unrated)
-        last_filled = next((each.pool for each in reversed(self._history.rounds) if each.options), None)
+        last_filled = next((record.pool for record in reversed(self._history.rounds) if record.options), None)
         earlier = list(filter(None, (self._record.pool, last_filled, *known)))
         pool = build_pool(opinions, self.config.make_rng("pool"), earlier)
         counted = self._count_ballots(opinions, pool.options)
         return TallyInput(self.config, opinions, pool, counted, list(self._record.absences.values()), self._excluded)
 
     def _add_mediated(self, listed: TallyInput) -> TallyInput:
+        """Return the inputs with the mediator's proposal, if there is one, and everybody's rating on it."""
         if self._mediated is None:
             return listed
+
         opinions = Opinions(self.proposal, self._ballots, self._now)
-        before = {each.person: each.ratings for each in listed.counted}
+        before = {ballot.person: ballot.ratings for ballot in listed.counted}
         counted = []
         for ballot in self._count_ballots(opinions, [self._mediated]):
             ratings = (*before.get(ballot.person, ()), *ballot.ratings)
             counted.append(ballot.replace(ratings=ratings))
+
         pool = listed.pool.replace(options=(*listed.options, self._mediated))
         return replace(listed, opinions=opinions, pool=pool, counted=counted)
 
     def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
+        """Return each person's ratings on these whole options, or nothing without options."""
         return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
 
     def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
@@ -245,6 +261,7 @@ class _Teller:
         """
         if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
             return free
+
         contest = self.hold_contest([free.listed.pool], unrated)
         winner = contest.ending.winner
         ratings = contest.whole.collect_ratings(winner).values() if winner else ()
@@ -260,9 +277,12 @@ class _Teller:
         leading = _list_targets(None if self.config.is_secret else leader)
         skipped = self._submissions.skipped_by
         issues = {issue.name: issue for issue in self.proposal.issues}
+
         awaited = []
         for (name, id), people in unrated.items():
-            for person in (each for each in people if each not in skipped):
+            for person in people:
+                if person in skipped:
+                    continue
                 is_late = name != MEDIATED and issues[name].takes_ideas and self.votes[person].has_missed((name, id))
                 if is_late or (name, id) in leading:
                     rows = [id] if name == MEDIATED else list(issues[name].list_ballot_rows(person, ()))
@@ -270,7 +290,7 @@ class _Teller:
         return awaited
 
     def build_result(self, contest: _Contest, awaited: Sequence[UsefulRating]) -> Result:
-        """Add who attends, what is still in doubt, and what people are asked."""
+        """Build the result of a contest, with who attends, what is still in doubt, and what people are asked."""
         inputs = contest.deciding
         whole = contest.whole
         ending = contest.ending
@@ -278,21 +298,22 @@ class _Teller:
         members = _list_members(inputs, winner) if winner else ()
         not_attending = list_not_attending(inputs, winner, contest.accepted) if winner else ()
         context = _cite_context(inputs, winner)
+
         confirmations = Confirmations(whole, ending, self._submissions, self.votes, members, not_attending)
         pending = tuple(confirmations.list_pending(context))
         guesses = self._list_decisive_guesses(contest)
-        questions = select_questions(
-            whole, ending, confirmations.list_questions(), [*awaited, *guesses], self._submissions
-        )
+        required = confirmations.list_questions()
+        questions = select_questions(whole, ending, required, [*awaited, *guesses], self._submissions)
         blind_questions = None
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
 
         llm_failure = self._history.find_llm_failure()
         silent = list_silent(whole)
-        is_unheard = any(each.gaps and each.scored_by == "twin" for each in self._ballots.values())
+        is_unheard = any(ballot.gaps and ballot.scored_by == "twin" for ballot in self._ballots.values())
         is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
+
         return Result(
             outcome="incomplete" if is_incomplete else ending.outcome,
             winner=winner,
@@ -309,45 +330,51 @@ class _Teller:
             accepted=contest.accepted if winner else None,
             not_attending=not_attending,
             missed=list_missed_times(inputs, winner) if winner else (),
-            awaited=tuple(sorted({each.person for each in awaited})),
+            awaited=tuple(sorted({rating.person for rating in awaited})),
             context=context,
             llm_failure=llm_failure,
         )
 
     def _list_decisive_guesses(self, contest: _Contest) -> list[UsefulRating]:
-        """Whoever has scored whole options is not asked about their parts."""
+        """Return the twins' guesses that could change the result, which people should therefore be asked about.
+
+        Whoever has scored whole options is not asked about their parts.
+        """
         ending = contest.ending
         challenge = contest.challenge
-        guesses = list[UsefulRating]()
+        guesses: list[UsefulRating] = []
         if challenge:
-            guesses += (
-                UsefulRating(each, (MEDIATED, challenge.option.id)) for each in challenge.list_decisive_guesses()
-            )
+            target = MEDIATED, challenge.option.id
+            guesses += (UsefulRating(person, target) for person in challenge.list_decisive_guesses())
+
         if self.proposal.plan or contest.accepted or (ending.winner and ending.winner.wording):
             return guesses
         if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
             scorers = {person for person, own in self.votes.items() if own.scores}
             useful = list_useful_ratings(contest.listed, ending.winner)
-            guesses += (each for each in useful if each.person not in scorers and not self._is_confirmed(each, contest))
+            askable = (guess for guess in useful if guess.person not in scorers)
+            guesses += (guess for guess in askable if not self._is_confirmed(guess, contest))
         return guesses
 
     def _is_confirmed(self, guess: UsefulRating, contest: _Contest) -> bool:
-        """Whether its person has seen it on their ballot and accepted that. Skipping a card confirms nothing."""
+        """Return whether a person has seen a guess on their ballot and accepted it. Skipping a card is not that."""
         has_accepted = guess.person in self._submissions.confirmed_by
         return has_accepted and contest.listed.opinions.get_rating(guess.person, *guess.target).is_opinion
 
 
-def _forget_event(ballot: Ballot, proposal: RoomQuestion) -> Ballot:
+def _forget_draft(ballot: Ballot, proposal: RoomQuestion) -> Ballot:
+    """Return a ballot without its ratings on the mediator's dropped draft and on candidates that are gone."""
     issues = []
     for issue in ballot.ratings:
-        kept = [each for each in issue.ratings if proposal.find_candidate(issue.issue, each.option)]
+        kept = [rating for rating in issue.ratings if proposal.find_candidate(issue.issue, rating.option)]
         issues.append(issue.replace(ratings=kept))
     return ballot.replace(ratings=issues, mediated=None)
 
 
 def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
-    has_veto = any(each.veto or each.avoidable_veto for each in index_targets(ballot).values())
-    return has_veto or bool(ballot.clashes) or any(each.score < REFUSED_BELOW for each in own.scores.values())
+    """Return whether a ballot or its person's own scores hold anything that could rule an option out."""
+    has_veto = any(rating.veto or rating.avoidable_veto for rating in index_targets(ballot).values())
+    return has_veto or bool(ballot.clashes) or any(whole.score < REFUSED_BELOW for whole in own.scores.values())
 
 
 def _list_targets(option: Option | None) -> set[Target]:
@@ -357,11 +384,11 @@ def _list_targets(option: Option | None) -> set[Target]:
     return {(MEDIATED, option.id)} if option.wording else set(option.parts)
 
 
-# Parts of the result
-
-
 def _withhold_winner(result: Result) -> Result:
-    """Nothing leads until somebody has answered. The questions stay, since they bring those answers."""
+    """Return the result without its winner and all that would reveal it.
+
+    Nothing leads until somebody has answered. The questions stay, since they bring those answers.
+    """
     if result.winner is None:
         return result
     return result.replace(
@@ -370,22 +397,25 @@ def _withhold_winner(result: Result) -> Result:
         tally=result.tally.replace(tied=()),
         provisional=False,
         is_best_guess=False,
-        pending=[each for each in result.pending if each.kind in ("import", "unrated")],
+        pending=[check for check in result.pending if check.kind in ("import", "unrated")],
         members=(),
         not_attending=(),
         missed=(),
-        context=[each for each in result.context if each.status == "violated"],
+        context=[check for check in result.context if check.status == "violated"],
     )
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:
-    """Whether the lack of a winner may be the server's doing. A veto on a listed option holds whatever is missing."""
+    """Return whether the lack of a winner may be the server's doing.
+
+    A veto on a listed option holds whatever is missing.
+    """
     if ending.winner:
         return False
     if ending.outcome == "no_candidates" and not inputs.pool.exact:
         return True
     if ending.outcome in ("all_vetoed", "none_acceptable"):
-        return has_gaps and any(each.takes_ideas for each in inputs.config.proposal.open_issues)
+        return has_gaps and any(issue.takes_ideas for issue in inputs.config.proposal.open_issues)
     return has_gaps
 
 
@@ -402,20 +432,25 @@ def _cite_context(inputs: TallyInput, winner: Option | None) -> tuple[ContextChe
 
 
 def _list_members(inputs: TallyInput, winner: Option) -> tuple[Member, ...]:
-    """A set that the mediator has proposed has exactly its own items."""
+    """Return for each item of every set whether it is in, optional or out.
+
+    A set that the mediator has proposed has exactly its own items.
+    """
     sets = (issue for issue in inputs.proposal.issues if isinstance(issue, SubsetIssue))
     members = tuple(member for issue in sets for member in select_members(issue, inputs.opinions))
     if not winner.wording:
         return members
-    return tuple(each.replace(status="in" if (each.issue, each.id) in winner.parts else "out") for each in members)
+
+    return tuple(item.replace(status="in" if (item.issue, item.id) in winner.parts else "out") for item in members)
 
 
 def _build_tally(inputs: TallyInput, ending: Ending) -> Tally:
+    """Record how a count went: its rule, vetoes, absences, quorum and any tie."""
     config = inputs.config
     return Tally(
         rule=config.rule,
         vetoes=tuple(_list_vetoes(inputs)),
-        absences=tuple(sorted(inputs.absences, key=lambda each: each.person)),
+        absences=tuple(sorted(inputs.absences, key=lambda absence: absence.person)),
         quorum=config.quorum,
         present=inputs.present,
         seed=config.seed,
@@ -434,60 +469,71 @@ def _list_vetoes(inputs: TallyInput) -> Iterator[VetoRecord]:
                 id = rating.option
                 parts = _list_vetoed_parts(inputs, person, options[id])
                 yield VetoRecord(person=person, option=id, veto=rating.veto, label=inputs.labels[id], parts=parts)
+
     offered = {part for option in inputs.options for part in option.parts}
     for issue in inputs.proposal.issues:
-        for each in issue.candidates:
-            if (issue.name, each.id) not in offered:
-                parts = (VetoedPart(issue=issue.name, candidate=each.id),)
-                for person, veto in inputs.opinions.collect_vetoes(issue, each.id).items():
-                    yield VetoRecord(person=person, option=each.id, veto=veto, label=each.label, parts=parts)
+        for candidate in issue.candidates:
+            if (issue.name, candidate.id) in offered:
+                continue
+            parts = (VetoedPart(issue=issue.name, candidate=candidate.id),)
+            for person, veto in inputs.opinions.collect_vetoes(issue, candidate.id).items():
+                yield VetoRecord(person=person, option=candidate.id, veto=veto, label=candidate.label, parts=parts)
 
 
 def _list_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple[VetoedPart, ...]:
+    """Return the parts for which a person vetoes an option. There are none if they veto only the whole."""
     parts = sorted(option.parts)
     if len(parts) > 1 or option.wording:
         parts = [part for part in parts if inputs.opinions.get_rating(person, *part).veto]
     return tuple(VetoedPart(issue=issue, candidate=candidate) for issue, candidate in parts)
 
 
-# What the mediator is told
-
-
 def _is_against(rating: Rating) -> bool:
+    """Return whether a rating is a clear opinion against something."""
     return rating.is_clear and rating.score < _AGAINST_BELOW
 
 
 def _is_disputed(contest: _Contest) -> bool:
-    """The conditions of a proposal may have answered what people hold against its parts."""
+    """Return whether somebody is clearly against the leader or a part of it, or a set has a contested item.
+
+    The mediator's proposal is judged only as a whole: its conditions may answer what people hold against its parts.
+    """
     inputs = contest.deciding
     leader = contest.ending.winner
     if leader is None:
         return False
+
     ratings = list(inputs.collect_ratings(leader).values())
     if leader.wording:
         return any(map(_is_against, ratings))
+
     for issue, candidate in inputs.proposal.list_parts(leader):
         people = [candidate.id] if issue.subject_kind == "task" else inputs.opinions.people
         ratings += (inputs.opinions.get_rating(person, issue.name, candidate.id) for person in people)
-    return any(map(_is_against, ratings)) or any(each.contested for each in _list_members(inputs, leader))
+    return any(map(_is_against, ratings)) or any(member.contested for member in _list_members(inputs, leader))
 
 
 def _is_deadlocked(inputs: TallyInput) -> bool:
+    """Return whether each option is ruled out, has somebody against it, or leaves most people lukewarm."""
     for option in inputs.eligibility.options:
-        clear = [each for each in inputs.collect_ratings(option).values() if each.is_clear]
-        is_lukewarm = 2 * len(clear) > inputs.present and fmean(each.score for each in clear) < _LUKEWARM_BELOW
+        clear = [rating for rating in inputs.collect_ratings(option).values() if rating.is_clear]
+        is_lukewarm = 2 * len(clear) > inputs.present and fmean(rating.score for rating in clear) < _LUKEWARM_BELOW
         if option.id in inputs.viable and not (is_lukewarm or any(map(_is_against, clear))):
             return False
     return True
 
 
 def _list_ruled_out(inputs: TallyInput) -> list[str]:
-    """They are sorted, so that the order gives away no cause. A vetoed task would name its person."""
-    labels = {each.label for each in (*inputs.excluded, *inputs.config.proposal.list_over_budget())}
-    labels.update(each.label for each in inputs.eligibility.ineligible if each.reason == "past")
-    labels.update(each.label for each in _list_vetoes(inputs) if not each.parts)
+    """Return the labels of what cannot win, for the mediator.
+
+    They are sorted, so that the order gives away no cause. Vetoed tasks are left out, as they would name their person.
+    """
+    labels = {barred.label for barred in (*inputs.excluded, *inputs.config.proposal.list_over_budget())}
+    labels.update(part.label for part in inputs.eligibility.ineligible if part.reason == "past")
+    labels.update(veto.label for veto in _list_vetoes(inputs) if not veto.parts)
+
     for issue in inputs.proposal.shared_issues:
-        for each in issue.candidates:
-            if inputs.opinions.list_vetoers(issue, each.id):
-                labels.add(each.label if issue.judges_candidates else f"{issue.name}: {each.label}")
+        for candidate in issue.candidates:
+            if inputs.opinions.list_vetoers(issue, candidate.id):
+                labels.add(candidate.label if issue.judges_candidates else f"{issue.name}: {candidate.label}")
     return sorted(filter(None, labels))

@@ -21,7 +21,7 @@ type Chat = Callable[[Sequence[Message], Mapping[str, Turn], Turn], Coroutine[An
 
 
 async def take_turns(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """A `Chat` without AutoGen's transport, for simulations."""
+    """Give the twins their turns at once, and then the mediator: a `Chat` without AutoGen, for simulations."""
     replies = await run_together(turn(opening) for turn in twins.values())
     await mediator([*opening, *filter(None, replies)])
 
@@ -47,8 +47,9 @@ def draw_heard(history: RoomHistory) -> list[str]:
     """Return the participants whose positions and notes are read. The room's seed fixes the draw."""
     config = history.get_config(history.current)
     debate = history.debate
-    posted = {each.person for each in debate.list_messages() if each.kind == "position"}
-    people = [x for x in config.proposal.participants if x in posted or debate.find_unsent(x) or debate.get_note(x)]
+    posted = {message.person for message in debate.list_messages() if message.kind == "position"}
+    seated = config.proposal.participants
+    people = [person for person in seated if person in posted or debate.find_unsent(person) or debate.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
     return sorted(people[:MAX_HEARD])
 
@@ -57,5 +58,9 @@ def list_heard(history: RoomHistory) -> list[Message]:
     """Return the messages that an LLM reads, oldest first."""
     drawn = draw_heard(history)
     messages = history.debate.list_messages()
-    latest = [each.id for each in messages if each.kind != "position"][-_MAX_COMMENTS:]
-    return [each for each in messages if each.id in latest or (each.kind == "position" and each.person in drawn)]
+    latest = [message.id for message in messages if message.kind != "position"][-_MAX_COMMENTS:]
+    return [
+        message
+        for message in messages
+        if message.id in latest or (message.kind == "position" and message.person in drawn)
+    ]

@@ -49,28 +49,31 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
     proposal = fill_shortlists(config.proposal)
     terms = _describe_terms(proposal)
-    warnings = [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
+
+    warnings = [f"check: {warning}" for issue in proposal.issues for warning in _find_warnings(issue, proposal)]
     warnings += describe_ignored_dates(config)
     if config.model and config.is_read_offline:
         warnings.append("check: the LLM could not read this question, so a time, price or rule in it may be missing")
     if proposal.lacks_period:
         warnings.append("check: over which period? Without one, the tasks get no dates")
+
     assumption = describe_assumption(proposal.issues, is_guessed=config.is_read_offline)
     binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
     context = (*list_violations(proposal), *check_choices(proposal, ()))
     checks = list(describe_checks([*context, *binding]))
     decisions = list_warnings(proposal)
-    checks += [each.text for each in decisions]
+    checks += [warning.text for warning in decisions]
 
     lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
     lines += terms
     lines += [f"not used: {part}" for part in config.unused]
     lines += warnings
-    if any(each.start or each.series for issue in proposal.issues for each in issue.candidates):
+    if any(candidate.start or candidate.series for issue in proposal.issues for candidate in issue.candidates):
         lines.append(f"times are those of {describe_zone(proposal.timezone)}")
     lines += checks
     if assumption:
         lines.append(assumption)
+
     return Understanding(
         text="\n".join(lines),
         issues=tuple(issue.as_listed() for issue in proposal.issues),
@@ -89,6 +92,7 @@ def describe_ignored_dates(config: RoomConfig) -> list[str]:
     """Return a sentence for each issue in which the offline parser took a past date for part of a name."""
     if not config.is_read_offline:
         return []
+
     proposal = config.proposal
     sentences = []
     today = proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)).date()
@@ -101,9 +105,12 @@ def describe_ignored_dates(config: RoomConfig) -> list[str]:
 
 
 def _describe_terms(proposal: RoomQuestion) -> list[str]:
+    """Return a line for each limit on hours, budget, optional person and rule of a question."""
     lines = [f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())]
-    for issue in (each for each in proposal.lists if each.budget is not None):
-        out = ", ".join(each.label for each in issue.candidates if not issue.is_affordable(each))
+    for issue in proposal.lists:
+        if issue.budget is None:
+            continue
+        out = ", ".join(candidate.label for candidate in issue.candidates if not issue.is_affordable(candidate))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
     lines += [f"{proposal.get_name(person)} is optional" for person in proposal.optional]
     return [*lines, *_describe_rules(proposal.rules)]
@@ -118,12 +125,14 @@ def _describe_rules(rules: RoomRules) -> Iterator[str]:
 
 
 def _find_warnings(issue: Issue, proposal: RoomQuestion) -> Iterator[str]:
+    """Yield what looks mistaken in an issue, such as a date on another weekday than stated, or in the past."""
     yield from issue.list_warnings(proposal.asked_at)
-    for each in issue.candidates:
-        if each.start and (weekday := _find_wrong_weekday(each, each.start, ZoneInfo(proposal.timezone))):
-            yield f"the date of {each.label} is a {weekday}"
-        if each.end and each.end <= proposal.asked_at:
-            yield f"{each.label} is past"
+    for candidate in issue.candidates:
+        weekday = candidate.start and _find_wrong_weekday(candidate, candidate.start, ZoneInfo(proposal.timezone))
+        if weekday:
+            yield f"the date of {candidate.label} is a {weekday}"
+        if candidate.end and candidate.end <= proposal.asked_at:
+            yield f"{candidate.label} is past"
 
 
 def _find_wrong_weekday(candidate: Candidate, start: datetime, zone: ZoneInfo) -> str | None:

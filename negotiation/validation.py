@@ -31,11 +31,12 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
     _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.limits)])
     _check_evidence(ballot.working_hours.evidence if ballot.working_hours else ())
+
     ratings = {target: _admit_rating(rating) for target, rating in index_targets(ballot).items()}
     admitted = Ballot(
         person=person,
         struck_lines=ballot.struck_lines,
-        clashes=tuple(each.replace(veto=_admit_veto(each.veto)) for each in ballot.clashes if each.parts),
+        clashes=tuple(clash.replace(veto=_admit_veto(clash.veto)) for clash in ballot.clashes if clash.parts),
         sum_limits=ballot.sum_limits,
         importance=ballot.importance,
         hours=ballot.hours,
@@ -61,11 +62,13 @@ def is_evidence_id(text: str) -> bool:
 
 
 def _check_evidence(ids: Iterable[str]) -> None:
+    """Raise VoteError unless each of these has the form of an evidence ID."""
     if not all(map(is_evidence_id, ids)):
         raise VoteError("evidence that is not an id")
 
 
 def _admit_rating(rating: Rating) -> Rating:
+    """Copy the fields of a rating that a twin may set, without any words. Raises VoteError for invalid evidence."""
     _check_evidence([*rating.evidence, *rating.unknown_limits])
     return Rating(
         option=rating.option,
@@ -85,6 +88,7 @@ def _admit_rating(rating: Rating) -> Rating:
 
 
 def _admit_veto(veto: Veto | None) -> Veto | None:
+    """Copy the fields of a veto that a twin may set. Raises VoteError for invalid evidence."""
     if veto is None:
         return None
     _check_evidence([veto.evidence_id])
@@ -107,9 +111,10 @@ def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuesti
     This happens when the LLM fails, or when a dish is added again without its ingredients.
     """
     ratings = index_targets(ballot)
-    doubtful = [target for target, each in ratings.items() if each.status == "unknown"]
+    doubtful = [target for target, rating in ratings.items() if rating.status == "unknown"]
     if not doubtful:
         return ballot
+
     earlier = _recall_ratings(ballot.person, submissions)
     for target in earlier.keys() & doubtful:
         veto = earlier[target].veto
@@ -125,11 +130,12 @@ def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Ratin
     vetoes: dict[Hashable, dict[Target, Rating]] = {}
     for version, ballot in submissions.log.ballots.get(person, ()):
         diff = submissions.log.compare(version, submissions.version)
-        for target, rating in sorted(index_targets(ballot).items(), key=lambda each: each[1].veto is not None):
+        for target, rating in sorted(index_targets(ballot).items(), key=lambda rated: rated[1].veto is not None):
             if target not in diff.removed:
                 ratings[target] = rating
             heirs = diff.list_heirs(target) if rating.veto else ()
             vetoes[diff.identify(target)] = {(issue, id): rating.replace(option=id) for issue, id in heirs}
+
     for inherited in vetoes.values():
         ratings = inherited | ratings
     return ratings
@@ -140,17 +146,20 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
     clashes: list[Clash] = []
     for version, ballot in submissions.log.ballots[person]:
         rated = ballot.index_ratings().keys() - submissions.log.compare(version, submissions.version).removed.keys()
-        clashes = [each for each in clashes if not rated.issuperset(each.parts)]
-        clashes += [each for each in ballot.clashes if rated.issuperset(each.parts)]
+        clashes = [clash for clash in clashes if not rated.issuperset(clash.parts)]
+        clashes += [clash for clash in ballot.clashes if rated.issuperset(clash.parts)]
     return clashes
 
 
 def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: RoomQuestion) -> Ballot:
+    """Return the ballot with those of the `ratings` that concern the question's candidates and mediated proposal."""
     issues = []
     for issue in proposal.issues:
-        own = tuple(ratings[issue.name, each.id] for each in issue.candidates if (issue.name, each.id) in ratings)
+        targets = [(issue.name, candidate.id) for candidate in issue.candidates]
+        own = tuple(ratings[target] for target in targets if target in ratings)
         if own:
             issues.append(IssueRatings(issue=issue.name, ratings=own))
+
     mediated = None
     if proposal.mediated:
         mediated = ratings.get((MEDIATED, proposal.mediated.id)) or make_unknown_rating(proposal.mediated.id)

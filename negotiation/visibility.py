@@ -88,21 +88,24 @@ class Visibility:
     def list_messages(self) -> list[PublicMessage]:
         """Return the conversation, oldest first. A message that its author took back leaves a placeholder."""
         listed = self._debate.list_messages(with_withdrawn=True)
-        standing = {each.id for each in self._debate.list_messages()}
-        return [self._publish(x, is_withdrawn=x.id not in standing) for x in listed if self._shows_message(x)]
+        standing = {message.id for message in self._debate.list_messages()}
+        shown = filter(self._shows_message, listed)
+        return [self._publish(message, is_withdrawn=message.id not in standing) for message in shown]
 
     def find_own_part(self) -> OwnPart | None:
         """Return the reader's position and note, if they take part in a debate."""
         person = self.reader.person
         if person is None or person not in self._config.proposal.participants or not self._config.has_debate:
             return None
-        posted = next((x for x in self._debate.list_messages() if (x.person, x.kind) == (person, "position")), None)
+
+        positions = (message for message in self._debate.list_messages() if message.kind == "position")
+        posted = next((message for message in positions if message.person == person), None)
         position = self._debate.find_unsent(person) or posted
         return OwnPart(
             mode=self._debate.get_mode(person),
             position=self._publish(position) if position else None,
             is_posted=posted is not None and position is posted,
-            note="\n".join(each.text for each in self._debate.get_note(person)),
+            note="\n".join(source.text for source in self._debate.get_note(person)),
         )
 
     def shows_author(self, submission: Submission) -> bool:
@@ -112,8 +115,13 @@ class Visibility:
         return is_signed(submission)
 
     def _shows_message(self, message: Message) -> bool:
-        """Somebody who has left still sees their own, so that they can withdraw them."""
-        return message.person == self.reader.person or (self.shows_prose if message.by_twin else self.reader.insider)
+        """Return whether the reader may see a message.
+
+        Somebody who has left still sees their own, so that they can withdraw them.
+        """
+        if message.person == self.reader.person:
+            return True
+        return self.shows_prose if message.by_twin else self.reader.insider
 
     def _publish(self, message: Message, *, is_withdrawn: bool = False) -> PublicMessage:
         name = self._config.format_names([message.person])
@@ -140,14 +148,16 @@ class Visibility:
         asked = self.history.get_config(self.round).proposal
         if history.is_withheld(self.round):
             return list_ballot_issues(asked, history.build_proposal(history.current).issues)
+
         issues = {issue.name: issue for issue in asked.issues}
-        for issue in history.build_proposal(self.round).issues if self._is_counted else ():
-            issues[issue.name] = self.restrict_issue(issue)
+        if self._is_counted:
+            for issue in history.build_proposal(self.round).issues:
+                issues[issue.name] = self.restrict_issue(issue)
         return list(issues.values())
 
     @cached_property
     def options(self) -> list[Option]:
-        """Those that the round counted."""
+        """The options that the round counted, without the hidden ones."""
         return list(filter(None, map(self.publish_option, self.round.options))) if self._is_counted else []
 
     def publish_option(self, option: Option | None) -> Option | None:
@@ -159,54 +169,68 @@ class Visibility:
         return option if self._is_admitted else option.replace(wording="")
 
     def _restrict_rule[Rule: ContextRule](self, rule: Rule) -> Rule:
-        return rule.replace(judgements=[each for each in rule.judgements if self._shows_label(each.label)])
+        """Return a rule of the project without its judgements on hidden options."""
+        shown = [judgement for judgement in rule.judgements if self._shows_label(judgement.label)]
+        return rule.replace(judgements=shown)
 
     def _shows_candidate(self, candidate: Candidate) -> bool:
+        """Return whether the reader may see a candidate, which they may not if only hidden words put it forward."""
         if candidate.is_mediated:
             return any(candidate.id == id for option in self._standing_proposals.values() for _, id in option.parts)
         return candidate.label.casefold() not in self._hidden_labels
 
     def _shows_label(self, label: str) -> bool:
-        """A label may join those of several candidates."""
+        """Return whether a label, which may join those of several candidates, names no hidden one."""
         parts = f" · {label.casefold()} · "
-        return not any(f" · {each} · " in parts for each in self._hidden_labels)
+        return not any(f" · {hidden} · " in parts for hidden in self._hidden_labels)
 
     def _stands(self, contribution: Contribution[Message] | Contribution[DraftRecord]) -> bool:
+        """Return whether words are neither hidden, nor generated ones that are kept from this guest."""
         return contribution.hidden_at is None and (contribution.is_own or self._is_admitted)
 
     @property
     def _is_counted(self) -> bool:
-        """A failed or cancelled round has only inherited its options and ballots."""
+        """Whether the round was counted. A failed or cancelled one has only inherited its options and ballots."""
         return self.round.result is not None and self.round.result.outcome not in ("failed", "cancelled")
 
     @cached_property
     def _standing_proposals(self) -> dict[str, Option]:
         """The mediator's checked proposals that are not hidden, and all that the room has ever adopted, by ID."""
-        options = [x.content.option for x in self._debate.texts if x.content.is_proposal and self._stands(x)]
-        options += [each.result.winner for each in self.history.closings if each.result]
-        return {each.id: each for each in options if each}
+        texts = [text.content for text in self._debate.texts if self._stands(text)]
+        options = [text.option for text in texts if text.is_proposal]
+        options += [closing.result.winner for closing in self.history.closings if closing.result]
+        return {option.id: option for option in options if option}
 
     @cached_property
     def _hidden_labels(self) -> set[str]:
-        """Those of the candidates that only hidden messages, hidden texts or unchecked drafts have put forward."""
-        proposed = list[Candidate]()
-        kept = list[Candidate]()
-        for each in self._debate.messages:
-            for candidates in each.content.proposed.values():
-                (kept if self._stands(each) else proposed).extend(candidates)
-        for each in self._debate.contributions:
-            if isinstance(each.content, DraftRecord) and each.content.option:
-                proposed += [one for one in _list_candidates(each.content.option) if one.is_mediated]
+        """The case-folded labels that only hidden messages, hidden texts or unchecked drafts have put forward."""
+        proposed: list[Candidate] = []
+        kept: list[Candidate] = []
+        for posted in self._debate.messages:
+            for candidates in posted.content.proposed.values():
+                if self._stands(posted):
+                    kept += candidates
+                else:
+                    proposed += candidates
+
+        for contribution in self._debate.contributions:
+            if isinstance(contribution.content, DraftRecord) and contribution.content.option:
+                proposed += [part for part in _list_candidates(contribution.content.option) if part.is_mediated]
+
         if proposed:
             kept += self._list_lasting_candidates()
-        return {each.label.casefold() for each in proposed} - {each.label.casefold() for each in kept}
+        kept_labels = {candidate.label.casefold() for candidate in kept}
+        return {candidate.label.casefold() for candidate in proposed} - kept_labels
 
     def _list_lasting_candidates(self) -> Iterator[Candidate]:
+        """Yield the candidates that rest on no message: listed, mediated, added by voters, or proposed as days."""
         for issue in fill_shortlists(self._config.proposal).issues:
             yield from issue.candidates
         for option in self._standing_proposals.values():
             yield from _list_candidates(option)
-        ideas = [x.proposed for x in self.history.get_submissions().values() if isinstance(x, Vote | CandidateAnswer)]
+
+        submissions = self.history.get_submissions().values()
+        ideas = [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
         for added in (*ideas, *self.history.current.days.values()):
             for candidates in added.values():
                 yield from candidates
@@ -221,23 +245,25 @@ class Visibility:
     def find_own_ballot(self) -> PublicBallot | None:
         """Return the reader's ballot as the round counted it."""
         ballot = self.round.counted.get(self.reader.person or "")
-        shown = {each.id for each in self.options}
+        shown = {option.id for option in self.options}
         if ballot is None or not shown:
             return None
-        return PublicBallot.pick(ballot.replace(ratings=[each for each in ballot.ratings if each.option in shown]))
+        ratings = [rating for rating in ballot.ratings if rating.option in shown]
+        return PublicBallot.pick(ballot.replace(ratings=ratings))
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option. Those of task splits would show who cannot do what."""
         proposal = self.history.get_config(self.round).proposal
         if proposal.tasks:
             return []
+
         voters = self.round.counted.keys() & set(proposal.participants)
         totals = []
         step = self._find_step(voters)
         for option in self.options:
-            ratings = {person: each.find_rating(option.id) for person, each in self.round.counted.items()}
-            scores = [each.score for person, each in ratings.items() if each and person in voters]
-            if any(each and each.veto for each in ratings.values()):
+            ratings = {person: ballot.find_rating(option.id) for person, ballot in self.round.counted.items()}
+            scores = [rating.score for person, rating in ratings.items() if rating and person in voters]
+            if any(rating and rating.veto for rating in ratings.values()):
                 totals.append(OptionTotal(option=option.id, ruled_out=True))
             elif step and scores:
                 mean = round(NO_OPINION + step * round((fmean(scores) - NO_OPINION) / step), 3)
@@ -247,7 +273,10 @@ class Visibility:
         return totals
 
     def _find_step(self, voters: set[str]) -> float | None:
-        """A known ballot could be subtracted from a mean, so it hides nobody."""
+        """Return the step to which mean scores are rounded for the reader, or None if they may not be shown.
+
+        Only sealed ballots count: a known one could be subtracted from a mean, so it hides nobody.
+        """
         sealed = voters.difference(self.votes.voters, [self.reader.person])
         return next((step for least, step in _TOTAL_STEPS if len(sealed) >= least and self.reader.insider), None)
 
@@ -263,18 +292,22 @@ class Visibility:
         result = record.result
         if result is None or self.history.is_withheld(record):
             return None
-        absences = [each for each in result.tally.absences if self._may_name(each.person)]
+
+        absences = [absence for absence in result.tally.absences if self._may_name(absence.person)]
         tally = PublicTally.pick(result.tally.replace(absences=absences))
         winner = self.publish_option(result.winner)
         asked = self.history.get_config(record).proposal
         if result.winner and winner is None:
             return PublicResult(round=record.number, outcome="incomplete", winner=None, tally=tally)
-        hidden = {each.id for each in record.options if self.publish_option(each) is None}
-        checks = tuple(each for each in result.context if self._shows_label(each.label))
+
+        hidden = {option.id for option in record.options if self.publish_option(option) is None}
+        checks = tuple(check for check in result.context if self._shows_label(check.label))
         tasks = {task.name for task in asked.tasks}  # their candidates are people
-        ineligible = [x for x in result.ineligible if x.issue not in tasks and (x.issue or not tasks)]
-        offers = [each for each in result.best_attended if each.option not in hidden]
-        own = [each for each in result.questions if each.person == self.reader.person and not hidden]
+        shared = [part for part in result.ineligible if part.issue not in tasks and (part.issue or not tasks)]
+        ineligible = [part for part in shared if part.id not in hidden and self._shows_label(part.label)]
+        offers = [offer for offer in result.best_attended if offer.option not in hidden]
+        own = [question for question in result.questions if question.person == self.reader.person and not hidden]
+
         return PublicResult(
             round=record.number,
             outcome=result.outcome,
@@ -285,13 +318,11 @@ class Visibility:
             best_guess=result.is_best_guess,
             pending=self._publish_pending(result),
             llm_failure=result.llm_failure,
-            questions=tuple(each.place_in(asked.room, asked.question) for each in own),
-            members=PublicMember.pick_each(each for each in result.members if self._shows_label(each.label)),
+            questions=tuple(question.place_in(asked.room, asked.question) for question in own),
+            members=PublicMember.pick_each(member for member in result.members if self._shows_label(member.label)),
             ruled_out=self._list_ruled_out(record, result),
-            ineligible=PublicIneligible.pick_each(
-                x for x in ineligible if x.id not in hidden and self._shows_label(x.label)
-            ),
-            best_attended=tuple(self._publish_attendance(each, record) for each in offers),
+            ineligible=PublicIneligible.pick_each(ineligible),
+            best_attended=tuple(self._publish_attendance(offer, record) for offer in offers),
             accepted=self._publish_attendance(result.accepted, record) if result.accepted else None,
             context=hide_citations(checks) if self.reader.is_guest else checks,
             tasks=tuple(_list_task_shares(asked, winner)) if winner else (),
@@ -299,28 +330,34 @@ class Visibility:
         )
 
     def _may_name(self, person: str | None) -> bool:
-        """Whether to name a person for a technical gap, such as an absent twin. A secret poll names nobody."""
+        """Return whether to name a person for a technical gap, such as an absent twin. A secret poll names nobody."""
         return not self.history.is_secret or person == self.reader.person
 
     def _publish_pending(self, result: Result) -> tuple[PublicPendingCheck, ...]:
-        """Neither the number nor the order of anonymous doubts may tell whose they are."""
-        checks = set[PublicPendingCheck]()
-        for each in result.pending:
-            is_technical = each.kind in ("import", "absent") and self._may_name(each.person)
-            is_named = is_technical or each.person == self.reader.person
-            checks.add(PublicPendingCheck(kind=each.kind, person=each.person if is_named else None))
-        return tuple(sorted(checks, key=lambda each: (each.kind, each.person or "")))
+        """Return what keeps a result provisional, naming only the reader and people with a technical gap.
+
+        Neither the number nor the order of anonymous doubts may tell whose they are.
+        """
+        checks: set[PublicPendingCheck] = set()
+        for pending in result.pending:
+            is_technical = pending.kind in ("import", "absent") and self._may_name(pending.person)
+            is_named = is_technical or pending.person == self.reader.person
+            checks.add(PublicPendingCheck(kind=pending.kind, person=pending.person if is_named else None))
+        return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))
 
     def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
         """Name the smallest vetoed parts. Tasks are left out: people veto only their own, so a part would name them."""
         vetoes = result.tally.vetoes
         if not vetoes:
             return ()
+
         proposal = self.history.build_proposal(record)
-        labels = set[str]()
+        labels: set[str] = set()
         parts = {(part.issue, part.candidate) for veto in vetoes for part in veto.parts}
         for issue in proposal.shared_issues:
-            labels.update(x.label for x in issue.candidates if (issue.name, x.id) in parts and self._shows_candidate(x))
+            vetoed = [candidate for candidate in issue.candidates if (issue.name, candidate.id) in parts]
+            labels.update(candidate.label for candidate in vetoed if self._shows_candidate(candidate))
+
         wholes = {veto.option for veto in vetoes if not proposal.tasks}
         for option in record.options:
             if option.id in wholes and parts.isdisjoint(option.parts) and self.publish_option(option):
@@ -328,6 +365,7 @@ class Visibility:
         return tuple(sorted(labels))
 
     def _publish_attendance(self, attendance: Attendance, record: CountState) -> PublicAttendance:
+        """Return who cannot come to an option, naming only those whose visible vote says so anyway."""
         votes = self.votes if record is self.round else HandVotes(self, record)
         option = self.history.get_option(attendance.option, record)
         absent = attendance.cannot_come
@@ -369,7 +407,8 @@ class HandVotes:
 
     def has_refused_time(self, person: str, option: Option) -> bool:
         """Return whether the grid shows the person's no to an option as a whole, or to its time."""
-        rows = [self.collect_scores(issue, x) for issue, x in self._asked.list_parts(option) if issue.decides_time]
+        parts = self._asked.list_parts(option)
+        rows = [self.collect_scores(issue, candidate) for issue, candidate in parts if issue.decides_time]
         return any(find_answer(scores.get(person)) == "no" for scores in (*rows, self.collect_whole_scores(option)))
 
     def build_grid(self) -> VoteGrid:
@@ -384,10 +423,10 @@ class HandVotes:
 
     def _collect_rows(self, issue: Issue) -> dict[tuple[str, str], dict[str, float]]:
         """Return the scores by a row's ID and label, and by person."""
-        rows = defaultdict[tuple[str, str], dict[str, float]](dict)
+        rows: defaultdict[tuple[str, str], dict[str, float]] = defaultdict(dict)
         for person, own in self._inputs.items():
             on_ballot = issue.list_ballot_rows(person, self._asked.participants)
-            for candidate in (each for each in issue.candidates if not each.is_mediated):
+            for candidate in (listed for listed in issue.candidates if not listed.is_mediated):
                 shown = on_ballot.get(candidate.id)
                 score = _find_score(own.cast, issue, candidate)
                 cell = {} if score is None else {person: score}
@@ -399,16 +438,21 @@ class HandVotes:
 
 
 def _find_score(cast: Mapping[tuple[str, str], float], issue: Issue, candidate: Candidate) -> float | None:
+    """Return a person's score for a candidate, or None. On a yes/no issue, it may follow from that of the "no"."""
     for id in (candidate.id, candidate.label.lower()):  # a person's idea may stand under a twin's ID
         if (issue.name, id) in cast:
             return cast[issue.name, id]
-    for refusal in () if issue.judges_candidates else filter(issue.declines, issue.candidates):
+
+    if issue.judges_candidates:
+        return None
+    for refusal in filter(issue.declines, issue.candidates):
         if (issue.name, refusal.id) in cast:
             return MAX_SCORE - cast[issue.name, refusal.id]
     return None
 
 
 def _build_row(issue: str, id: str, label: str, scores: Mapping[str, float]) -> GridRow:
+    """Build a row of the grid from the scores by person, with the count of each answer."""
     votes = {person: GridCell(score=score, answer=find_answer(score)) for person, score in scores.items()}
     given = Counter(cell.answer for cell in votes.values())
     return GridRow(
@@ -423,10 +467,11 @@ def _build_row(issue: str, id: str, label: str, scores: Mapping[str, float]) -> 
 
 
 def _list_candidates(option: Option) -> list[Candidate]:
-    return [each for choice in option.choices for each in choice.candidates]
+    return [candidate for choice in option.choices for candidate in choice.candidates]
 
 
 def _label_whole(option: Option, proposal: RoomQuestion) -> str:
+    """Return an option's label, saying so if it is the mediator's proposal."""
     label = format_option(option, proposal.issues)
     return f"{label} (the mediator's proposal)" if option.wording else label
 
@@ -435,7 +480,7 @@ def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskSh
     """Yield a row for everybody who could have got a task."""
     hours = sum_hours(proposal, winner.choices)
     parts = winner.parts
-    names = {each.id: each.label for task in proposal.tasks for each in task.candidates}
+    names = {candidate.id: candidate.label for task in proposal.tasks for candidate in task.candidates}
     for person, name in names.items():
         own = [task for task in proposal.tasks if (task.name, person) in parts]
         total = hours.get(person) if all(task.hours for task in own) else None
@@ -443,8 +488,9 @@ def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskSh
 
 
 def _build_timeline(proposal: RoomQuestion, winner: Option) -> tuple[DatedTask, ...]:
+    """Return the winner's dated tasks with their owners, earliest first."""
     tasks = {task.name: task for task in proposal.tasks}
-    rows = list[DatedTask]()
+    rows: list[DatedTask] = []
     for choice in winner.choices:
         if choice.dates and choice.issue in tasks:
             task = tasks[choice.issue]
@@ -459,4 +505,4 @@ def _build_timeline(proposal: RoomQuestion, winner: Option) -> tuple[DatedTask, 
                 after=task.after,
             )
             rows.append(row)
-    return tuple(sorted(rows, key=lambda each: (each.start, each.end)))
+    return tuple(sorted(rows, key=lambda dated: (dated.start, dated.end)))
