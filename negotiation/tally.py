@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from statistics import fmean
 
+from negotiation.cards import deal_cards
+from negotiation.confirmations import Confirmations
 from negotiation.deadline import is_closing
 from negotiation.options.candidates import remove_mediated
 from negotiation.options.opinions import Opinions, Target, index_targets
@@ -25,7 +27,7 @@ from negotiation.outcomes.turnout import count_turnout, find_unrated
 from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_blockers, list_silent
 from negotiation.people.counted import apply_own_vote, count_ballot
 from negotiation.people.own_vote import OwnVote
-from negotiation.questions import Confirmations, deal_cards, select_questions
+from negotiation.questions import select_questions
 from negotiation.state import RoomHistory
 from negotiation.validation import recall_ballot
 from parley.context import UNCHECKED_DECISIONS, ContextCheck

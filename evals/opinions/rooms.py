@@ -17,10 +17,10 @@ from typing import NamedTuple
 from actors.twin import Twin
 from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
+from negotiation.cards import parse_ratings
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.mediator_llm import build_mediator
 from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper
-from negotiation.questions import parse_ratings
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns

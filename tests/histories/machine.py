@@ -14,11 +14,11 @@ from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
+from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.lifecycle import has_begun
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from negotiation.questions import parse_ratings
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.issues.request import IssueRequest, OptionRequest

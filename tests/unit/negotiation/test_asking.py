@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
+from negotiation.cards import parse_ratings, read_ratings
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
 from negotiation.outcomes.winner import TallyInput, find_winner
-from negotiation.questions import parse_ratings, read_ratings
 from negotiation.rules.methods import build_matrix
 from parley.errors import RequestError
 from parley.issues.request import IssueRequest

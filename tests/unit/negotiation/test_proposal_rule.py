@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from negotiation.questions import parse_ratings
+from negotiation.cards import parse_ratings
 from negotiation.tally import Count, count_room
 from parley.errors import RequestError
 from parley.rooms.ballots import Ballot
