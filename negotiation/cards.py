@@ -8,7 +8,8 @@ from negotiation.options.opinions import Opinions, Target
 from negotiation.outcomes.regret import UsefulRating
 from negotiation.outcomes.winner import TallyInput
 from negotiation.people.ballot_form import ANSWER_SCORES, CardAnswer, mark_mediated, mark_row
-from negotiation.people.submissions import SKIP_CARD, Submissions
+from negotiation.people.ballot_paper import SKIP_CARD
+from negotiation.people.submissions import Submissions
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.issues import Issue

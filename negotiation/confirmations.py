@@ -6,9 +6,10 @@ A room knows a limit only by its evidence ID, so nothing here can name one.
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from negotiation.outcomes.winner import Ending, TallyInput
+from negotiation.people.ballot_paper import NO, SKIP, YES, format_refusal
 from negotiation.people.consent import index_listings
 from negotiation.people.own_vote import OwnVote
-from negotiation.people.submissions import NO, SKIP, YES, Submissions, format_refusal
+from negotiation.people.submissions import Submissions
 from parley.context import ContextCheck
 from parley.identity import derive_id
 from parley.issues import Issue

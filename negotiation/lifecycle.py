@@ -11,7 +11,7 @@ from negotiation.deadline import find_deadline, has_noted_deadline
 from negotiation.options.opinions import Opinions, has_passed
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
-from negotiation.people.submissions import can_leave
+from negotiation.people.config_changes import can_leave
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import is_pseudonym

@@ -9,7 +9,8 @@ from negotiation.cards import deal_cards
 from negotiation.confirmations import derive_question_id
 from negotiation.outcomes.regret import UsefulRating
 from negotiation.outcomes.winner import Ending, TallyInput, list_silent
-from negotiation.people.submissions import NO, YES, Submissions
+from negotiation.people.ballot_paper import NO, YES
+from negotiation.people.submissions import Submissions
 from parley.issues import Issue
 from parley.options import Option
 from parley.rooms.outcomes import Question, QuestionKind

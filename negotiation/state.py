@@ -12,8 +12,9 @@ from typing import Literal, assert_never
 
 from negotiation.debate import Debate
 from negotiation.options.candidates import fill_issues
+from negotiation.people.config_changes import apply_submissions
 from negotiation.people.consent import ConsentLog
-from negotiation.people.submissions import Submissions, apply_submissions
+from negotiation.people.submissions import Submissions
 from parley.context import ProjectContext
 from parley.errors import LlmFailure
 from parley.events.room import (

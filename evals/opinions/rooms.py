@@ -20,7 +20,7 @@ from evals.opinions.intervals import estimate_ratio
 from negotiation.cards import parse_ratings
 from negotiation.journal import RoomJournal, build_submission_events
 from negotiation.mediator_llm import build_mediator
-from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper
+from negotiation.people.ballot_paper import SKIP_CARD, YES, BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
 from negotiation.turns import take_turns

@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field
 from memory.accounts.links import LINK_DAYS, InvitationLink
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotProposal, BallotSection
-from negotiation.people.submissions import check_can_join, has_expected_size
+from negotiation.people.config_changes import check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import ProjectId, RoomId

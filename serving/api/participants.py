@@ -18,8 +18,9 @@ from negotiation.people.ballot_form import (
     find_mediated_answer,
     list_standing_marks,
 )
+from negotiation.people.ballot_paper import BallotPaper
+from negotiation.people.config_changes import can_leave, check_can_remove
 from negotiation.people.own_vote import OwnVote
-from negotiation.people.submissions import BallotPaper, can_leave, check_can_remove
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.journal import NewEvent

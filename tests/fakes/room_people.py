@@ -8,7 +8,7 @@ from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_opening, build_submission_events
-from negotiation.people.submissions import BallotPaper
+from negotiation.people.ballot_paper import BallotPaper
 from negotiation.record import format_markdown
 from negotiation.room import Room
 from negotiation.state import RoomHistory

@@ -6,7 +6,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from negotiation.messages import write_comment
 from negotiation.people.ballot_form import BallotAnswer, BallotForm, CardAnswer, mark_mediated
-from negotiation.people.submissions import BallotPaper
+from negotiation.people.ballot_paper import BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.errors import RequestError

@@ -4,8 +4,8 @@ from pydantic import Field
 
 from negotiation.journal import build_submission_events
 from negotiation.messages import build_comment_events
+from negotiation.people.ballot_paper import BallotPaper
 from negotiation.people.own_vote import OwnVote
-from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction

@@ -6,7 +6,7 @@ from memory.accounts.links import SeatRequest
 from memory.journal.events import EventQuery
 from negotiation.journal import build_submission_events
 from negotiation.names import distinguish_names, quote_unsafe_name
-from negotiation.people.submissions import apply_submissions, check_can_join, has_expected_size
+from negotiation.people.config_changes import apply_submissions, check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import RoomOpened, Submitted

@@ -6,7 +6,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.people.ballot_form import CardAnswer
-from negotiation.people.submissions import SKIP_CARD
+from negotiation.people.ballot_paper import SKIP_CARD
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question

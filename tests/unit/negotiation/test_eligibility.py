@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import OptionOutput, convert_option
-from negotiation.people.submissions import SKIP
+from negotiation.people.ballot_paper import SKIP
 from parley.profile.conditions import TextLimit
 from parley.rooms.submissions import CloseRequested
 from tests.unit.negotiation.polls import FILMS, PEOPLE, Poll, make_issue, name_result

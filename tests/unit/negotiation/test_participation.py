@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.people.ballot_form import BallotForm
-from negotiation.people.submissions import apply_submissions, check_can_remove
+from negotiation.people.config_changes import apply_submissions, check_can_remove
 from parley.errors import RequestError
 from parley.events.twin import ResultRemembered
 from parley.rooms.ballots import Rating

@@ -9,7 +9,7 @@ from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_submission_events
-from negotiation.people.submissions import BallotPaper
+from negotiation.people.ballot_paper import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns

@@ -1,0 +1,151 @@
+"""How submissions change a room's configuration, and whether a person can join or leave."""
+
+from collections.abc import Iterable, Sequence
+
+from parley.errors import RequestError
+from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
+from parley.rooms.submissions import (
+    AttendanceChanged,
+    DeadlineChanged,
+    GroupSizeChanged,
+    GuestsAdmitted,
+    IssuesReviewed,
+    Joined,
+    Left,
+    Removed,
+    Reopened,
+    Submission,
+)
+
+_ConfigChange = IssuesReviewed | DeadlineChanged | Reopened | GroupSizeChanged | AttendanceChanged | Left | Removed
+
+
+def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> RoomConfig:
+    """Return the configuration after these submissions. One that lost a race and no longer applies has no effect."""
+    joins: list[Joined] = []  # applied together, because each change of the participants rebuilds the proposal
+    for submission in submissions:
+        if isinstance(submission, Joined):
+            joins.append(submission)
+        elif isinstance(submission, _ConfigChange):
+            config = _apply_change(_apply_joins(config, joins), submission)
+            joins = []
+        elif isinstance(submission, GuestsAdmitted):
+            config = config.replace(proposal=config.proposal.replace(admits_guests=True))
+    return _apply_joins(config, joins)
+
+
+def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
+    """Return the configuration with these newcomers seated, as far as there are seats."""
+    if not joins:
+        return config
+
+    people = set(config.proposal.participants)
+    optional = set(config.optional)
+    seats = _count_seats(config)
+    names = dict(config.names)
+
+    for join in joins:
+        if join.person in people or len(people) >= seats:
+            continue
+        names[join.person] = join.name
+        people.add(join.person)
+        if join.optional and join.person not in config.removed:  # which would end their vetoes of times
+            optional.add(join.person)
+
+    removed = [person for person in config.removed if person not in people]
+    joined = config.replace(names=names, removed=removed)
+    return _set_participants(joined, people, optional)
+
+
+def _count_seats(config: RoomConfig) -> int:
+    """Return the most participants that a room can have.
+
+    They are fewer if a task was offered to everybody, since it is offered to each newcomer too.
+    """
+    if any(len(task.candidates) == len(config.proposal.participants) for task in config.proposal.tasks):
+        return MAX_ASSIGNEES
+    return MAX_PARTICIPANTS
+
+
+def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
+    """Return the configuration after one change of its issues, its waiting or its people."""
+    people = set(config.proposal.participants)
+    optional = set(config.optional)
+    match change:
+        case IssuesReviewed(issues=issues, is_reversal=True):
+            return config.replace(proposal=config.proposal.with_issues(issues))
+        case IssuesReviewed(issues=issues):
+            return config.apply_review(issues)
+        case GroupSizeChanged(expected=expected):
+            return config.replace(expected=expected, wait_for_people=True)
+        case DeadlineChanged() | Reopened(stays_open=True):
+            return config.replace(wait_for_people=True)
+        case AttendanceChanged(kind="optional", person=person) if person in people:
+            return _set_participants(config, people, optional | {person})
+        case AttendanceChanged(kind="required", person=person) if person in people:
+            return _set_participants(config, people, optional - {person})
+        case Left(person=person) | Removed(person=person) if config.proposal.participants != (person,):
+            return _apply_departure(config, change)
+        case _:
+            return config
+
+
+def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfig:
+    """Return the configuration without a person, keeping their vetoes if they were merely removed.
+
+    Somebody who was removed can still leave, or have their vetoes discarded.
+    """
+    person = departure.person
+    people = set(config.proposal.participants)
+    if person not in config.veto_holders:
+        return config
+
+    removed = set(config.removed)
+    optional = set(config.optional)
+    if isinstance(departure, Removed) and not departure.discards_vetoes:
+        return _set_participants(config, people - {person}, optional).replace(removed=sorted(removed | {person}))
+    if isinstance(departure, Removed):
+        config = config.replace(discarded=sorted({*config.discarded, person}))
+    return _set_participants(config, people - {person}, optional - {person}).replace(removed=sorted(removed - {person}))
+
+
+def check_can_join(config: RoomConfig) -> None:
+    """Raise RequestError (409) if the room has no free seat."""
+    limit = _count_seats(config)
+    if len(config.proposal.participants) >= limit:
+        raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
+
+
+def has_expected_size(config: RoomConfig) -> bool:
+    """Return whether the room has as many voters as it expects, so that a further seat needs approval."""
+    return config.expected is not None and len(config.proposal.participants) >= config.expected
+
+
+def can_leave(config: RoomConfig, person: str) -> bool:
+    """Return False if no voter would be left, or one person whose preferences the result would reveal."""
+    others = [other for other in config.proposal.participants if other != person]
+    is_waiting_for_others = config.wait_for_people and others == [config.opened_by]
+    return config.proposal.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
+
+
+def check_can_remove(config: RoomConfig, person: str) -> None:
+    """Raise RequestError (409) if the room cannot do without the person."""
+    if not can_leave(config, person):
+        raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
+
+
+def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
+    """Return the configuration for these people, with its tasks, hours and quorum adjusted.
+
+    A majority quorum stays a majority. Any other stays the same number, as far as there are voters.
+    """
+    before = config.proposal
+    names = {person: config.names.get(person, person) for person in sorted(people)}
+    issues = tuple(issue.regroup(before.participants, names) for issue in before.issues)
+    hours = {person: limit for person, limit in before.hours.items() if person in people}
+    may_miss = tuple(sorted(optional))
+    proposal = before.replace(participants=tuple(names), names=names, issues=issues, hours=hours, optional=may_miss)
+
+    is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
+    quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
+    return config.replace(proposal=proposal, optional=may_miss, quorum=quorum)
