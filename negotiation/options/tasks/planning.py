@@ -5,17 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.dates import date_tasks, narrow_windows, spread_tasks
 from negotiation.options.tasks.diagnosis import Diagnosis
-from negotiation.options.tasks.problem import (
-    DatedSplit,
-    Owners,
-    Problem,
-    build_problem,
-    date_tasks,
-    find_working_hours,
-    narrow_windows,
-    spread_tasks,
-)
+from negotiation.options.tasks.problem import DatedSplit, Owners, Problem, build_problem, find_working_hours
 from negotiation.options.tasks.search import Search
 from parley.identity import derive_id
 from parley.options import Choice, derive_option_id

@@ -9,7 +9,7 @@ from actors.rating.workload import list_exceeded
 from negotiation.config import RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_split, plan_tasks
-from negotiation.options.tasks.search import Program, Solution
+from negotiation.options.tasks.program import Program, Solution
 from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.record import format_markdown
