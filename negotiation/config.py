@@ -10,9 +10,9 @@ from pydantic import Field
 
 from negotiation.goals import apply_goal
 from negotiation.names import distinguish_names, quote_unsafe_name
+from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.given import MAX_ISSUES, check_issues, link_tasks
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.parsing.issues import apply_budget
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.rules.registry import get_rule
 from parley.attributes import RoomRules, Topic

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, create_model
 
+from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.context_output import RuleOutput, write_sources
 from negotiation.parsing.given import (
     check_given,
@@ -30,7 +31,6 @@ from negotiation.parsing.issues import (
     make_subset,
     make_task,
     make_yes_no,
-    mark_as_budget,
     number_duplicates,
 )
 from negotiation.parsing.prompts import PARSE_PROMPT, PARSE_WITH_CONTEXT_PROMPT

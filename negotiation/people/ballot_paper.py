@@ -7,13 +7,7 @@ from parley.issues import Issue
 from parley.options import MEDIATED, Candidate, Option
 from parley.rooms.outcomes import Question, QuestionPart
 from parley.rooms.question import format_option
-from parley.rooms.submissions import (
-    BallotAccepted,
-    CandidateAnswer,
-    Mark,
-    Submission,
-    Vote,
-)
+from parley.rooms.submissions import BallotAccepted, CandidateAnswer, Mark, Submission, Vote
 
 YES = "yes"
 NO = "no"

@@ -1,14 +1,12 @@
 """The offline question parser. It reads common forms, and reports the rest as unused instead of guessing."""
 
 import asyncio
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
-from datetime import timedelta
-from typing import NamedTuple, override
+from typing import override
 
-from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, make_period, may_be_proposal, merge_issue
-from negotiation.parsing.interface import Budget, Intent, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.budget import mark_as_budget
+from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
+from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
     make_candidate,
     make_choice,
@@ -17,7 +15,6 @@ from negotiation.parsing.issues import (
     make_subset,
     make_task,
     make_yes_no,
-    mark_as_budget,
     number_duplicates,
 )
 from negotiation.parsing.offline.lists import (
@@ -25,7 +22,6 @@ from negotiation.parsing.offline.lists import (
     ListItem,
     has_alternatives,
     normalise_notation,
-    parse_item,
     remove,
     search,
     split,
@@ -40,6 +36,8 @@ from negotiation.parsing.offline.outline import (
     build_outline,
     name_topic,
 )
+from negotiation.parsing.offline.rules import RuleReader
+from negotiation.parsing.offline.task_plan import read_period, read_task_plan
 from negotiation.parsing.offline.times import (
     complete_positions,
     find_occasion,
@@ -53,7 +51,7 @@ from negotiation.parsing.offline.times import (
     place_items,
     read_time,
 )
-from parley.attributes import OptionAttributes, RoomRules
+from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
 from parley.issues.assignment import AssignmentIssue
@@ -61,27 +59,11 @@ from parley.issues.request import IssueRequest
 from parley.options import Candidate
 from parley.schedule import Period
 from parley.text.detect import detect_language
-from parley.text.durations import parse_minutes, remove_durations
+from parley.text.durations import parse_minutes
 from parley.text.foods import DIET, find_foods
-from parley.text.numerals import parse_count
-from parley.text.prices import parse_prices, remove_prices
+from parley.text.prices import parse_prices
 from parley.text.temporal.zones import find_zones, remove_zones
 from parley.text.words import split_words
-
-_EVERYBODY = r"\b(?:each|every(?:body|one)|per (?:person|head)|nobody|no.one)\b"
-_AT_MOST = (
-    r"\b(?:at most|max(?:imum)?|up to|only|tops|(?:no|not|nobody|nothing|can't|cannot)\b.*\b(?:more than|over))\b"
-)
-_BUDGET = rf"{_AT_MOST}|\b(?:budget|limit|to spend|afford|under|below)\b"
-_WELCOME = (
-    r"^(?:any )?(?:other|more|further) (?:ideas|options|suggestions)(?: are)?(?: also)?(?: welcome)?(?: too)?$"
-    r"|^(?:or )?(?:some|any)(?:thing|where) else$|^open to (?:other )?(?:ideas|suggestions)$"
-)
-
-_THEN = "then "
-_AFTER = "after "
-_APART = "not the same person as "
-_DUE = "due "
 
 _RESTRICTS = (
     r"\b(?:must|ha(?:s|ve) to be|needs(?! to)|only|no|not|never|nobody|nothing|cannot|without|except"
@@ -100,202 +82,6 @@ _KINDS: dict[IssueKind | None, TopicKind] = {
     "day": "time",
     "assignment": "task",
 }
-_MARKED_OPTIONAL = re.compile(r"\b(?P<name>(?:\w+ )?(?P<last>\w+)) \(optional\)", re.IGNORECASE)
-_RULE_WORDS = frozenset(
-    split_words("""a afford all an and at be below budget but can can't cannot do does each every everybody everyone
-    exactly
-    get gets give got has have head in is it keep least limit max maximum may month more most must night no nobody not
-    nothing of on one only our over per person please pp should spare spend stay take takes than the to tops total
-    under up us we with work task tasks job jobs chore chores role roles shift shifts""")
-)
-
-
-@dataclass
-class RuleReader:
-    """Collects rules.
-
-    A clause counts only if every word of it is understood; any other stays in the question.
-    """
-
-    request: ParseRequest
-    rules: RoomRules = field(default_factory=RoomRules)
-    hours: dict[str, float] = field(default_factory=dict[str, float])
-    budget: Budget | None = None
-    optional: list[str] = field(default_factory=list[str])
-
-    def take_rules(self, sentence: str) -> str:
-        """Record the rules in a sentence, and return it without them."""
-        if self._take_attendance(sentence) or self._take(sentence.strip(".?!() ")):
-            return ""
-
-        sentence = _MARKED_OPTIONAL.sub(self._take_optional, sentence)
-        clauses = split(r"[,;:]| - | (?=(?:and|but|with|or) )", sentence.rstrip(".?!"))
-        for clause in clauses:
-            bracket = search(r"\(([^()]*)\)$", clause)
-            is_option_price = parse_prices(clause) and clause != clauses[0] and not search("budget|spend", clause)
-            if not is_option_price and self._take(clause):
-                before, _, after = sentence.partition(clause)
-                sentence = before.rstrip(",; -") + after
-            elif bracket and (not is_option_price or search("budget", bracket[1])) and self._take(bracket[1]):
-                sentence = sentence.replace(bracket[0], "")
-        return sentence.lstrip(",;:.?! ")
-
-    def _take_attendance(self, sentence: str) -> bool:
-        """Record who is optional if a sentence says only who must attend, and return whether it does.
-
-        The forms are "Ana and Ben are required, Cleo is optional" and "Optional: Cleo, Dev".
-        """
-        parts = re.split(r"(?i)\b(?:is |are )?(optional|required)\b", sentence)
-        lists = []
-        for part in parts[::2]:
-            pieces = re.split(r"[,;:.!()]|\band\b", part)
-            lists.append([piece.strip() for piece in pieces if piece.strip()])
-
-        people = [list(map(self.request.find_participant, names)) for names in lists if names]
-        if "?" in sentence or (lists[0] and lists[-1]) or len(people) != len(lists) - 1 or not all(map(all, people)):
-            return False
-
-        for role, uids in zip(parts[1::2], people, strict=True):
-            if role.lower() == "optional":
-                self.optional += filter(None, uids)
-        return True
-
-    def _take_optional(self, match: re.Match[str]) -> str:
-        """Record the participant in "Cleo (optional)", as calendars list guests, and return the text to leave."""
-        uid = self.request.find_participant(match["name"]) or self.request.find_participant(match["last"])
-        if not uid:
-            return match[0]
-        self.optional.append(uid)
-        return match["name"]
-
-    def _take(self, clause: str) -> bool:
-        """Record a clause that is wholly a rule on options, budget, hours or tasks, and return whether it is."""
-        if search(_WELCOME, remove("^(?:and|but) ", clause)):
-            self.rules = self.rules.replace(other_options_welcome=True)
-            return True
-        if len(split(r"[,;]| and ", clause)) > 1:
-            return False
-
-        others = [word for word in split_words(remove_durations(remove_prices(clause))) if word not in _RULE_WORDS]
-        if prices := parse_prices(clause):
-            if others or len(prices) > 1 or self.budget or not search(_BUDGET, clause):
-                return False
-            self.budget = Budget(limit=prices[0], quote=clause)
-            return True
-        if minutes := parse_minutes(clause):
-            return not search("least|month", clause) and self._take_hours(clause, others, minutes / 60)
-        return all(map(parse_count, others)) and self._take_task_count(clause)
-
-    def _take_hours(self, clause: str, others: list[str], hours: float) -> bool:
-        """Record a limit on one person's or everybody's hours, and return whether the clause states one.
-
-        `others` are its words that belong to no rule, which may be a name.
-        """
-        if uid := self.request.find_participant(" ".join(others)):
-            self.hours[uid] = hours
-            return True
-        if others or not (search(_EVERYBODY, clause) and search(rf"{_AT_MOST}|\bhas\b", clause)):
-            return False
-        self.hours = dict.fromkeys(self.request.participants, hours) | self.hours
-        return True
-
-    def _take_task_count(self, clause: str) -> bool:
-        """Record a limit on the number of tasks per person, and return whether the clause states one."""
-        counts = list(filter(None, map(parse_count, split_words(remove(r"\bno.one\b|\bone person\b", clause)))))
-        if len(counts) != 1 or not search(_EVERYBODY, clause):
-            return False
-        if search(r"\b(?:no|not|nobody)\b", clause) and not search(_AT_MOST, clause):
-            return False
-
-        if search("least", clause):
-            bounds = ["min"]
-        elif search("exactly", clause):
-            bounds = ["min", "max"]
-        else:
-            bounds = ["max"]
-        self.rules = self.rules.replace(**{f"{bound}_tasks_each": counts[0] for bound in bounds})
-        return True
-
-
-class TaskPlan(NamedTuple):
-    """The tasks and the period that a question states, and the words that were not understood."""
-
-    tasks: list[AssignmentIssue]
-    period: Period | None
-    unused: list[str]
-
-
-def read_period(text: str, request: ParseRequest) -> Period | None:
-    """Return the days that a text such as "over the next six weeks" or "by 5 March" names, or None."""
-    window = find_window("", text, request.today)
-    if window.last is None or window.last < request.today:
-        return None
-    return make_period(window.first or min(window.last, request.today + timedelta(days=1)), window.last)
-
-
-def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | None:
-    """Read a question such as "Split over 6 weeks: design (10 h), then build (30 h)".
-
-    Return None if it has another form, or says nothing that the general parser cannot read.
-    """
-    heading, _, listed = "".join(sentences[:1]).partition(":")
-    unused = sentences[1:]
-    if unused and not listed.strip():  # a bulleted list
-        listed = unused.pop(0)
-    items = split_items(listed.strip(" .?"))
-    if not any(parse_minutes(fact) for item in items for fact in item.facts):
-        return None
-    is_plain_split = any(topic.kind == "tasks" for topic in build_outline([heading], request.today).topics)
-    if not (is_plain_split or heading.casefold().split()[:1] == ["split"]):
-        return None
-
-    tasks: list[AssignmentIssue] = []
-    for item in items:
-        if tasks and item.label.casefold().startswith(_THEN):
-            item = ListItem(parse_item(item.label[len(_THEN) :]).label, (*item.facts, _AFTER + tasks[-1].name))
-        task, unread = _read_task(item, request)
-        tasks.append(task)
-        unused += unread
-
-    has_rules = any(task.after or task.not_same_person or task.due for task in tasks)
-    dated = read_period(heading, request)
-    period = dated or read_period(heading.replace(" over ", " over the next "), request)
-    if is_plain_split and not has_rules and period == dated:
-        return None  # The general parser also reads shifts and other issues.
-    if not (period or is_plain_split) and heading.split()[1:]:
-        unused.append(heading)
-    return TaskPlan(tasks, period, unused)
-
-
-def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, list[str]]:
-    """Read a task with its hours, order, due date and possible owners. Also return the facts that were not read."""
-    hours = None
-    due = None
-    after: list[str] = []
-    apart: list[str] = []
-    people: list[str] = []
-    unread: list[str] = []
-
-    for fact in item.facts:
-        words = fact.casefold()
-        minutes = parse_minutes(fact)
-        deadline = read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
-        named = [request.find_participant(name) for name in split(" or ", fact)]
-        if words.startswith(_AFTER):
-            after.append(parse_item(fact[len(_AFTER) :]).label)
-        elif words.startswith(_APART):
-            apart.append(parse_item(fact[len(_APART) :]).label)
-        elif deadline:
-            due = deadline.end
-        elif minutes and hours is None:
-            hours = minutes / 60
-        elif all(named):
-            people += filter(None, named)
-        else:
-            unread.append(fact)
-
-    task = make_task(make_candidate(item.label, unread, None, OptionAttributes()), hours, people, request)
-    return task.replace(after=after, not_same_person=apart, due=due), unread
 
 
 class OfflineQuestionParser(QuestionParser):
