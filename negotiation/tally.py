@@ -170,7 +170,7 @@ class _Teller:
         self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
         self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
 
-        self._mediated = None
+        self._mediated: Option | None = None
         self.breach = ""
         if draft or merged.mediated:
             self._mediated, self.breach = admit_mediated(Opinions(self.proposal, self._ballots, now))
