@@ -107,7 +107,8 @@ function renderError(error) {
 
 async function route() {
   viewController?.abort();
-  const { signal } = (viewController = new AbortController());
+  viewController = new AbortController();
+  const { signal } = viewController;
   main.setAttribute("aria-busy", "true");
   main.inert = true; // Anything typed or opened in the outgoing view would be lost.
   const children = await renderView(signal).catch(renderError);

@@ -77,7 +77,8 @@ const getRedirectUri = () => location.origin + location.pathname;
 /** Redirect to the identity provider: the OAuth authorization code flow with PKCE (RFC 7636). */
 export async function signIn() {
   if (!crypto.subtle) throw new Problem({ detail: "Signing in needs a secure connection: open this page over HTTPS." });
-  const [state, verifier] = [randomId(16), randomId(32)];
+  const state = randomId(16);
+  const verifier = randomId(32);
   const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
   sessionStorage.setItem("signing-in", JSON.stringify({ state, verifier, hash: location.hash }));
   const body = {

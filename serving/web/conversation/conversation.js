@@ -36,11 +36,9 @@ export function createConversation(channel) {
     }
     for (const [place, message] of messages.entries()) {
       if (!rows.has(message.id)) rows.set(message.id, h("div"));
-      const [row, colour, answered] = [
-        rows.get(message.id),
-        people.indexOf(message.author),
-        byId.get(message.replies_to),
-      ];
+      const row = rows.get(message.id);
+      const colour = people.indexOf(message.author);
+      const answered = byId.get(message.replies_to);
       if (log.children[place] !== row) log.insertBefore(row, log.children[place] ?? null);
       redraw(row, [message, colour, answered, mayWrite], () => {
         const reply = mayWrite && !message.is_yours && quietButton("Reply", () => composer.replyTo(message));
@@ -98,7 +96,8 @@ export function withdrawButton(noun, consequence, withdraw) {
 
 /** @param {Channel} channel */
 function createComposer(channel) {
-  const [box, reference] = [textBox(), h(".replying")];
+  const box = textBox();
+  const reference = h(".replying");
   /** @type {Message} */
   let answered;
   /** @param {Message} [message] */

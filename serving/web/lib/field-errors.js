@@ -62,7 +62,8 @@ export function showInvalidFields(form) {
  * @param {HTMLFormElement} form @param {Problem} problem
  */
 export function showProblem(form, { errors, message }) {
-  const [placed, rest] = [new Map(), new Set()];
+  const placed = new Map();
+  const rest = new Set();
   for (const error of errors) {
     const names = error.field
       .split(".")

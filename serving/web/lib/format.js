@@ -72,7 +72,8 @@ export const slugify = (name) =>
  * @param {string} start @param {string} end @param {string} timeZone
  */
 export function formatInterval(start, end, timeZone) {
-  const [from, to] = [new Date(start), new Date(end)];
+  const from = new Date(start);
+  const to = new Date(end);
   /** @param {Date} time */
   const isMidnight = (time) => time.toLocaleTimeString(LOCALE, { timeZone }) === "00:00:00";
   if (isMidnight(from) && isMidnight(to))

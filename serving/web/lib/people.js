@@ -32,7 +32,8 @@ export const renderBadges = (names) =>
  */
 export function withSearch(names, list) {
   if (!isLong(names)) return list;
-  const [rows, status] = [[...list.children], h("small", { role: "status" })];
+  const rows = [...list.children];
+  const status = h("small", { role: "status" });
   /** @param {string} query */
   const show = (query) => {
     const matches = rows.filter((_, index) => names[index].toLowerCase().includes(query.trim().toLowerCase()));

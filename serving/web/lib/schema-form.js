@@ -94,7 +94,8 @@ export const record =
 const list =
   (legend, addLabel, make) =>
   (values = []) => {
-    const [rows, parts] = [h(".stack"), new Set()];
+    const rows = h(".stack");
+    const parts = new Set();
     /** @param {unknown} [value] */
     const add = (value) => {
       const part = make(value);

@@ -66,7 +66,9 @@ export async function inboxView({ me }) {
     get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
     renderEmailSettings(me),
   ]);
-  const [waiting, list, more] = [h(".stack.questions", { "aria-live": "polite" }), h("ul.rows"), actions()];
+  const waiting = h(".stack.questions", { "aria-live": "polite" });
+  const list = h("ul.rows");
+  const more = actions();
   /** @type {Map<number, Api.NotificationOut>} By ID, since a new notification shifts the pages. */
   const loaded = new Map();
   /** @type {Api.Question[]} */

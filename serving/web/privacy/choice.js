@@ -25,7 +25,8 @@ const MODES = {
  */
 async function renderChoice(me, project, label, onSaved) {
   const address = { uid: me.uid, id: project };
-  const [status, list] = [h("small"), h(".stack.spoken")];
+  const status = h("small");
+  const list = h(".stack.spoken");
   const reload = async () => {
     const disclosure = await get("/people/{uid}/projects/{id}/disclosure", address);
     status.textContent = disclosure.has_chosen ? "" : `Until you choose, “${MODES[disclosure.mode][0]}” holds.`;

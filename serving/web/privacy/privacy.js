@@ -19,7 +19,8 @@ const VISIBLE = 3; // wordings, and projects
 export async function createSharing(me, reload) {
   const memberships = await get("/people/{uid}/projects", { uid: me.uid });
   const projects = [...memberships, ...(await listGuestProjects(me, memberships))];
-  const [wordings, rooms] = [h(".stack.spoken"), h(".stack")];
+  const wordings = h(".stack.spoken");
+  const rooms = h(".stack");
   /** @param {Api.ProfileOut} profile */
   const show = ({ group, mediator }) =>
     redraw(wordings, [group, mediator], () => renderAudiences(me, { group, mediator }, reload, VISIBLE));

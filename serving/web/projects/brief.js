@@ -6,7 +6,8 @@ import { field, form, input, section, submitButton } from "../lib/widgets.js";
 
 /** @param {string} id */
 export function renderBrief(id) {
-  const [parts, answers] = [h(".stack"), h(".stack", { "aria-live": "polite" })];
+  const parts = h(".stack");
+  const answers = h(".stack", { "aria-live": "polite" });
   const briefForm = form(
     async (data) => {
       const brief = await post("/projects/{id}/brief", { id, body: { topic: data.get("topic") } });

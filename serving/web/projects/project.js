@@ -22,7 +22,8 @@ export async function projectView({ me, id, signal }) {
     ".card",
     form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Continue")),
   );
-  const [rooms, people] = [h("div"), h("div")];
+  const rooms = h("div");
+  const people = h("div");
   const planners = h("div");
   const load = async () => {
     const current = await get("/projects/{id}", { id }).catch((error) => {
@@ -36,7 +37,8 @@ export async function projectView({ me, id, signal }) {
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [project, contextCard] = [await load(), await renderContext(id)];
+  const project = await load();
+  const contextCard = await renderContext(id);
   const { title, description } = project;
   const messages = await renderMessages({ me, id, signal }, project.members);
   poll(load, () => 4, signal);

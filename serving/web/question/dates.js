@@ -20,7 +20,8 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
   /** @type {Row[]} */
   let rows = options.filter(({ start }) => start).map((option) => ({ ...toSlot(option, zone), option }));
   const undated = new Set(options.filter(({ start }) => !start));
-  const [list, hint] = [h("ul.slots", { tabindex: -1 }), h("small")];
+  const list = h("ul.slots", { tabindex: -1 });
+  const hint = h("small");
 
   /** @param {string} day */
   const isChosen = (day) => rows.some((row) => row.day === day);
@@ -95,7 +96,8 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
  * @returns {Api.OptionRequest}
  */
 function toOption(row, zone) {
-  const [{ option }, label] = [row, describeSlot(row)];
+  const { option } = row;
+  const label = describeSlot(row);
   if (option?.label && describeSlot(toSlot(option, zone)) === label) return option;
   /** @type {Api.OptionRequest["attributes"]} */
   const attributes = { ...option?.attributes, categories: ["time"] };

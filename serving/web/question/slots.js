@@ -15,7 +15,8 @@ const USUAL_HOURS = 2; // As for a question that names no end.
 
 /** @param {{ start?: string, end?: string }} interval @param {string} zone @returns {Slot} */
 export function toSlot({ start, end }, zone) {
-  const [first, last] = [readClock(start, zone), readClock(end, zone)];
+  const first = readClock(start, zone);
+  const last = readClock(end, zone);
   const extraDays = countDaysBetween(first.day, last.day) - Number(last.time <= first.time);
   if (first.time === MIDNIGHT && last.time === MIDNIGHT) return { day: first.day, extraDays, from: "", to: "" };
   return { day: first.day, extraDays, from: first.time, to: last.time };
@@ -30,7 +31,8 @@ function findEndTime({ from, to }) {
 
 /** @param {Slot} slot @param {string} zone */
 export function toInterval(slot, zone) {
-  const [from, to] = [slot.from || MIDNIGHT, findEndTime(slot)];
+  const from = slot.from || MIDNIGHT;
+  const to = findEndTime(slot);
   const lastDay = addDays(slot.day, slot.extraDays + Number(to <= from));
   return { start: findInstant(slot.day, from, zone), end: findInstant(lastDay, to, zone) };
 }

@@ -11,7 +11,8 @@ export function createPeriodFields(issues) {
   const periods = issues.map((each) => each.kind === "assignment" && each.period).filter(Boolean);
   const days = periods.flatMap(({ start, end }) => [start, end]).sort();
   const oninput = () => {
-    first.required = last.required = Boolean(days.length || first.value || last.value);
+    last.required = Boolean(days.length || first.value || last.value);
+    first.required = last.required;
     last.min = first.value;
   };
   const [first, last] = [days.at(0), days.at(-1)].map((value) => input("", { type: "date", value, oninput }));

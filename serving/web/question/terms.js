@@ -118,7 +118,8 @@ function renderSecrecy(isSecret) {
 
 /** @param {Record<string, string>} members @param {HTMLInputElement} expected It follows the ticks. */
 function renderParticipants(members, expected) {
-  const [names, entries] = [Object.values(members), Object.entries(members)];
+  const names = Object.values(members);
+  const entries = Object.entries(members);
   /** @param {ControlEvent} event */
   const onchange = ({ target }) => {
     if (expected.value) expected.valueAsNumber += target.checked ? 1 : -1;

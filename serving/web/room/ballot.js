@@ -33,7 +33,8 @@ export function createBallot(onChange) {
 
   /** @param {string} issue @param {Api.BallotRow} row @param {string} timezone */
   const renderRow = (issue, row, timezone) => {
-    const [name, key] = [randomId(), keyOf(issue, row)];
+    const name = randomId();
+    const key = keyOf(issue, row);
     if (marked.get(key) === row.answer) marked.delete(key); // Once it is stored, the server says whether it still holds.
     const isTwins = !findAnswer(issue, row) && Boolean(row.suggested);
     // A click on the twin's own answer changes no radio button, and yet makes that answer the person's.

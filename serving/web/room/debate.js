@@ -19,7 +19,8 @@ export function createDebate({ room_id: id, me, config }) {
     post: (body) => post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } }).finally(announceChange),
     renderActions: (message) => message.is_yours && renderWithdrawal(id, message),
   });
-  const [note, nextPass] = [h("small"), actions()];
+  const note = h("small");
+  const nextPass = actions();
   const expand = button("", () => element.classList.remove("short"), { class: "expand" });
   const element = h("section.stack.debate.short", h("h2", "Conversation"), log, expand, note, composer, nextPass);
   /** @param {Room} state */

@@ -119,7 +119,8 @@ function openReopenDialog({ room_id, may_manage, config }) {
 
 /** @param {Room} state */
 function openClosingTermsDialog(state) {
-  const [expected, deadline] = [expectedField(state.config.expected), deadlineField(state.closes_at)];
+  const expected = expectedField(state.config.expected);
+  const deadline = deadlineField(state.closes_at);
   expected.querySelector("input").required = Boolean(state.config.expected);
   /** @param {HTMLElement} field */
   const isEdited = (field) => field.querySelector("input").value !== field.querySelector("input").defaultValue;

@@ -8,7 +8,9 @@ import { isActive } from "./status.js";
 
 /** Return the `element`, the card for an `email` address, and `update(state)`, which keeps a half-typed address. */
 export function createNextSteps() {
-  const [limits, offer, fields] = [h("p.limits-offer"), h("h2"), h(".stack")];
+  const limits = h("p.limits-offer");
+  const offer = h("h2");
+  const fields = h(".stack");
   const email = createFoldedCard(offer, fields);
   const element = h(".stack", limits);
   /** @type {Promise<Child>} */

@@ -32,7 +32,8 @@ export function showsCard({ rounds, result, has_answered, me }) {
 
 /** Return the `element`, `update(state)` and `unfold()`. */
 export function createOwnBallot() {
-  const [send, progress] = [h("button.primary", "Send my answer"), h("span")];
+  const send = h("button.primary", "Send my answer");
+  const progress = h("span");
   const ballot = createBallot(() => fill(send, describeButton()));
   /** @type {Room} */
   let current;

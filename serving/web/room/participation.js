@@ -37,7 +37,9 @@ const takeSeatAway = ({ room_id, me }, uid, discard_vetoes = false) =>
  * @param {boolean} showsLink Keep the invitation unfolded while the room is open.
  */
 export function createParticipation(showsLink) {
-  const [seatOffer, link, seats] = [h("div"), h(".stack"), h(".stack")];
+  const seatOffer = h("div");
+  const link = h(".stack");
+  const seats = h(".stack");
   const invitation = createFoldedCard(h("h2", "Invite people"), link);
   const people = createFoldedCard(h("h2", "People"), seats);
   /** @param {Room} state */

@@ -12,7 +12,8 @@ const CONFIDENTIAL = "Only you and the mediator, an AI, can read it. It is told 
 
 /** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
 export function createOwnPosition() {
-  const [body, reminder] = [h(".stack"), h("span")];
+  const body = h(".stack");
+  const reminder = h("span");
   const card = createFoldedCard([h("h2", "Your position and note"), " ", reminder], body);
   /** @param {Room} state */
   const update = (state) => {

@@ -12,7 +12,8 @@ const NO_OPINION = 2.5;
 
 /** Return the `element` and `update(state)`. The twin's reasons are loaded only while it is open. */
 export function createWhy() {
-  const [shared, own] = [h(".stack"), h(".stack")];
+  const shared = h(".stack");
+  const own = h(".stack");
   const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, own));
   /** @type {Room} */
   let current;

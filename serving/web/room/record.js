@@ -18,7 +18,8 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
  */
 export function renderOutcome(state) {
   const { record, result, status, room_id: id } = state;
-  const [chosen, action] = [listChosen(state), state.actions.at(-1)];
+  const chosen = listChosen(state);
+  const action = state.actions.at(-1);
   const times = new Set(chosen.map((each) => describeTime(each, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
   /** @param {Api.RecordSection} section */

@@ -73,7 +73,9 @@ async function loadState(me, id, before) {
  * @param {Room} state @param {() => Promise<Room>} refresh @param {AbortSignal} signal
  */
 async function follow(state, refresh, signal) {
-  let [changed, listening, refreshedAt] = [false, false, Date.now()];
+  let changed = false;
+  let listening = false;
+  let refreshedAt = Date.now();
   /** @param {Problem} error */
   const ignoreRetryable = (error) => (error.retryable ? sleep(POLL_MS, signal) : Promise.reject(error));
   /** @param {Problem} error */
@@ -91,7 +93,8 @@ async function follow(state, refresh, signal) {
     }
     await sleep(MIN_REFRESH_MS, signal);
     if (document.hidden || !(changed || Date.now() - refreshedAt > POLL_MS)) continue;
-    [changed, refreshedAt] = [false, Date.now()];
+    changed = false;
+    refreshedAt = Date.now();
     state = (await refresh().catch(handleError)) || state;
   }
 }

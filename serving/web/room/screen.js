@@ -35,13 +35,21 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
  */
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
-  const [shared, ballot, participation] = [createSharedParts(remove), createOwnBallot(), createParticipation(isAlone)];
-  const [own, nextSteps, position] = [createPrivateParts(ballot.unfold), createNextSteps(), createOwnPosition()];
-  const [why, debate, seatRequests] = [createWhy(), createDebate(first), h(".stack")];
+  const shared = createSharedParts(remove);
+  const ballot = createOwnBallot();
+  const participation = createParticipation(isAlone);
+  const own = createPrivateParts(ballot.unfold);
+  const nextSteps = createNextSteps();
+  const position = createOwnPosition();
+  const why = createWhy();
+  const debate = createDebate(first);
+  const seatRequests = h(".stack");
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, shared.outcome, why.element);
-  const [beforeResult, afterResult, folded] = [h(".stack"), h(".stack"), h(".stack")];
+  const beforeResult = h(".stack");
+  const afterResult = h(".stack");
+  const folded = h(".stack");
   const more = h(
     "details.more",
     h("summary", h("h2", "More")),

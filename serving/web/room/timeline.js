@@ -17,7 +17,8 @@ const formatDays = (start, end) =>
 export function renderTimeline({ result, participants }) {
   const { timeline } = result;
   const days = timeline.flatMap(({ start, end }) => [start, end]).sort();
-  const [first, last] = [days.at(0), days.at(-1)];
+  const first = days.at(0);
+  const last = days.at(-1);
   /** @param {Api.DatedTask} row */
   const renderRow = ({ task, person, name, hours, start, end, after }) =>
     h(

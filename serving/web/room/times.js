@@ -9,7 +9,9 @@ import { addDays, findInstant, findOffset } from "../lib/zones.js";
  */
 function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
   if (!first_day || !(start_time || end_time)) return {};
-  const [from, to, zone] = [start_time ?? "00:00:00", end_time ?? "00:00:00", timezone ?? roomZone];
+  const from = start_time ?? "00:00:00";
+  const to = end_time ?? "00:00:00";
+  const zone = timezone ?? roomZone;
   return {
     start: findInstant(first_day, from, zone),
     end: findInstant(addDays(first_day, Number(to <= from)), to, zone),

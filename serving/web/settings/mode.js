@@ -38,7 +38,8 @@ export const renderLlmStep = (me, { model }) =>
 let isAlwaysShown = false;
 
 export async function refreshMode() {
-  const [line, server] = [document.getElementById("mode"), await get("/server")];
+  const line = document.getElementById("mode");
+  const server = await get("/server");
   const trouble = describeTrouble(server);
   const summary = trouble ?? summarise(server);
   line.hidden = !(isAlwaysShown || trouble);

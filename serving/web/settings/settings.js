@@ -25,12 +25,10 @@ const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["fai
 
 /** @param {ViewContext} context */
 export async function settingsView({ me, signal }) {
-  const [lead, controls, results, rereading] = [
-    h("p.lead"),
-    h(".stack"),
-    h(".stack", { "aria-live": "polite" }),
-    h("div"),
-  ];
+  const lead = h("p.lead");
+  const controls = h(".stack");
+  const results = h(".stack", { "aria-live": "polite" });
+  const rereading = h("div");
   const canEdit = canConnectLlm(me);
   /** @type {AbortController} */
   let controller;
@@ -137,7 +135,8 @@ function renderForm(llm, onSaved, test) {
   };
   /** @param {Partial<Api.LlmIn>} values */
   const identify = ({ base_url, name }) => base_url ?? name?.split(":")[0];
-  const [providers, initial] = [Object.keys(presets), llm.name ? llm : presets.OpenAI];
+  const providers = Object.keys(presets);
+  const initial = llm.name ? llm : presets.OpenAI;
   const chosen = providers.find((name) => identify(presets[name]) === identify(initial)) ?? ANY_URL;
   show(initial);
   return form(

@@ -19,7 +19,9 @@ const MIN_DECISIONS = 5; // With fewer, a percentage is mostly chance.
  * @param {ViewContext} context
  */
 export async function profileView({ me, id, signal }) {
-  const [start, summary, accuracy] = [h(".stack"), h(".card.stack"), h(".stack")];
+  const start = h(".stack");
+  const summary = h(".card.stack");
+  const accuracy = h(".stack");
   let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.
   const load = async () => {
     const profile = await get("/twin/{uid}/profile", { uid: me.uid });

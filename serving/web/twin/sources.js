@@ -43,7 +43,9 @@ const MAX_BATCH_BYTES = 100 * 1024 * 1024;
  * @param {AbortSignal} signal
  */
 export async function createSources(me, open, onChange, signal) {
-  const [status, files, connected] = [h("span"), h(".stack"), h("ul.rows")];
+  const status = h("span");
+  const files = h(".stack");
+  const connected = h("ul.rows");
   const element = h("details.card", { open, ontoggle: () => refresh() }, h("summary", h("h2", "Sources"), " ", status));
   /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
@@ -197,7 +199,9 @@ const nameFiles = (files) =>
  * @param {Session} me @param {Api.UploadStatus} status @param {Action} reload
  */
 function createUploadRow(me, { upload_id: id, files }, reload) {
-  const [header, body, usage] = [h(".part"), h(".stack"), h(".part")];
+  const header = h(".part");
+  const body = h(".stack");
+  const usage = h(".part");
   const undo = () =>
     openFormDialog(
       `Undo the import of ${nameFiles(files)}?`,
