@@ -26,7 +26,7 @@ export async function loadSession() {
     return { auth, ...caller, ...(caller.registered && (await get("/people/{uid}", { uid: caller.person }))) };
   const uid = sessionStorage.getItem("person") ?? localStorage.getItem("person");
   if (uid) sessionStorage.setItem("person", uid);
-  return { auth, ...caller, ...caller.people.find((each) => each.uid === uid) };
+  return { auth, ...caller, ...caller.people.find((person) => person.uid === uid) };
 }
 
 /** @param {Problem} error */
@@ -51,7 +51,7 @@ export function actAs(uid) {
  */
 export async function createPerson(me, name) {
   const plain = slugify(name) || "person";
-  const uid = me.person ?? (me.people.some((each) => each.uid === plain) ? `${plain}-${randomId(3)}` : plain);
+  const uid = me.person ?? (me.people.some((person) => person.uid === plain) ? `${plain}-${randomId(3)}` : plain);
   await put("/people/{uid}", { uid, body: { name, timezone: getTimezone() } });
   if (me.owner) actAs(uid);
   return uid;

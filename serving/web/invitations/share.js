@@ -76,7 +76,7 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
       h("small", "Somebody was removed, so you approve whoever uses this link now. A new link needs no approval."),
   ];
   const load = async () => {
-    const link = (await get("/projects/{id}/links", { id: project })).find((each) => each.room === room);
+    const link = (await get("/projects/{id}/links", { id: project })).find((projectLink) => projectLink.room === room);
     fill(
       element,
       me.owner &&

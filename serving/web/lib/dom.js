@@ -41,7 +41,7 @@ export function fill(element, ...children) {
 
 /** @param {Element} parent @param {string} selector */
 export const findAll = (parent, selector) =>
-  [...parent.querySelectorAll(selector)].filter((each) => each instanceof HTMLElement);
+  [...parent.querySelectorAll(selector)].filter((element) => element instanceof HTMLElement);
 
 const renderedData = new WeakMap();
 
@@ -55,7 +55,7 @@ export function redraw(element, data, draw) {
   renderedData.set(element, fingerprint);
   const listFocusable = () => findAll(element, "a, button, input, select, summary");
   const before = listFocusable();
-  const focused = before.findIndex((each) => each === document.activeElement);
+  const focused = before.findIndex((control) => control === document.activeElement);
   const opened = [...element.querySelectorAll("details[id][open]")].map((details) => details.id);
   fill(element, draw());
   for (const id of opened) document.getElementById(id)?.setAttribute("open", "");

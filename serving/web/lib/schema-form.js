@@ -163,7 +163,7 @@ export function listChoices(property) {
   const values = schema["x-currency"] ? Object.keys(CURRENCIES) : schema.enum;
   if (!values) return null;
   const choices = values.map((value) => [value, capitalise(value.replaceAll("_", " "))]);
-  const isNullable = property.anyOf?.some((each) => each.type === "null");
+  const isNullable = property.anyOf?.some((variant) => variant.type === "null");
   return isNullable ? [["", "Any"], ...choices] : choices;
 }
 

@@ -57,7 +57,9 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
 function announces(notification, questions) {
   /** @param {Api.Question} question */
   const findAnnouncement = ({ kind }) => (ANNOUNCEMENTS.includes(kind) ? kind : "question");
-  return questions.some((each) => each.room === notification.room_id && findAnnouncement(each) === notification.kind);
+  return questions.some(
+    (question) => question.room === notification.room_id && findAnnouncement(question) === notification.kind,
+  );
 }
 
 /** @param {ViewContext} context */
@@ -75,12 +77,12 @@ export async function inboxView({ me }) {
   let questions = [];
   let offset = 0;
   const showList = () => {
-    const news = [...loaded.values()].filter((each) => !announces(each, questions));
+    const news = [...loaded.values()].filter((notification) => !announces(notification, questions));
     fill(list, news.map(renderNotification)).hidden = !news.length;
   };
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
-    for (const each of notifications) loaded.set(each.id, each);
+    for (const notification of notifications) loaded.set(notification.id, notification);
     showList();
     offset += PAGE_SIZE;
     fill(
@@ -97,7 +99,7 @@ export async function inboxView({ me }) {
     questions = found;
     fill(
       waiting,
-      questions.map((each) => renderQuestion(each, () => navigate())),
+      questions.map((question) => renderQuestion(question, () => navigate())),
     );
     showList();
   });

@@ -96,7 +96,7 @@ function renderRatings(card, send, room) {
  */
 export function showConflicts(conflicts, onClose = () => {}) {
   if (!conflicts.length) return onClose();
-  const cards = conflicts.map((each) => renderQuestion(each, () => navigate(path`#/rooms/${each.room}`)));
+  const cards = conflicts.map((conflict) => renderQuestion(conflict, () => navigate(path`#/rooms/${conflict.room}`)));
   const dialog = openDialog(
     "Saved, but there is a conflict",
     h(".stack", cards, actions(button("Not now", () => dialog.close()))),

@@ -45,7 +45,7 @@ export function renderWording(me, { id, text }, audience, reload) {
  */
 export function renderAudiences(me, { group, mediator, kept = [] }, reload, visible = Infinity) {
   /** @param {Api.Source[]} wordings @param {string} audience */
-  const render = (wordings, audience) => wordings.map((each) => renderWording(me, each, audience, reload));
+  const render = (wordings, audience) => wordings.map((wording) => renderWording(me, wording, audience, reload));
   return [
     h(
       "small",

@@ -41,7 +41,7 @@ export async function createSharing(me, reload) {
     fill(
       rooms,
       h("small", note),
-      used.map((each) => renderUse(each, names)),
+      used.map((disclosure) => renderUse(disclosure, names)),
     );
   };
   return { element, show, log: h("details.card", { ontoggle }, h("summary", h("h2", "What it has used")), rooms) };

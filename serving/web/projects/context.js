@@ -120,7 +120,7 @@ function editEntry(save, { id, text, value } = {}) {
   const kind = select("type", names, { chosen: id && (value?.type ?? "note"), onchange: show });
   /** @param {Fields} data */
   const submit = (data) => {
-    const given = Object.fromEntries([...data].filter(([, each]) => each.trim()));
+    const given = Object.fromEntries([...data].filter(([, fieldValue]) => fieldValue.trim()));
 
     return save({ text: given.text, value: getType().read?.(given, value ?? {}), supersedes: id });
   };

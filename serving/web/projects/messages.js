@@ -48,8 +48,8 @@ export async function renderMessages({ me, id, signal }, members) {
   /** @param {Api.ProjectMessage[]} messages New or changed ones. Those before the loaded pages are left out. */
   const add = (messages) => {
     const oldest = page.older ? page.messages[0].number : 0;
-    for (const each of messages) {
-      if (each.number >= oldest) known.set(each.id, { ...each, is_yours: each.author === me.uid });
+    for (const message of messages) {
+      if (message.number >= oldest) known.set(message.id, { ...message, is_yours: message.author === me.uid });
     }
     const ordered = [...known.values()].sort((a, b) => a.number - b.number);
     show(ordered, members, true);

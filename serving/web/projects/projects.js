@@ -21,7 +21,7 @@ export async function projectListView({ me }) {
     h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
     h(
       ".stack",
-      me.invitations.map((each) => renderInvitation(me, each)),
+      me.invitations.map((invitation) => renderInvitation(me, invitation)),
       h(".grid", mine.map(card)),
       renderGuestRooms(await listGuestRooms(me, mine)),
       actions(
@@ -62,7 +62,7 @@ export function editProject(me, { id, title = "", description = "", members = []
   /** @param {Fields} data */
   const save = async (data) => {
     const invitees = splitItems(data.get("invited") ?? "", ",");
-    const wrong = invitees.find((each) => !/^[a-z0-9_-]{1,64}$/.test(each));
+    const wrong = invitees.find((invitee) => !/^[a-z0-9_-]{1,64}$/.test(invitee));
     if (wrong)
       throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
     // Whoever is left out is removed, so those who have joined since the dialog opened are kept.

@@ -60,7 +60,7 @@ export async function askView({ me, id }, earlier) {
   const groups = id
     ? []
     : (await get("/people/{uid}/projects", { uid: me.uid })).filter(({ members }) => members.length > 1);
-  const groupLinks = actions(groups.map((each) => h("a.button", { href: path`#/ask/${each.id}` }, each.title)));
+  const groupLinks = actions(groups.map((group) => h("a.button", { href: path`#/ask/${group.id}` }, group.title)));
   if (!id && !me.may_create_projects)
     return h(
       ".narrow",
@@ -206,7 +206,8 @@ function renderPreview(
 function applyTerms(issue, participants, offersAbstention) {
   const { kind, options } = issue;
   if (kind === "assignment") return { ...issue, options: options.filter(({ id }) => participants.includes(id)) };
-  const lacksAbstention = options.length > 0 && options.every((each) => each.attributes?.stands_for !== "abstention");
+  const lacksAbstention =
+    options.length > 0 && options.every((option) => option.attributes?.stands_for !== "abstention");
   if (offersAbstention && kind === "choice" && lacksAbstention) return { ...issue, options: [...options, ABSTAIN] };
   return issue;
 }

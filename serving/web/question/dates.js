@@ -39,7 +39,7 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
   /** @param {Row} row @param {Api.OptionRequest} [option] */
   const remove = (row, option) => {
     undated.delete(option);
-    show(rows.filter((each) => each !== row));
+    show(rows.filter((otherRow) => otherRow !== row));
     list.focus();
   };
   /** @param {Row} row */

@@ -44,7 +44,7 @@ export function createIssueEditor(understanding, setting) {
     return findAll(block.element, "input")[0];
   };
   const additions = actions(
-    !(setting.isFixed && understanding.issues.some((each) => "occasion" in each && each.occasion)) &&
+    !(setting.isFixed && understanding.issues.some((issue) => "occasion" in issue && issue.occasion)) &&
       quietButton("Also decide a date", () => append({ kind: "day", name: "day" }).focus(), {
         class: "quiet add add-date",
       }),
@@ -60,7 +60,9 @@ export function createIssueEditor(understanding, setting) {
   const read = () => {
     const isTimeOpen = [...blocks].some((block) => block.getKind() === "day");
     const issues = [...blocks].map((block) => block.read(isTimeOpen));
-    return issues.map((each) => (each.kind === "assignment" ? { ...each, period: period.read(each.period) } : each));
+    return issues.map((issue) =>
+      issue.kind === "assignment" ? { ...issue, period: period.read(issue.period) } : issue,
+    );
   };
 
   for (const issue of understanding.issues) if (issue.kind !== "plan") append(issue);

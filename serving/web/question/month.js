@@ -20,8 +20,8 @@ function listDays(day) {
   const nextMonth = findFirstOfMonth(addDays(first, 31));
   const sinceMonday = (new Date(first).getUTCDay() + 6) % 7;
   const days = [];
-  for (let each = addDays(first, -sinceMonday); each < nextMonth || days.length % 7; each = addDays(each, 1))
-    days.push(each);
+  for (let date = addDays(first, -sinceMonday); date < nextMonth || days.length % 7; date = addDays(date, 1))
+    days.push(date);
   return days;
 }
 

@@ -40,7 +40,7 @@ export function toInterval(slot, zone) {
 /** @param {Slot} slot @param {Intl.DateTimeFormatOptions} [parts] */
 export function describeDays({ day, extraDays }, parts) {
   const days = extraDays ? [day, addDays(day, extraDays)] : [day];
-  return days.map((each) => formatDay(each, parts)).join(" to ");
+  return days.map((boundaryDay) => formatDay(boundaryDay, parts)).join(" to ");
 }
 
 /**

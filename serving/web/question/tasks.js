@@ -8,7 +8,7 @@ import { field, input } from "../lib/widgets.js";
 
 /** @param {Api.Understanding["issues"]} issues */
 export function createPeriodFields(issues) {
-  const periods = issues.map((each) => each.kind === "assignment" && each.period).filter(Boolean);
+  const periods = issues.map((issue) => issue.kind === "assignment" && issue.period).filter(Boolean);
   const days = periods.flatMap(({ start, end }) => [start, end]).sort();
   const oninput = () => {
     last.required = Boolean(days.length || first.value || last.value);

@@ -79,22 +79,22 @@ export function createBallot(onChange) {
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
   const render = (sections, timezone) => {
-    shown = sections.filter((each) => each.rows.length || each.accepts_ideas);
+    shown = sections.filter((section) => section.rows.length || section.accepts_ideas);
     /** @param {Api.BallotSection} section */
     const titleOf = (section) => {
       if (section.kind === "assignment") return "Would you take this on?";
       return shown.length > 1 ? capitalise(section.issue) : "What works for you?";
     };
-    /** @param {Api.BallotSection} each */
-    const renderSection = (each) => [
-      each.rows.map((row) => renderRow(each.issue, row, timezone)),
-      each.accepts_ideas && renderIdea(each),
+    /** @param {Api.BallotSection} section */
+    const renderSection = (section) => [
+      section.rows.map((row) => renderRow(section.issue, row, timezone)),
+      section.accepts_ideas && renderIdea(section),
     ];
     return [...new Set(shown.map(titleOf))].map((title) =>
       h(
         "fieldset.mark-section",
         h("legend", title),
-        shown.filter((each) => titleOf(each) === title).map(renderSection),
+        shown.filter((section) => titleOf(section) === title).map(renderSection),
       ),
     );
   };

@@ -24,7 +24,7 @@ export const isLong = ({ label, text, facts = [] }) => [label, ...facts].join(" 
  * @param {Room["issues"][number] | undefined} issue @param {string} id
  */
 export function findSubject(issue, id) {
-  const candidate = issue?.candidates.find((each) => each.id === id);
+  const candidate = issue?.candidates.find((offered) => offered.id === id);
   return issue && "subject" in issue && !candidate?.text ? issue.subject : candidate;
 }
 

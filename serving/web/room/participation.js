@@ -87,7 +87,7 @@ export function watchSeatRequests(element, state, signal) {
   const load = async () => {
     const asked = await get("/people/{uid}/questions", { uid: state.me.uid, room: state.room_id, signal });
     const requests = asked.filter(({ kind }) => kind === "seat");
-    redraw(element, requests, () => requests.map((each) => renderQuestion(each, announceChange, state)));
+    redraw(element, requests, () => requests.map((request) => renderQuestion(request, announceChange, state)));
   };
   load();
   poll(load, () => POLL_SECONDS, signal);

@@ -20,7 +20,7 @@ export function renderOutcome(state) {
   const { record, result, status, room_id: id } = state;
   const chosen = listChosen(state);
   const action = state.actions.at(-1);
-  const times = new Set(chosen.map((each) => describeTime(each, state)));
+  const times = new Set(chosen.map((candidate) => describeTime(candidate, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
   /** @param {Api.RecordSection} section */
   const repeatsHeadline = ({ name, lines }) =>
@@ -29,7 +29,7 @@ export function renderOutcome(state) {
   return [
     h("h2.headline", { dir: "auto" }, record.headline),
     [...times].map((time) => h("p", capitalise(time))),
-    record.sections.filter((each) => OUTCOME.includes(each.name) && !repeatsHeadline(each)).map(renderSection),
+    record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     result?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
@@ -69,10 +69,10 @@ function renderSection({ name, title, lines }) {
  * @param {Room} state
  */
 function listChosen({ result, issues }) {
-  const motions = issues.filter((each) => each.kind === "yes_no");
+  const motions = issues.filter((issue) => issue.kind === "yes_no");
   return (result?.winner?.choices ?? []).flatMap(({ issue, candidates }) => {
     const subject = motions.find(({ name }) => name === issue)?.subject;
-    return candidates.map((each) => (each.id === "yes" && subject ? subject : each));
+    return candidates.map((candidate) => (candidate.id === "yes" && subject ? subject : candidate));
   });
 }
 
@@ -92,7 +92,7 @@ function renderRemedies(state) {
       submitButton("Accept this time"),
     );
   return [
-    state.result.best_attended.map((each) => button(`Accept ${each.label}`, () => accept(each))),
+    state.result.best_attended.map((alternative) => button(`Accept ${alternative.label}`, () => accept(alternative))),
     pending.includes("unused") && button("Decide without that part", confirm),
     pending.includes("context") && button("It fits the project’s context", confirm),
   ];

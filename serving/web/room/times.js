@@ -53,6 +53,6 @@ export function describeTime(candidate, state) {
  * @param {string} text @param {Api.Candidate[]} candidates @param {Api.RoomState} state
  */
 export function withLocalTimes(text, candidates, state) {
-  const times = new Set(candidates.map((each) => describeLocalTime(each, state)).filter(Boolean));
+  const times = new Set(candidates.map((candidate) => describeLocalTime(candidate, state)).filter(Boolean));
   return times.size ? `${text} (${[...times].join("; ")})` : text;
 }

@@ -23,9 +23,9 @@ export function openVoteDialog(state, send) {
   };
   /** @param {Api.Option} option */
   const favourite = ({ id, choices, wording }) => {
-    const candidates = choices.flatMap((each) => each.candidates);
+    const candidates = choices.flatMap((choice) => choice.candidates);
     const parts = choices.map(({ issue, candidates: chosen }) => {
-      const labels = chosen.map((each) => each.label).join(", ");
+      const labels = chosen.map((candidate) => candidate.label).join(", ");
       return choices.length > 1 ? `${issue}: ${labels}` : labels;
     });
     const label = withLocalTimes(
@@ -42,11 +42,11 @@ export function openVoteDialog(state, send) {
       h("legend", capitalise(name)),
       h(
         ".rows.ballot",
-        candidates.map((each) =>
+        candidates.map((candidate) =>
           h(
             "label.spread",
-            h("span", withLocalTimes(each.label, [each], state)),
-            select(`${name}: ${each.label}`, SCORES),
+            h("span", withLocalTimes(candidate.label, [candidate], state)),
+            select(`${name}: ${candidate.label}`, SCORES),
           ),
         ),
       ),

@@ -38,7 +38,7 @@ export async function renderAccounts(me) {
     const accounts = await get("/accounts", { search: search.value, limit: PAGE_SIZE + 1 });
     fill(
       list,
-      accounts.slice(0, PAGE_SIZE).map((each) => renderAccount(each, me, load)),
+      accounts.slice(0, PAGE_SIZE).map((account) => renderAccount(account, me, load)),
       accounts.length > PAGE_SIZE && h("small", "There are more. Search to find them."),
       accounts.length === 0 && h("small", "No account was found."),
     );

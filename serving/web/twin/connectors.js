@@ -54,7 +54,7 @@ export const renderConnectors = (me, connectors, reload) =>
   actions(
     Object.entries(CONNECTORS).map(([kind, { title }]) =>
       button(title, () => {
-        const { setup } = connectors.find((each) => each.kind === kind);
+        const { setup } = connectors.find((connector) => connector.kind === kind);
         if (setup.length) return explainSetup(me, kind, setup);
         if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, reload);
         return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);

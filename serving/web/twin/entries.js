@@ -43,7 +43,9 @@ export function createEntries(me, reload) {
     profile = latest;
     const query = search.value.trim().toLowerCase();
     const others = profile.entries.filter(({ id }) => !profile.summary.limits.includes(id));
-    const found = others.filter((each) => `${each.description} ${each.evidence.quote}`.toLowerCase().includes(query));
+    const found = others.filter((entry) =>
+      `${entry.description} ${entry.evidence.quote}`.toLowerCase().includes(query),
+    );
     redraw(list, found, () => Object.entries(KINDS).map(([kind, title]) => renderKind(kind, title, found)));
   };
   /** @param {string} kind @param {string} title @param {Api.ProfileEntryOut[]} found */

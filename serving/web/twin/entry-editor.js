@@ -16,7 +16,7 @@ let valueSchemas;
 export async function loadValueSchemas() {
   if (!valueSchemas) {
     const schemas = await getSchemas();
-    const values = schemas.EntryIn.properties.value.oneOf.map((each) => schemas[nameReference(each.$ref)]);
+    const values = schemas.EntryIn.properties.value.oneOf.map((variant) => schemas[nameReference(variant.$ref)]);
     valueSchemas = Object.fromEntries(values.map((schema) => [schema.properties.type.const, schema]));
   }
   return valueSchemas;

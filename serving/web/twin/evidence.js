@@ -65,8 +65,8 @@ async function fetchExcerpt(me, { source, span, quote }) {
  * @param {Session} me @param {Api.Evidence[]} evidence @param {number} visible
  */
 export function renderQuotes(me, evidence, visible = 3) {
-  const distinct = evidence.filter((each) => each === evidence.find(({ quote }) => quote === each.quote));
-  const all = distinct.map((each) => renderQuote(me, each));
+  const distinct = evidence.filter((citation) => citation === evidence.find(({ quote }) => quote === citation.quote));
+  const all = distinct.map((citation) => renderQuote(me, citation));
   if (visible) return fold(all, visible);
   return all.length > 0 && h("details", h("summary", `Evidence (${all.length})`), h(".stack", all));
 }

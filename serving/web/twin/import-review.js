@@ -19,14 +19,17 @@ export function renderReview(me, review, reload) {
     ...authorship
       .filter((group) => group.needs_answer)
       .map((group) => h(".asked.stack", h("p", group.description), renderSpeakerForm(me, group, reload))),
-    ...replacements.filter(({ state }) => state === "asked").map((each) => renderReplacement(me, each, reload)),
+    ...replacements
+      .filter(({ state }) => state === "asked")
+      .map((replacement) => renderReplacement(me, replacement, reload)),
   ];
-  const speakers = authorship.filter((group) => !group.needs_answer).map((each) => renderSpeakers(me, each, reload));
+  const speakers = authorship.filter((group) => !group.needs_answer).map((group) => renderSpeakers(me, group, reload));
   const versions = replacements
     .filter(({ state }) => state !== "asked")
-    .map((each) => renderReplacement(me, each, reload));
+    .map((replacement) => renderReplacement(me, replacement, reload));
   /** @param {Api.Source[]} wordings @param {string} audience */
-  const renderWordings = (wordings, audience) => wordings.map((each) => renderWording(me, each, audience, reload));
+  const renderWordings = (wordings, audience) =>
+    wordings.map((wording) => renderWording(me, wording, audience, reload));
   const release = () => post("/uploads/{id}/release", { id: review.upload_id }).then(reload);
   return [
     renderPart("Please answer", questions, 2),
@@ -68,7 +71,7 @@ function renderSpeakers(me, group, reload) {
       }),
     );
   };
-  const label = group.speakers.some((each) => each.is_person) ? "That is not me" : "I am one of them";
+  const label = group.speakers.some((speaker) => speaker.is_person) ? "That is not me" : "I am one of them";
   return h(
     "div",
     h("p", group.description),

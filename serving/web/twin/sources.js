@@ -68,7 +68,7 @@ export async function createSources(me, open, onChange, signal) {
     busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
     const state = describeState(uploads, connections);
     redraw(status, state, () => state && tag(state, "fair"));
-    redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, reload)));
+    redraw(connected, connections, () => connections.map((connection) => renderConnection(me, connection, reload)));
     for (const upload of uploads) {
       if (!rows.has(upload.upload_id)) rows.set(upload.upload_id, createUploadRow(me, upload, reload));
       rows.get(upload.upload_id).showStatus(upload);

@@ -13,7 +13,7 @@ export function renderSummary(me, { summary, entries, unread }, reload) {
   const { limits, account, unconfirmed } = summary;
   /** @param {string} id */
   const find = (id) => entries.find((entry) => entry.id === id);
-  const isAllNew = limits.every((id) => unconfirmed.includes(id)) && !account.some((each) => each.confirmed);
+  const isAllNew = limits.every((id) => unconfirmed.includes(id)) && !account.some((sentence) => sentence.confirmed);
   /** @param {boolean} isConfirmed */
   const markNew = (isConfirmed) => !isConfirmed && !isAllNew && tag("new", "fair");
   /** @param {Api.ValueStatement} sentence */
@@ -51,7 +51,7 @@ export function renderSummary(me, { summary, entries, unread }, reload) {
     account.length
       ? h(
           "ul.lines",
-          account.map((each) => renderLine(each.text, markNew(each.confirmed), () => correct(each))),
+          account.map((sentence) => renderLine(sentence.text, markNew(sentence.confirmed), () => correct(sentence))),
         )
       : h(
           "small",
@@ -114,7 +114,7 @@ function renderUnread(me, sentences, reload) {
     );
   const rows = sentences.map(renderRow);
   if (rows.length > 1) rows.at(-1).append(actions(quietButton(`No to all ${rows.length}`, () => dismiss(sentences))));
-  const affected = sentences.some((each) => each.failed) ? "results" : "results about food or a place";
+  const affected = sentences.some((sentence) => sentence.failed) ? "results" : "results about food or a place";
   return h(
     ".asked.stack.entry",
     { role: "group", "aria-label": "Is this a limit?" },
