@@ -13,11 +13,7 @@ from graphiti_core.search.search_config import (
     NodeSearchMethod,
     SearchConfig,
 )
-from graphiti_core.search.search_filters import (
-    ComparisonOperator,
-    DateFilter,
-    SearchFilters,
-)
+from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
 from graph.ontology import LOG_RELATIONS, RELATIONS, Label, Relation

@@ -16,10 +16,7 @@ from graphiti_core.driver.driver import GraphDriver, GraphProvider
 from graphiti_core.driver.search_interface.search_interface import SearchInterface
 from graphiti_core.edges import EntityEdge
 from graphiti_core.nodes import EntityNode
-from graphiti_core.search.search_filters import (
-    SearchFilters,
-    edge_search_filter_query_constructor,
-)
+from graphiti_core.search.search_filters import SearchFilters, edge_search_filter_query_constructor
 from graphiti_core.search.search_utils import fulltext_query
 
 from graph.queries import ENTITY_COLUMNS, FACT_COLUMNS

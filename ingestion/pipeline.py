@@ -13,9 +13,7 @@ import math
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
-from ingestion.parsers.base import (
-    RejectedInputError,
-)
+from ingestion.parsers.base import RejectedInputError
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter

@@ -3,11 +3,7 @@
 import re
 from collections.abc import Mapping
 
-from ingestion.connectors.base import (
-    access_error,
-    retryable_error,
-    silence_loggers,
-)
+from ingestion.connectors.base import access_error, retryable_error, silence_loggers
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError

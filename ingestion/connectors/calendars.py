@@ -10,13 +10,7 @@ from uuid import uuid4
 
 from pydantic import Field, SecretStr
 
-from ingestion.connectors.base import (
-    ConnectorConfig,
-    FetchedFile,
-    FetchResult,
-    parse_config,
-    retryable_error,
-)
+from ingestion.connectors.base import ConnectorConfig, FetchedFile, FetchResult, parse_config, retryable_error
 from ingestion.connectors.calendar_requests import parse_url, send_request
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.ics import LIVE_HEADER, IcsParser

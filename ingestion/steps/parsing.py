@@ -9,11 +9,7 @@ from ingestion.events.authorship import adapt_upload
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.events.upload import UploadContext
-from ingestion.parsers.base import (
-    ParsedDocument,
-    ParseOptions,
-    RejectedInputError,
-)
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.steps.stores import IngestionStores
 from memory.journal.uploads import FileJob
 from parley.errors import IngestionError

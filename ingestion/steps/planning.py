@@ -7,9 +7,7 @@ from itertools import batched
 from ingestion.events.authorship import build_item_id
 from ingestion.events.statements import collect_sources
 from ingestion.events.versions import find_settled
-from ingestion.parsers.base import (
-    Item,
-)
+from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.stores import IngestionStores

@@ -6,11 +6,7 @@ from datetime import datetime
 
 from ingestion.events.chunking import Wordpieces
 from ingestion.events.statements import FoldEntries
-from ingestion.parsers.base import (
-    DEFAULT_OCR_LANGUAGES,
-    DEFAULT_SPEECH_MODEL,
-    ParseOptions,
-)
+from ingestion.parsers.base import DEFAULT_OCR_LANGUAGES, DEFAULT_SPEECH_MODEL, ParseOptions
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal

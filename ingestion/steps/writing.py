@@ -16,9 +16,7 @@ from ingestion.events.normalise import mark_private
 from ingestion.events.statements import build_statement_events
 from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
 from ingestion.extraction.llm import measure_source, trim_context
-from ingestion.parsers.base import (
-    Item,
-)
+from ingestion.parsers.base import Item
 from ingestion.replacements.store import ReplacementStore
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.planning import ImportPlan

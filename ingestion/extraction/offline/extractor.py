@@ -15,18 +15,13 @@ from zoneinfo import ZoneInfo
 from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.offline.clauses import (
-    make_word_set,
-)
+from ingestion.extraction.offline.clauses import make_word_set
 from ingestion.extraction.offline.languages import read_other_languages
 from ingestion.extraction.offline.pasted import find_unclear_start
 from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies
 from ingestion.extraction.offline.segments import LayoutSegment, read_field, split_segments
 from ingestion.extraction.offline.unread import UnreadFinder
-from ingestion.extraction.offline.values import (
-    ExtractionContext,
-    Finding,
-)
+from ingestion.extraction.offline.values import ExtractionContext, Finding
 from ingestion.extraction.privacy import PrivacyFilter
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText

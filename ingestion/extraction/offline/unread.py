@@ -3,26 +3,14 @@
 import re
 from collections.abc import Sequence
 
-from ingestion.extraction.offline.clauses import (
-    is_fragment,
-    make_clause,
-    make_word_set,
-    split_clauses,
-)
+from ingestion.extraction.offline.clauses import is_fragment, make_clause, make_word_set, split_clauses
 from ingestion.extraction.offline.predicates import split_reason
 from ingestion.extraction.offline.segments import LayoutSegment
-from ingestion.extraction.offline.values import (
-    CONDITION_NAME,
-    Finding,
-)
+from ingestion.extraction.offline.values import CONDITION_NAME, Finding
 from parley.profile.extraction import SourceText
 from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_sentence
-from parley.text.foods import (
-    find_foods,
-    mentions_allergy,
-    mentions_food_limit,
-)
+from parley.text.foods import find_foods, mentions_allergy, mentions_food_limit
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 
