@@ -2,26 +2,24 @@
 
 import asyncio
 import hashlib
-import logging
 import os
 import re
 import secrets
 import tempfile
 import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-import httpx
-import jwt
+from joserfc import jws, jwt
+from joserfc.errors import ClaimError, InvalidClaimError, JoseError
+from joserfc.jwk import Key, OctKey
 
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
 from parley.settings import AuthSettings
-
-log = logging.getLogger(__name__)
 
 _KEY_CACHE_S = 300.0
 LOCAL_ISSUER = "local"
@@ -33,6 +31,8 @@ _OPERATE = "operate"
 _ASYMMETRIC_ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA")
 _LEEWAY_S = 5  # Allowed clock skew.
 _DERIVED_UID_PREFIX = "u-"
+_UNREADABLE = (JoseError, ValueError, TypeError, AttributeError, RecursionError)
+"""What joserfc raises for a bad token. A header of the wrong shape gives Python's own errors."""
 
 
 @dataclass(frozen=True)
@@ -106,11 +106,15 @@ def issue_local_token(
         hours: How long it is valid.
         cluster_key: Signs it instead of the folder's key.
     """
-    roles = [*(_PLAN + project for project in plans), *([_OPERATE] if operator else [])]
+    roles = [_PLAN + project for project in plans]
+    if operator:
+        roles.append(_OPERATE)
+
     now = time.time()
     claims = {"iss": LOCAL_ISSUER, "aud": LOCAL_ISSUER, "sub": name, "iat": now, "exp": int(now + hours * 3600)}
     program = {"client_id": name, "scope": " ".join(roles)} if roles else {}
-    return jwt.encode(claims | program, cluster_key or load_local_key(folder), "HS256")
+    key = OctKey.import_key(cluster_key or load_local_key(folder))
+    return jwt.encode({"alg": "HS256"}, claims | program, key)
 
 
 def load_local_key(folder: Path) -> bytes:
@@ -135,12 +139,12 @@ class IssuerKeys:
         self._auth = auth
         self._pause_s = pause_s
         self._clock = clock
-        self._keys: dict[str | None, jwt.PyJWK] = {}
+        self._keys: dict[str | None, Key] = {}
         self._tried_at = float("-inf")
         self._reachable = False
         self._refresh_lock = asyncio.Lock()
 
-    async def get_key(self, id: str | None) -> jwt.PyJWK:
+    async def get_key(self, id: str | None) -> Key:
         """Return the signing key with this ID.
 
         Raises:
@@ -152,6 +156,7 @@ class IssuerKeys:
                 if self._tried_at <= requested_at:
                     await asyncio.sleep(max(0.0, self._tried_at + self._pause_s - self._clock()))
                     await self._refresh()
+
         if id in self._keys:
             return self._keys[id]
         if self._reachable:
@@ -160,22 +165,13 @@ class IssuerKeys:
 
     async def _refresh(self) -> None:
         """Fetch the keys. If that fails, the cached ones stay valid."""
-        try:
-            async with httpx.AsyncClient(timeout=5) as http:
-                published = (await http.get(await self._find_jwks_url(http))).raise_for_status().json()
-            keys = [key for key in jwt.PyJWKSet(published["keys"]).keys if key.public_key_use in (None, "sig")]
-            self._keys = {key.key_id: key for key in keys}
-            self._reachable = True
-        except (httpx.HTTPError, jwt.PyJWTError, ValueError, KeyError, TypeError) as error:
-            log.warning("the issuer's keys cannot be fetched", extra={"error": error})
-            self._reachable = False
-        self._tried_at = self._clock()
+        from serving.auth.issuer import fetch_signing_keys
 
-    async def _find_jwks_url(self, http: httpx.AsyncClient) -> str:
-        """Use OpenID Connect discovery, else the conventional path."""
-        well_known = f"{str(self._auth.issuer).rstrip('/')}/.well-known"
-        discovery = await http.get(f"{well_known}/openid-configuration")
-        return (discovery.is_success and dict(discovery.json()).get("jwks_uri")) or f"{well_known}/jwks.json"
+        keys = await fetch_signing_keys(self._auth)
+        if keys is not None:
+            self._keys = keys
+        self._reachable = keys is not None
+        self._tried_at = self._clock()
 
 
 class TokenVerifier:
@@ -196,25 +192,36 @@ class TokenVerifier:
             RequestError: The token is invalid (401), or the issuer's keys are unavailable (503).
         """
         auth = self._auth
-        try:
-            if auth.issuer is None or auth.issuer == LOCAL_ISSUER:
-                secret = self._cluster_key or load_local_key(self._folder)
-                return _read_caller(_decode_claims(token, secret, ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub")
-            key = await self._keys.get_key(_read_key_id(token))
-            claims = _decode_claims(token, key, list(_ASYMMETRIC_ALGORITHMS), auth.issuer, auth.audience)
-            return _read_caller(claims, auth.person_claim, trust_person_scopes=auth.trust_person_scopes)
-        except jwt.InvalidAudienceError as cause:
-            advice = "Ask the issuer for a token for the `audience` in GET /server, which PARLEY_AUTH__AUDIENCE sets."
-            raise RequestError("The token was made for another API.", 401, advice) from cause
-        except jwt.PyJWTError as cause:
-            raise build_auth_error(f"The token is not valid: {cause}.") from cause
+        if auth.issuer is None or auth.issuer == LOCAL_ISSUER:
+            secret = OctKey.import_key(self._cluster_key or load_local_key(self._folder))
+            claims = _verify_signature(token, secret, ["HS256"])
+            _check_claims(claims, LOCAL_ISSUER, LOCAL_ISSUER)
+            return _read_caller(claims, "sub")
+
+        key = await self._keys.get_key(_read_key_id(token))
+        claims = _verify_signature(token, key, _ASYMMETRIC_ALGORITHMS)
+        _check_claims(claims, auth.issuer, auth.audience)
+        return _read_caller(claims, auth.person_claim, trust_person_scopes=auth.trust_person_scopes)
+
+
+class _SignatureRules(jws.JWSRegistry):
+    """joserfc's rules for a signed token, with room for a certificate chain in the header and for long RSA keys."""
+
+    max_header_length = 16_384
+    max_signature_length = 4_096
 
 
 def _read_key_id(token: str) -> str | None:
-    """Raises RequestError 401 for an opaque or encrypted token, which issuers give when no API was named."""
-    with suppress(jwt.DecodeError):
-        if token.count(".") == 2:
-            return jwt.get_unverified_header(token).get("kid")
+    """Return the ID of the key that a token says it was signed with, if it names one.
+
+    Raises:
+        RequestError: The token is opaque or encrypted (401). Issuers give such tokens when no API was named.
+    """
+    with suppress(*_UNREADABLE):
+        key_id = jws.extract_compact(token.encode(), registry=_SignatureRules()).headers().get("kid")
+        if isinstance(key_id, str | None):
+            return key_id
+
     advice = (
         "Register Parley at the issuer as an API with JWT access tokens, and set PARLEY_AUTH__AUDIENCE to its "
         "identifier, a URI such as https://parley.example/. A program sends that as `resource` (Auth0: `audience`)."
@@ -222,13 +229,32 @@ def _read_key_id(token: str) -> str | None:
     raise RequestError("The token is not a signed JWT, and opaque tokens cannot be checked.", 401, advice)
 
 
-def _decode_claims(
-    token: str, key: bytes | jwt.PyJWK, algorithms: list[str], issuer: str, audience: str
-) -> dict[str, Any]:
+def _verify_signature(token: str, key: Key, algorithms: Collection[str]) -> dict[str, Any]:
+    """Return a token's claims if the key signed it with one of the algorithms, or else raise RequestError (401)."""
+    rules = _SignatureRules(algorithms=algorithms, strict_check_header=False)  # Issuers add headers of their own.
+    try:
+        return jwt.decode(token, key, registry=rules).claims
+    except _UNREADABLE as cause:
+        raise build_auth_error("The token is not valid: Signature verification failed.") from cause
+
+
+def _check_claims(claims: dict[str, Any], issuer: str, audience: str) -> None:
+    """Raise RequestError (401) unless the claims have this issuer and audience, have a subject, and are current."""
     spellings = [issuer.rstrip("/"), issuer.rstrip("/") + "/"]  # Auth0's ends in a slash, which its dashboard omits
-    return jwt.decode(
-        token, key, algorithms, {"require": ["exp", "sub"]}, issuer=spellings, audience=audience, leeway=_LEEWAY_S
+    rules = jwt.JWTClaimsRegistry(
+        leeway=_LEEWAY_S,
+        iss={"essential": True, "values": spellings},
+        aud={"essential": True, "value": audience},
+        sub={"essential": True, "allow_blank": False},
+        exp={"essential": True},
     )
+    try:
+        rules.validate(claims)
+    except ClaimError as cause:
+        if isinstance(cause, InvalidClaimError) and cause.claim == "aud":
+            advice = "Ask the issuer for a token for the `audience` in GET /server, which PARLEY_AUTH__AUDIENCE sets."
+            raise RequestError("The token was made for another API.", 401, advice) from cause
+        raise build_auth_error(f"The token is not valid: {cause.description}.") from cause
 
 
 def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_scopes: bool = False) -> Caller:
@@ -239,12 +265,11 @@ def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_s
     """
     subject = claims["sub"]
     name = claims.get(person_claim)
-    if not subject:
-        raise build_auth_error("The token has no subject.")
     is_program = subject == claims.get("client_id") or subject.endswith("@clients")
     scope = claims.get("scope", "") if is_program or trust_person_scopes else ""
     granted: str | list[object] = claims.get("permissions", scope)
     roles = [str(role) for role in granted] if isinstance(granted, list) else str(granted).split()
+
     return Caller(
         subject=subject,
         person=_derive_uid(name) if name and isinstance(name, str) and not is_program else None,

@@ -4,14 +4,11 @@ The server relays both requests, so that the page contacts no other host and the
 public client and stores nothing. The issuer checks `redirect_uri`, and the page checks `state`.
 """
 
-from collections.abc import AsyncGenerator
-from contextlib import asynccontextmanager
 from typing import Annotated, Literal
 from urllib.parse import urlsplit
 
-import httpx
 from fastapi import APIRouter, Request
-from pydantic import BaseModel, Field, HttpUrl, ValidationError
+from pydantic import BaseModel, Field
 
 from parley.errors import RequestError
 from parley.settings import AuthSettings
@@ -54,24 +51,11 @@ class TokenOut(BaseModel):
     access_token: str
 
 
-class _Endpoints(BaseModel):
-    authorization_endpoint: HttpUrl
-    token_endpoint: HttpUrl
-
-
-@asynccontextmanager
-async def _connect_to_issuer(auth: AuthSettings) -> AsyncGenerator[tuple[httpx.AsyncClient, _Endpoints]]:
-    """Discover the issuer's endpoints. Raise a 404 if none is configured, or a 503 if it fails."""
+def _require_browser_sign_in(auth: AuthSettings) -> None:
+    """Raise RequestError (404) unless an OpenID provider and the page's client ID are configured."""
     if auth.issuer is None or auth.issuer == LOCAL_ISSUER or not auth.client_id:
-        raise RequestError(
-            "Browser sign-in is not configured.", 404, "Set PARLEY_AUTH__ISSUER and PARLEY_AUTH__CLIENT_ID."
-        )
-    try:
-        async with httpx.AsyncClient(timeout=10) as http:
-            discovery = await http.get(f"{auth.issuer.rstrip('/')}/.well-known/openid-configuration")
-            yield http, _Endpoints.model_validate_json(discovery.content)
-    except (httpx.HTTPError, ValidationError) as cause:
-        raise RequestError("The issuer is unavailable.", 503, "Try again; check PARLEY_AUTH__ISSUER.") from cause
+        advice = "Set PARLEY_AUTH__ISSUER and PARLEY_AUTH__CLIENT_ID."
+        raise RequestError("Browser sign-in is not configured.", 404, advice)
 
 
 def build_resource_parameter(auth: AuthSettings) -> dict[str, str]:
@@ -87,25 +71,23 @@ def build_resource_parameter(auth: AuthSettings) -> dict[str, str]:
 async def authorize(body: AuthorizationIn, services: ServicesDep) -> AuthorizationOut:
     """Build the URL to which the page redirects for sign-in."""
     auth = services.settings.auth
-    query = {"response_type": "code", "scope": "openid", "code_challenge_method": "S256"}
-    query |= {"client_id": auth.client_id, "audience": auth.audience, **body.model_dump(exclude_none=True)}
-    query |= build_resource_parameter(auth)  # `audience` is the same for Auth0
-    async with _connect_to_issuer(auth) as (_, endpoints):
-        return AuthorizationOut(url=str(httpx.URL(str(endpoints.authorization_endpoint)).copy_merge_params(query)))
+    _require_browser_sign_in(auth)
+    from serving.auth.issuer import build_authorization_url
+
+    parameters = body.model_dump(exclude_none=True) | build_resource_parameter(auth)
+    parameters["audience"] = auth.audience  # Auth0's name for `resource`
+    return AuthorizationOut(url=await build_authorization_url(auth, **parameters))
 
 
 @router.post("/auth/token")
 async def redeem_code(body: TokenIn, services: ServicesDep) -> TokenOut:
     """Exchange an authorization code for an access token."""
     auth = services.settings.auth
-    form = {"grant_type": "authorization_code", "client_id": auth.client_id, **body.model_dump()}
-    form |= build_resource_parameter(auth)
-    async with _connect_to_issuer(auth) as (http, endpoints):
-        response = await http.post(str(endpoints.token_endpoint), data=form)
-        if response.is_client_error:
-            advice = "Sign in again. At the issuer the page must be a public client (a single-page application)."
-            raise RequestError("The issuer refused the sign-in.", 400, advice)
-        return TokenOut.model_validate_json(response.content)
+    _require_browser_sign_in(auth)
+    from serving.auth.issuer import fetch_access_token
+
+    parameters = body.model_dump() | build_resource_parameter(auth)
+    return TokenOut(access_token=await fetch_access_token(auth, **parameters))
 
 
 @router.get(RESOURCE_METADATA_PATH + "{resource:path}")

@@ -10,7 +10,7 @@ from parley.settings import REPOSITORY
 pytestmark = pytest.mark.slow
 
 STORE_CLIENTS = {"mem0", "graphiti_core", "neo4j", "onnxruntime"}
-ON_FIRST_USE = {"a2a", "autogen_core", "boto3", "highspy", "mcp", "openai", "ray", "scipy", "spacy"}
+ON_FIRST_USE = {"a2a", "authlib", "autogen_core", "boto3", "highspy", "mcp", "openai", "ray", "scipy", "spacy"}
 APPLICATION = {"actors.twin", "negotiation", "numpy"}
 PARSERS = "ingestion.parsers.registry"
 

@@ -32,7 +32,7 @@ class IdentityProvider(HttpServer):
         match request.path:
             case "/.well-known/openid-configuration":
                 paths = {"jwks_uri": "/keys", "authorization_endpoint": "/authorize", "token_endpoint": "/token"}
-                return _json({name: self.base_url + path for name, path in paths.items()})
+                return _json({"issuer": self.base_url} | {name: self.base_url + path for name, path in paths.items()})
             case "/keys":
                 key = jwt.algorithms.ECAlgorithm.to_jwk(self._key.public_key(), as_dict=True)
                 return _json({"keys": [key | {"kid": "one"}]})

@@ -1,5 +1,6 @@
 """Token verification against an issuer like Auth0, and the authentication middleware."""
 
+import asyncio
 import json
 import time
 from collections.abc import AsyncIterator, Iterator
@@ -12,16 +13,19 @@ import jwt
 import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from jwt.algorithms import RSAAlgorithm
+from jwt.utils import base64url_encode
 
 from parley.errors import RequestError
 from parley.settings import AuthSettings, Settings, load_settings
 from serving.app import create_app
-from serving.auth.tokens import IssuerKeys, TokenVerifier, issue_local_token
+from serving.auth.issuer import build_authorization_url, fetch_access_token
+from serving.auth.tokens import IssuerKeys, TokenVerifier, issue_local_token, load_local_key
 from serving.http.oauth import build_resource_parameter
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.openapi import list_operations
 
 KEYS = {name: rsa.generate_private_key(65537, 2048) for name in ("old", "new")}
+DISCOVERY = "/.well-known/openid-configuration"
 APP = "https://app.example"
 
 
@@ -30,10 +34,21 @@ class Issuer:
     url: str = ""
     published: list[str] = field(default_factory=lambda: ["old"])
     now: float = 0.0
+    other_keys: list[object] = field(default_factory=list)
+    metadata: dict[str, str] = field(default_factory=dict)
+    overrides: dict[str, Answer] = field(default_factory=dict)
+    key_fetches: int = 0
 
     def answer(self, request: Request) -> Answer:
+        if request.path in self.overrides:
+            return self.overrides[request.path]
         keys = [RSAAlgorithm.to_jwk(KEYS[id].public_key(), as_dict=True) | {"kid": id} for id in self.published]
-        documents = {"/.well-known/openid-configuration": {"jwks_uri": f"{self.url}keys"}, "/keys": {"keys": keys}}
+        paths = {"issuer": "", "jwks_uri": "keys", "authorization_endpoint": "authorize", "token_endpoint": "token"}
+        documents = {
+            DISCOVERY: {name: self.url + path for name, path in paths.items()} | self.metadata,
+            "/keys": {"keys": [*self.other_keys, *keys]},
+        }
+        self.key_fetches += request.path == "/keys"
         return Answer(200 if keys else 503, json.dumps(documents.get(request.path)).encode())
 
     def claims(self, **others: Any) -> dict[str, Any]:
@@ -130,6 +145,93 @@ async def test_key_rotation_and_issuer_outage(issuer: Issuer, verifier: TokenVer
         issuer.published = published
         issuer.now = issuer.now + later_s
         assert [await verify_status(verifier, issuer.token(key)) for key in KEYS] == expected
+
+
+async def test_a_key_that_is_now_only_for_encryption_is_dropped(issuer: Issuer, verifier: TokenVerifier) -> None:
+    assert await verify_status(verifier, issuer.token()) == 200
+    key = {name: RSAAlgorithm.to_jwk(KEYS["old"].public_key(), as_dict=True)[name] for name in ("kty", "n", "e")}
+    issuer.overrides["/keys"] = Answer(200, json.dumps({"keys": [key | {"kid": "old", "use": "enc"}]}).encode())
+    issuer.now += 301
+    assert await verify_status(verifier, issuer.token()) == 401
+
+
+async def test_invented_key_ids_share_one_fetch(issuer: Issuer, tmp_path: Path) -> None:
+    verifier = TokenVerifier(AuthSettings(issuer=issuer.url), tmp_path)
+    tokens = [jwt.encode(issuer.claims(), KEYS["new"], "RS256", {"kid": str(number)}) for number in range(5)]
+    assert await asyncio.gather(*(verify_status(verifier, token) for token in tokens)) == [401] * 5
+    assert issuer.key_fetches == 1
+
+
+@pytest.mark.parametrize(
+    "claims", [{"iss": None}, {"aud": None}, {"aud": []}, {"sub": 1}, {"nbf": 1e12}, {"iat": 1e12}]
+)
+async def test_a_missing_or_wrong_claim_is_rejected(
+    issuer: Issuer, verifier: TokenVerifier, claims: dict[str, Any]
+) -> None:
+    assert await verify_status(verifier, issuer.token(**claims)) == 401
+
+
+async def test_a_key_serves_one_algorithm(issuer: Issuer, verifier: TokenVerifier) -> None:
+    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "PS256", {"kid": "old"})) == 401
+
+
+async def test_malformed_headers_are_rejected(verifier: TokenVerifier, tmp_path: Path) -> None:
+    local = TokenVerifier(AuthSettings(issuer="local"), tmp_path)
+    wrong_fields = [{"kid": []}, {"alg": []}, {"crit": 1}, {"crit": [[]]}, {"b64": False}]
+    headers = [json.dumps({"alg": "RS256", "kid": "old"} | fields) for fields in wrong_fields]
+    for header in (*headers, '["alg"]', '"alg"', "{}", "[" * 12_000):
+        token = base64url_encode(header.encode()).decode() + ".e30.AAAA"
+        assert await verify_status(verifier, token) == 401
+        assert await verify_status(local, token) == 401
+
+
+async def test_long_headers_and_unusable_keys_do_no_harm(issuer: Issuer, verifier: TokenVerifier) -> None:
+    issuer.other_keys = [{"kty": "EC", "crv": "BP-256", "x": "AA", "y": "AA"}, {"kty": "RSA"}, None]
+    header = {"kid": "old", "x5c": ["A" * 2_000], "tenant": "acme"}
+    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "RS256", header)) == 200
+
+
+async def test_an_issuer_needs_no_discovery_and_no_key_ids(issuer: Issuer, verifier: TokenVerifier) -> None:
+    published = json.dumps({"keys": [RSAAlgorithm.to_jwk(KEYS["old"].public_key(), as_dict=True)]})
+    issuer.overrides = {DISCOVERY: Answer(404), "/.well-known/jwks.json": Answer(200, published.encode())}
+    assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "RS256")) == 200
+
+
+async def test_the_issuer_may_be_set_without_its_final_slash(issuer: Issuer, tmp_path: Path) -> None:
+    verifier = TokenVerifier(AuthSettings(issuer=issuer.url.rstrip("/")), tmp_path)
+    assert await verify_status(verifier, issuer.token()) == 200
+
+
+async def test_a_local_token_of_an_earlier_version_stays_valid(tmp_path: Path) -> None:
+    claims = {"iss": "local", "aud": "local", "sub": "ana", "iat": time.time(), "exp": int(time.time()) + 3600}
+    token = jwt.encode(claims, load_local_key(tmp_path), "HS256")
+    assert await verify_status(TokenVerifier(AuthSettings(issuer="local"), tmp_path), token) == 200
+
+
+@pytest.mark.parametrize("metadata", [{"issuer": "https://evil.example/"}, {"authorization_endpoint": "javascript:1"}])
+async def test_wrong_metadata_sends_nobody_to_sign_in(issuer: Issuer, metadata: dict[str, str]) -> None:
+    auth = AuthSettings(issuer=issuer.url, client_id="page")
+    assert (await build_authorization_url(auth)).startswith(f"{issuer.url}authorize?")
+    issuer.metadata = metadata
+    with pytest.raises(RequestError, match="unavailable"):
+        await build_authorization_url(auth)
+
+
+@pytest.mark.parametrize(
+    ("status", "body", "expected"),
+    [
+        (400, b'{"error": "invalid_grant"}', 400),
+        (401, b"{}", 400),
+        (403, b"No", 400),
+        (502, b"", 503),
+        (200, b"{}", 503),
+    ],
+)
+async def test_a_refused_code_is_told_from_an_outage(issuer: Issuer, status: int, body: bytes, expected: int) -> None:
+    issuer.overrides["/token"] = Answer(status, body)
+    with pytest.raises(RequestError) as error:
+        await fetch_access_token(AuthSettings(issuer=issuer.url, client_id="page"), code="abc")
+    assert error.value.status == expected
 
 
 def make_client(client: str = "127.0.0.1", **settings: Any) -> httpx.AsyncClient:
