@@ -41,17 +41,752 @@ class Operations:
         A suspension ends its sessions, tokens and links for good. Its twin keeps voting, so no veto is lost.
         """
 
-    @operation("GET", "/rooms/{id}.ics")
-    def get_room_calendar(self, id: str) -> str:
-        """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
+    @operation("POST", "/auth/email")
+    def request_sign_in_email(self, *, address: str) -> None:
+        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+
+    @operation("DELETE", "/auth/session", query=["others"])
+    def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
+        """End this browser's session or, with `others`, every other way into your account.
+
+        That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
+        planners, and an e-mail address that this browser has neither entered nor signed in with.
+        """
+
+    @operation("POST", "/auth/session")
+    def sign_in(
+        self,
+        *,
+        token: str,
+        link: Literal["sign_in", "invitation"] = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        name: str | None = NOT_GIVEN,
+        timezone: str = NOT_GIVEN,
+    ) -> models.Person:
+        """Use a link, and set the cookie. An invitation link always creates a new person."""
+
+    @operation("POST", "/auth/session/preview")
+    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
+        """Show whom a sign-in link is for, without using it up."""
+
+    @operation("GET", "/calendar/{secret}.ics")
+    def get_calendar_feed(self, secret: str) -> str:
+        """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+
+    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
+    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
+        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
+
+    @operation("POST", "/email/confirm")
+    def confirm_email_address(self, *, token: str) -> None:
+        """Confirm an address. This signs nobody in."""
+
+    @operation("POST", "/email/unsubscribe/{token}")
+    def unsubscribe(self, token: str) -> None:
+        """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
+
+    @operation("GET", "/healthz")
+    def get_health(self) -> models.Health:
+        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
+
+        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
+        """
+
+    @operation("GET", "/ingestion", query=["limit", "offset"])
+    def get_jobs(self, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.JobsOut:
+        """Get the state of the queue, the jobs that failed permanently, and the latest reconciliation.
+
+        The names and reasons of other people's jobs are left out, because they may quote personal data.
+        """
+
+    @operation("POST", "/ingestion/{task}")
+    def run_task(self, task: str) -> models.JobsOut:
+        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+
+    @operation("POST", "/invitations/preview")
+    def preview_invitation(self, *, token: str) -> models.InvitationOut:
+        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
+
+    @operation("GET", "/metrics")
+    def get_metrics(self) -> str:
+        """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
+
+    @operation("PUT", "/metrics/evaluations")
+    def publish_evaluation(
+        self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
+    ) -> None:
+        """Publish evaluation results, which /metrics shows until they are replaced."""
+
+    @operation("GET", "/me")
+    def get_me(self) -> models.CallerOut:
+        """Get your identity, roles, projects and invitations."""
+
+    @operation("DELETE", "/people/{uid}")
+    def erase_person(self, uid: str) -> models.ErasureReceipt:
+        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
+
+        An operator who erases somebody else also revokes their access, and is not told what they had stored.
+        """
+
+    @operation("GET", "/people/{uid}")
+    def get_person(self, uid: str) -> models.AccountOut:
+        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+
+    @operation("PUT", "/people/{uid}")
+    def put_person(
+        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
+    ) -> models.PersonOut:
+        """Create a person, or update their name, aliases and time zone."""
+
+    @operation("POST", "/people/{uid}/answers")
+    def answer_question(
+        self,
+        uid: str,
+        *,
+        question: str,
+        answer: str = NOT_GIVEN,
+        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room.
+
+        Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
+        `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
+        """
 
     @operation("POST", "/people/{uid}/calendar-feed")
     def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
         """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
 
-    @operation("GET", "/calendar/{secret}.ics")
-    def get_calendar_feed(self, secret: str) -> str:
-        """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+    @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
+    def list_disclosures(
+        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.LoggedDisclosure]:
+        """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
+
+    @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
+    def get_excerpt(self, uid: str, sha256: str, *, start: int = NOT_GIVEN, end: int = NOT_GIVEN) -> models.Excerpt:
+        """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
+
+    @operation("PATCH", "/people/{uid}/documents/{sha256}")
+    def change_document(
+        self,
+        uid: str,
+        sha256: str,
+        *,
+        speakers: Sequence[str] | None = NOT_GIVEN,
+        replaces: Mapping[str, bool] = NOT_GIVEN,
+    ) -> None:
+        """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
+
+        Other files with the same speakers follow, and are read again: see the status of their uploads. A
+        replacement keeps the entries that you have confirmed, or that the newer file repeats.
+        """
+
+    @operation("PATCH", "/people/{uid}/email")
+    def change_email_settings(
+        self,
+        uid: str,
+        *,
+        address: str | None = NOT_GIVEN,
+        kinds: Sequence[
+            Literal[
+                "invited",
+                "promoted",
+                "seat",
+                "question",
+                "deadline",
+                "decided",
+                "changed",
+                "reopened",
+                "conflict",
+                "reopen_request",
+                "removed",
+                "discarded",
+            ]
+        ]
+        | None = NOT_GIVEN,
+    ) -> models.EmailSettingsOut:
+        """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
+
+    @operation("GET", "/people/{uid}/export")
+    def export_person(self, uid: str) -> bytes:
+        """Export all of a person's data as a zip: readable pages, their files and their journal."""
+
+    @operation("POST", "/people/{uid}/google-consent")
+    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar.
+
+        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
+        calendar ID.
+        """
+
+    @operation("POST", "/people/{uid}/import", files=["file"])
+    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
+        """Import an export under any UID, creating the person if necessary. Safe to repeat.
+
+        Nothing imported is shared with a project, and sources must be reconnected.
+        """
+
+    @operation("GET", "/people/{uid}/ingestion", query=["limit", "offset"])
+    def get_ingestion_status(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.IngestionOut:
+        """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
+
+    @operation("GET", "/people/{uid}/notices")
+    def list_notices(self, uid: str) -> list[models.Notice]:
+        """List the decisions that went against your veto or an unused limit."""
+
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
+    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
+        """List a person's notifications. Answered questions and replaced results are left out."""
+
+    @operation("POST", "/people/{uid}/notifications/read")
+    def mark_notifications_read(
+        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
+    ) -> None:
+        """Mark notifications as read."""
+
+    @operation("GET", "/people/{uid}/projects")
+    def list_projects(self, uid: str) -> list[models.ProjectSummary]:
+        """List a person's projects with their members."""
+
+    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
+    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
+        """Get your mode in a project, and what the group and the mediator may hear."""
+
+    @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
+    def change_disclosure(
+        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    ) -> models.DisclosureOut:
+        """Choose how your twin represents you in a project.
+
+        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
+        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
+        casts sealed ballots.
+        """
+
+    @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
+    def list_questions(
+        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.rooms.outcomes.Question]:
+        """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
+
+    @operation("PUT", "/people/{uid}/rereading")
+    def set_rereading(self, uid: str, *, running: bool) -> None:
+        """Start, continue or pause reading offline imports with the LLM.
+
+        Corrections stay, and nothing forgotten returns.
+        """
+
+    @operation("POST", "/people/{uid}/sign-in-links")
+    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
+        """Create a link that signs you in on another device."""
+
+    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
+    def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
+        """Disconnect a source and delete its credentials. Imported data is kept (204).
+
+        With `erase=true` the data is erased too, even if the source was disconnected earlier.
+        """
+
+    @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
+    def connect(
+        self,
+        uid: str,
+        kind: str,
+        name: str,
+        *,
+        wanted: Mapping[str, Any] = NOT_GIVEN,
+        every_s: int | None = NOT_GIVEN,
+        consent: models.GoogleCodeIn | None = NOT_GIVEN,
+    ) -> models.ConnectionOut:
+        """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
+
+        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
+        and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
+        is connected already keeps its configuration, and is only fetched now.
+        """
+
+    @operation("POST", "/plans", headers=["idempotency_key"])
+    def submit_plan(
+        self,
+        *,
+        project: str,
+        title: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        text: str = NOT_GIVEN,
+        items: Sequence[models.ItemRequest] = NOT_GIVEN,
+        start: datetime | None = NOT_GIVEN,
+        end: datetime | None = NOT_GIVEN,
+        period: parley.schedule.Period | None = NOT_GIVEN,
+        price: parley.attributes.Price | None = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
+        revises: str | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
+    ) -> models.PlanReview:
+        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
+        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
+        """
+
+    @operation("GET", "/projects/{id}")
+    def get_project(self, id: str) -> models.ProjectDetails:
+        """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
+
+    @operation("PATCH", "/projects/{id}")
+    def change_project(
+        self,
+        id: str,
+        *,
+        promote: Sequence[str] = NOT_GIVEN,
+        planners: Mapping[str, bool] = NOT_GIVEN,
+        owner: str | None = NOT_GIVEN,
+    ) -> None:
+        """Make guests members, admit or remove planners, and hand the project over, in this order.
+
+        A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also
+        needs the role `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has
+        repeated it.
+        """
+
+    @operation("PUT", "/projects/{id}")
+    def put_project(
+        self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
+    ) -> models.ProjectOut:
+        """Create a project or, as its owner, update its title, description and members.
+
+        A member who is left out is removed. A signed-in caller can only invite others, who join with PUT
+        /projects/{id}/members/{uid}. Without sign-in, existing people are added directly, and the first of them
+        owns the project.
+        """
+
+    @operation("POST", "/projects/{id}/brief")
+    def get_brief(
+        self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
+    ) -> models.Brief:
+        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+
+        It has only what members let their twins repeat. They see in their disclosure log what was included.
+        """
+
+    @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
+    def list_context(
+        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
+    ) -> list[models.ProjectNote]:
+        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+
+    @operation("POST", "/projects/{id}/context")
+    def add_context(
+        self,
+        id: str,
+        *,
+        text: str | None = NOT_GIVEN,
+        value: parley.context.ProjectBudget
+        | parley.context.ProjectShortlist
+        | parley.context.ProjectDecision
+        | parley.context.ProjectExclusion
+        | parley.context.ProjectFact
+        | None = NOT_GIVEN,
+        supersedes: str | None = NOT_GIVEN,
+    ) -> models.ContextOut:
+        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+
+        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
+        may supersede what others wrote. An entry that the owner repeats becomes theirs.
+        """
+
+    @operation("DELETE", "/projects/{id}/context/{note}")
+    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
+        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
+
+        Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
+        what others wrote, or every entry with the `note` "all".
+        """
+
+    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
+    def list_decisions(
+        self,
+        id: str,
+        *,
+        q: str = NOT_GIVEN,
+        as_of: datetime | None = NOT_GIVEN,
+        superseded: bool = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
+    ) -> list[parley.decisions.ExplainedDecision]:
+        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
+
+    @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
+    def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
+        """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
+
+    @operation("POST", "/projects/{id}/inquiries")
+    def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
+        """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+        It decides nothing. Members see it in their disclosure log.
+        """
+
+    @operation("GET", "/projects/{id}/links")
+    def list_links(self, id: str) -> list[models.LinkOut]:
+        """List the working links to the rooms that you manage. The owner also gets those to the project."""
+
+    @operation("POST", "/projects/{id}/links")
+    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
+        """Create a link that makes a guest of a room or, without one, a member of the project.
+
+        Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have
+        written, because that may repeat what only members know. An open room then debates again.
+        """
+
+    @operation("DELETE", "/projects/{id}/links/{link}", query=["remove_people", "discard"])
+    def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
+        """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
+
+    @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
+    def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
+        """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
+
+        The person's links, invitations, webhooks and planner admissions end; what they shared stays until they
+        erase it. A removal also revokes the project's links, and makes those to its rooms need approval. Safe
+        to repeat.
+        """
+
+    @operation("PUT", "/projects/{id}/members/{uid}")
+    def join_project(
+        self, id: str, uid: str, *, token: str | None = NOT_GIVEN, vote: models.VoteIn | None = NOT_GIVEN
+    ) -> models.JoinOut:
+        """Accept an invitation. Safe to repeat.
+
+        One to the project makes you a member: members and planners can then ask your twin and include it in
+        rooms. A link to a room only gives you a seat there, as a guest.
+        """
+
+    @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
+    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
+        """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
+
+    @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
+    def post_message(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+        replaces: str | None = NOT_GIVEN,
+    ) -> models.ProjectMessage:
+        """Write to all members and planners, or correct your message. Your twin learns from it.
+
+        A message that has no member as its person appears as the planner's. Repeating the conversation's latest
+        message, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("DELETE", "/projects/{id}/messages/{message}")
+    def withdraw_message(self, id: str, message: str) -> None:
+        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
+
+    @operation("POST", "/projects/{id}/webhooks")
+    def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
+        """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
+
+        Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
+        """
+
+    @operation("DELETE", "/projects/{id}/webhooks/{webhook}")
+    def remove_webhook(self, id: str, webhook: str) -> None:
+        """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
+
+    @operation("GET", "/proposals/open", query=["project"])
+    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
+        """List the proposals of open rooms, oldest first: in all your projects or in one."""
+
+    @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
+    def get_proposal_status(
+        self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+    ) -> models.ProposalStatus:
+        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
+
+    @operation("POST", "/recommendations/generate")
+    def recommend(
+        self,
+        *,
+        person: str,
+        context: str,
+        project: str | None = NOT_GIVEN,
+        options: Sequence[str] | None = NOT_GIVEN,
+        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+    ) -> models.RecommendationsOut:
+        """Rank or propose options for a person, with reasons and evidence that only they may read."""
+
+    @operation("POST", "/recommendations/{id}/choice")
+    def choose(
+        self,
+        id: str,
+        *,
+        option: str | None = NOT_GIVEN,
+        words: str | None = NOT_GIVEN,
+        ratings: Mapping[str, float] = NOT_GIVEN,
+        why: str | None = NOT_GIVEN,
+    ) -> models.ChoiceOut:
+        """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
+
+    @operation("GET", "/rooms", query=["project", "person", "limit", "offset"])
+    def list_rooms(
+        self,
+        *,
+        project: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
+    ) -> list[models.RoomSummary]:
+        """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
+
+    @operation("POST", "/rooms", headers=["idempotency_key"])
+    def open_room(
+        self,
+        *,
+        question: str,
+        project: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
+        optional: Sequence[str] = NOT_GIVEN,
+        wait_for_people: bool = NOT_GIVEN,
+        closes_at: datetime | None = NOT_GIVEN,
+        confirm: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+        follows: str | None = NOT_GIVEN,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
+        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
+        supersedes: Sequence[str] = NOT_GIVEN,
+        rule: str | None = NOT_GIVEN,
+        quorum: int | None = NOT_GIVEN,
+        secret: bool = NOT_GIVEN,
+        admits_guests: bool = NOT_GIVEN,
+        hours: Mapping[str, float] = NOT_GIVEN,
+        period: parley.schedule.Period | None = NOT_GIVEN,
+        rules: parley.attributes.RoomRules | None = NOT_GIVEN,
+        seed: int | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
+        from_message: str | None = NOT_GIVEN,
+    ) -> models.RoomOut:
+        """Open a room in which the twins of project members decide a question. Returns immediately.
+
+        Repeating a request with the same `Idempotency-Key` returns the same room.
+        """
+
+    @operation("POST", "/rooms/preview")
+    def preview_room(
+        self,
+        *,
+        question: str,
+        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
+        optional: Sequence[str] = NOT_GIVEN,
+        wait_for_people: bool = NOT_GIVEN,
+        closes_at: datetime | None = NOT_GIVEN,
+        confirm: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+        follows: str | None = NOT_GIVEN,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
+        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
+        supersedes: Sequence[str] = NOT_GIVEN,
+        rule: str | None = NOT_GIVEN,
+        quorum: int | None = NOT_GIVEN,
+        secret: bool = NOT_GIVEN,
+        admits_guests: bool = NOT_GIVEN,
+        hours: Mapping[str, float] = NOT_GIVEN,
+        period: parley.schedule.Period | None = NOT_GIVEN,
+        rules: parley.attributes.RoomRules | None = NOT_GIVEN,
+        seed: int | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
+        project: str | None = NOT_GIVEN,
+    ) -> models.PreviewOut:
+        """Show how a question would be understood, without opening a room or asking any twin."""
+
+    @operation("GET", "/rooms/{id}.ics")
+    def get_room_calendar(self, id: str) -> str:
+        """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
+
+    @operation("DELETE", "/rooms/{id}")
+    def delete_room(self, id: str) -> models.ErasureReceipt:
+        """Erase a room with its ballots, debate and results."""
+
+    @operation("GET", "/rooms/{id}", query=["as_of", "person", "wait_s"])
+    def get_room(
+        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
+    ) -> models.RoomState:
+        """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
+
+    @operation("PATCH", "/rooms/{id}")
+    def change_room(
+        self,
+        id: str,
+        *,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
+        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        confirmed: Literal[True] | None = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
+        closes_at: datetime | None = NOT_GIVEN,
+        cancelled: Literal[True] | None = NOT_GIVEN,
+    ) -> models.Understanding:
+        """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
+
+        Returns how the room now understands its question.
+        """
+
+    @operation("POST", "/rooms/{id}/actions")
+    def record_action(
+        self, id: str, *, status: Literal["accepted", "done"] = NOT_GIVEN, note: str = NOT_GIVEN
+    ) -> models.ActionOut:
+        """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
+
+    @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
+    def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
+        """Get your ballot, with your last answers and those that your twin suggests.
+
+        `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT
+        /rooms/{id}/votes/{uid}.
+        """
+
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version"])
+    def accept_ballot(self, id: str, uid: str, *, version: int | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Let your twin's ballot stand as your answer, until the options are changed.
+
+        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
+        ballot's `version` to get 409 if the options have changed since you read it. A ballot with blank rows
+        gets 409 too. It has no effect on a closed room.
+        """
+
+    @operation("POST", "/rooms/{id}/close")
+    def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Stop waiting: those who have answered decide, and the time is booked.
+
+        This is also how a plan is accepted. Closing a closed room again has no effect.
+        """
+
+    @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
+    def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
+        """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
+
+    @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
+    def post_room_message(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+    ) -> models.PublicMessage:
+        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
+
+        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("DELETE", "/rooms/{id}/messages/{message}")
+    def withdraw_room_message(self, id: str, message: str) -> None:
+        """Take back what you or your twin wrote, also after you have left or the room has ended.
+
+        What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
+        stay.
+        """
+
+    @operation("PUT", "/rooms/{id}/notes/{uid}")
+    def correct_note(self, id: str, uid: str, *, text: str) -> None:
+        """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
+
+    @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
+    def remove_participant(
+        self, id: str, uid: str, *, discard_vetoes: bool = NOT_GIVEN, voluntary: bool = NOT_GIVEN
+    ) -> None:
+        """Leave a room with your scores and vetoes or, if you manage it, remove somebody or decline their request.
+
+        A removed person's vetoes still count. `discard_vetoes` drops them, which the result and the person are
+        told. Without sign-in, `voluntary` says that the person leaves of their own accord.
+        """
+
+    @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
+    def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
+        """Give a seat to a member or to somebody who asked for one, or change whether they are `optional`.
+
+        New members may add themselves if the room was opened for all members. Once the room is open, only a
+        participant can make themselves optional, and only its organiser required again.
+        """
+
+    @operation("POST", "/rooms/{id}/passes")
+    def request_pass(self, id: str) -> None:
+        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
+
+        Any participant may ask. After three passes, only the organiser may.
+        """
+
+    @operation("PUT", "/rooms/{id}/positions/{uid}")
+    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
+        """Post your position under your name, as your twin wrote it or in your own words.
+
+        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
+        """
+
+    @operation("GET", "/rooms/{id}/record.md")
+    def get_record_markdown(self, id: str) -> str:
+        """Get a room's decision record as Markdown."""
+
+    @operation("POST", "/rooms/{id}/reopen")
+    def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
+
+        Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins
+        closed it without waiting, any member with a seat may. Reopening an open room has no effect.
+        """
+
+    @operation("PUT", "/rooms/{id}/votes/{uid}")
+    def cast_vote(
+        self,
+        id: str,
+        uid: str,
+        *,
+        option: str | None = NOT_GIVEN,
+        scores: Mapping[str, float] = NOT_GIVEN,
+        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        ideas: Mapping[str, str] = NOT_GIVEN,
+        proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = NOT_GIVEN,
+        proposal_id: str | None = NOT_GIVEN,
+        version: int | None = NOT_GIVEN,
+        why: str | None = NOT_GIVEN,
+        post_why: bool = NOT_GIVEN,
+        reopen: bool = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
+
+        Unless the poll is `secret`, everybody in the room sees it, with your name.
+        """
+
+    @operation("GET", "/server")
+    def get_server(self) -> models.ServerOut:
+        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+
+    @operation("GET", "/settings")
+    def get_settings(self) -> models.SettingsOut:
+        """Get the LLM in use without its key, who may create projects, and the storage limits."""
+
+    @operation("PATCH", "/settings")
+    def change_settings(
+        self, *, llm: models.LlmIn | None = NOT_GIVEN, accounts: models.AccountPolicy | None = NOT_GIVEN
+    ) -> models.SettingsOut:
+        """Connect or disconnect an LLM, or set the rules for accounts, without a restart.
+
+        Nothing changes unless a new LLM answers a short request.
+        """
+
+    @operation("POST", "/settings/llm/checks")
+    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
 
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
@@ -91,6 +826,75 @@ class Operations:
         same answer.
         """
 
+    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
+    def list_memories(
+        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.records.Evidence]:
+        """List or search a twin's memories, with the IDs needed to erase them."""
+
+    @operation("DELETE", "/twin/{uid}/memories/{id}")
+    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
+        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
+
+    @operation("GET", "/twin/{uid}/profile", query=["as_of"])
+    def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:
+        """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
+
+    @operation("POST", "/twin/{uid}/profile/entries")
+    def add_entries(
+        self, uid: str, *, entries: Sequence[models.EntryIn], replaces: str | None = NOT_GIVEN
+    ) -> models.EntriesOut:
+        """Add confirmed entries atomically. Safe to retry.
+
+        Each replaces any entry about the same thing with the same scope. A narrower or temporary one only
+        stands in for it.
+        """
+
+    @operation("PATCH", "/twin/{uid}/profile/{entry}")
+    def correct_entry(
+        self,
+        uid: str,
+        entry: str,
+        *,
+        change: Literal[
+            "confirm",
+            "not_me",
+            "not_any_more",
+            "stronger",
+            "weaker",
+            "group",
+            "mediator",
+            "self",
+            "private",
+            "do_not_use",
+            "use",
+        ],
+    ) -> models.CorrectionOut:
+        """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
+
+    @operation("POST", "/twin/{uid}/ratings")
+    def rate_answer(
+        self,
+        uid: str,
+        *,
+        session_id: str,
+        message_id: str,
+        content: int | None = NOT_GIVEN,
+        voice: int | None = NOT_GIVEN,
+        style_change: Literal["shorter", "longer", "more_formal", "more_casual"] | None = NOT_GIVEN,
+        rewrite: str | None = NOT_GIVEN,
+    ) -> models.RatingOut:
+        """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
+
+    @operation("POST", "/twin/{uid}/selftest")
+    def run_selftest(
+        self, uid: str, *, facts: Sequence[models.GoldenFact] | None = NOT_GIVEN
+    ) -> list[models.GoldenFactResult]:
+        """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
+
+        Only the recall rate is stored, for /metrics.
+        """
+
     @operation("GET", "/twin/{uid}/sessions", query=["limit", "offset"])
     def list_sessions(
         self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
@@ -106,13 +910,41 @@ class Operations:
         Guests' turns are excluded.
         """
 
-    @operation("GET", "/v1/models")
-    def list_models(self) -> models.TwinModels:
-        """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
+    @operation("PATCH", "/twin/{uid}/summary")
+    def correct_summary(
+        self, uid: str, *, confirm: str | None = NOT_GIVEN, remove: str | None = NOT_GIVEN, add: str | None = NOT_GIVEN
+    ) -> models.SummaryOut:
+        """Confirm your limits and your twin's account of you, or correct that account. Safe to retry.
 
-    @operation("GET", "/v1/models/{model}")
-    def get_model(self, model: str) -> models.TwinModel:
-        """Get one twin as a model. A plain `UID` also finds the caller's own."""
+        Nothing that your twin reads later ends a confirmed hard limit, and an LLM keeps a confirmed sentence
+        when it writes again. Confirming changes no audience, and is refused if it would end or relax a hard
+        limit. To correct a limit, or a sentence that code has worded, correct its entries.
+        """
+
+    @operation("DELETE", "/uploads/{id}")
+    def erase_upload(self, id: str) -> models.ErasureReceipt:
+        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
+
+    @operation("GET", "/uploads/{id}", query=["review"])
+    def get_upload(self, id: str, *, review: bool = NOT_GIVEN) -> models.UploadStatus:
+        """Get the status of each file. Once a file is `ingested`, answers take it into account.
+
+        The review shows whose words were read, what was learned, skipped or removed, and the open questions.
+        DELETE /uploads/{id} undoes the import.
+        """
+
+    @operation("POST", "/uploads/{id}/release")
+    def release_upload(self, id: str) -> None:
+        """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
+
+    @operation("POST", "/upload", query=["dry_run"], files=["files"])
+    def upload(
+        self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
+    ) -> models.UploadOut | models.UploadStatus:
+        """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
+
+        An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
+        """
 
     @operation(
         "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
@@ -154,842 +986,10 @@ class Operations:
         chat client's requests for titles, tags and follow-ups are answered but not stored.
         """
 
-    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
-    def list_decisions(
-        self,
-        id: str,
-        *,
-        q: str = NOT_GIVEN,
-        as_of: datetime | None = NOT_GIVEN,
-        superseded: bool = NOT_GIVEN,
-        limit: int = NOT_GIVEN,
-        offset: int = NOT_GIVEN,
-    ) -> list[parley.decisions.ExplainedDecision]:
-        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
-
-    @operation("POST", "/projects/{id}/links")
-    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
-        """Create a link that makes a guest of a room or, without one, a member of the project.
-
-        Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have
-        written, because that may repeat what only members know. An open room then debates again.
-        """
-
-    @operation("GET", "/projects/{id}/links")
-    def list_links(self, id: str) -> list[models.LinkOut]:
-        """List the working links to the rooms that you manage. The owner also gets those to the project."""
-
-    @operation("DELETE", "/projects/{id}/links/{link}", query=["remove_people", "discard"])
-    def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
-        """Revoke a link to a room that you manage or, as the owner, any link. Safe to repeat."""
-
-    @operation("POST", "/invitations/preview")
-    def preview_invitation(self, *, token: str) -> models.InvitationOut:
-        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
-
-    @operation("PUT", "/projects/{id}/members/{uid}")
-    def join_project(
-        self, id: str, uid: str, *, token: str | None = NOT_GIVEN, vote: models.VoteIn | None = NOT_GIVEN
-    ) -> models.JoinOut:
-        """Accept an invitation. Safe to repeat.
-
-        One to the project makes you a member: members and planners can then ask your twin and include it in
-        rooms. A link to a room only gives you a seat there, as a guest.
-        """
-
-    @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
-    def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
-        """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
-
-        The person's links, invitations, webhooks and planner admissions end; what they shared stays until they
-        erase it. A removal also revokes the project's links, and makes those to its rooms need approval. Safe
-        to repeat.
-        """
-
-    @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
-    def post_message(
-        self,
-        id: str,
-        *,
-        text: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        replies_to: str | None = NOT_GIVEN,
-        replaces: str | None = NOT_GIVEN,
-    ) -> models.ProjectMessage:
-        """Write to all members and planners, or correct your message. Your twin learns from it.
-
-        A message that has no member as its person appears as the planner's. Repeating the conversation's latest
-        message, or a request with the same `Idempotency-Key`, adds nothing.
-        """
-
-    @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
-    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
-        """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
-
-    @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
-    def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
-        """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
-
-    @operation("DELETE", "/projects/{id}/messages/{message}")
-    def withdraw_message(self, id: str, message: str) -> None:
-        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
-
-    @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
-    def post_room_message(
-        self,
-        id: str,
-        *,
-        text: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        replies_to: str | None = NOT_GIVEN,
-    ) -> models.PublicMessage:
-        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
-
-        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
-        """
-
-    @operation("DELETE", "/rooms/{id}/messages/{message}")
-    def withdraw_room_message(self, id: str, message: str) -> None:
-        """Take back what you or your twin wrote, also after you have left or the room has ended.
-
-        What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
-        stay.
-        """
-
-    @operation("PUT", "/rooms/{id}/positions/{uid}")
-    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
-        """Post your position under your name, as your twin wrote it or in your own words.
-
-        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
-        """
-
-    @operation("PUT", "/rooms/{id}/notes/{uid}")
-    def correct_note(self, id: str, uid: str, *, text: str) -> None:
-        """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
-
-    @operation("POST", "/rooms/{id}/passes")
-    def request_pass(self, id: str) -> None:
-        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
-
-        Any participant may ask. After three passes, only the organiser may.
-        """
-
-    @operation("GET", "/healthz")
-    def get_health(self) -> models.Health:
-        """Check the stores, the LLM and the projection lag. A store that hangs is reported as unavailable.
-
-        Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
-        """
-
-    @operation("GET", "/ingestion", query=["limit", "offset"])
-    def get_jobs(self, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.JobsOut:
-        """Get the state of the queue, the jobs that failed permanently, and the latest reconciliation.
-
-        The names and reasons of other people's jobs are left out, because they may quote personal data.
-        """
-
-    @operation("POST", "/ingestion/{task}")
-    def run_task(self, task: str) -> models.JobsOut:
-        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
-
-    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
-    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
-        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
-
-    @operation("GET", "/metrics")
-    def get_metrics(self) -> str:
-        """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
-
-    @operation("PUT", "/metrics/evaluations")
-    def publish_evaluation(
-        self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
-    ) -> None:
-        """Publish evaluation results, which /metrics shows until they are replaced."""
-
-    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
-    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
-        """List a person's notifications. Answered questions and replaced results are left out."""
-
-    @operation("POST", "/people/{uid}/notifications/read")
-    def mark_notifications_read(
-        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
-    ) -> None:
-        """Mark notifications as read."""
-
-    @operation("PATCH", "/people/{uid}/email")
-    def change_email_settings(
-        self,
-        uid: str,
-        *,
-        address: str | None = NOT_GIVEN,
-        kinds: Sequence[
-            Literal[
-                "invited",
-                "promoted",
-                "seat",
-                "question",
-                "deadline",
-                "decided",
-                "changed",
-                "reopened",
-                "conflict",
-                "reopen_request",
-                "removed",
-                "discarded",
-            ]
-        ]
-        | None = NOT_GIVEN,
-    ) -> models.EmailSettingsOut:
-        """Change or remove a person's e-mail address, or choose what is sent to it. The old address is told."""
-
-    @operation("POST", "/email/confirm")
-    def confirm_email_address(self, *, token: str) -> None:
-        """Confirm an address. This signs nobody in."""
-
-    @operation("POST", "/email/unsubscribe/{token}")
-    def unsubscribe(self, token: str) -> None:
-        """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
-
-    @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
-    def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
-        """Give a seat to a member or to somebody who asked for one, or change whether they are `optional`.
-
-        New members may add themselves if the room was opened for all members. Once the room is open, only a
-        participant can make themselves optional, and only its organiser required again.
-        """
-
-    @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
-    def remove_participant(
-        self, id: str, uid: str, *, discard_vetoes: bool = NOT_GIVEN, voluntary: bool = NOT_GIVEN
-    ) -> None:
-        """Leave a room with your scores and vetoes or, if you manage it, remove somebody or decline their request.
-
-        A removed person's vetoes still count. `discard_vetoes` drops them, which the result and the person are
-        told. Without sign-in, `voluntary` says that the person leaves of their own accord.
-        """
-
-    @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
-    def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
-        """Get your ballot, with your last answers and those that your twin suggests.
-
-        `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT
-        /rooms/{id}/votes/{uid}.
-        """
-
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version"])
-    def accept_ballot(self, id: str, uid: str, *, version: int | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Let your twin's ballot stand as your answer, until the options are changed.
-
-        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
-        ballot's `version` to get 409 if the options have changed since you read it. A ballot with blank rows
-        gets 409 too. It has no effect on a closed room.
-        """
-
-    @operation("PUT", "/people/{uid}")
-    def put_person(
-        self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
-    ) -> models.PersonOut:
-        """Create a person, or update their name, aliases and time zone."""
-
-    @operation("GET", "/people/{uid}")
-    def get_person(self, uid: str) -> models.AccountOut:
-        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
-
-    @operation("DELETE", "/people/{uid}")
-    def erase_person(self, uid: str) -> models.ErasureReceipt:
-        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
-
-        An operator who erases somebody else also revokes their access, and is not told what they had stored.
-        """
-
-    @operation("PUT", "/projects/{id}")
-    def put_project(
-        self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
-    ) -> models.ProjectOut:
-        """Create a project or, as its owner, update its title, description and members.
-
-        A member who is left out is removed. A signed-in caller can only invite others, who join with PUT
-        /projects/{id}/members/{uid}. Without sign-in, existing people are added directly, and the first of them
-        owns the project.
-        """
-
-    @operation("GET", "/projects/{id}")
-    def get_project(self, id: str) -> models.ProjectDetails:
-        """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
-
-    @operation("PATCH", "/projects/{id}")
-    def change_project(
-        self,
-        id: str,
-        *,
-        promote: Sequence[str] = NOT_GIVEN,
-        planners: Mapping[str, bool] = NOT_GIVEN,
-        owner: str | None = NOT_GIVEN,
-    ) -> None:
-        """Make guests members, admit or remove planners, and hand the project over, in this order.
-
-        A planner opens and reads the project's rooms, and asks its twins about shared data. Its token also
-        needs the role `plan:PROJECT`. Its admission ends when you leave the project, unless the next owner has
-        repeated it.
-        """
-
-    @operation("DELETE", "/uploads/{id}")
-    def erase_upload(self, id: str) -> models.ErasureReceipt:
-        """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
-
-    @operation("GET", "/uploads/{id}", query=["review"])
-    def get_upload(self, id: str, *, review: bool = NOT_GIVEN) -> models.UploadStatus:
-        """Get the status of each file. Once a file is `ingested`, answers take it into account.
-
-        The review shows whose words were read, what was learned, skipped or removed, and the open questions.
-        DELETE /uploads/{id} undoes the import.
-        """
-
-    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
-    def list_memories(
-        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[parley.records.Evidence]:
-        """List or search a twin's memories, with the IDs needed to erase them."""
-
-    @operation("DELETE", "/twin/{uid}/memories/{id}")
-    def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
-        """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
-
-    @operation("GET", "/people/{uid}/export")
-    def export_person(self, uid: str) -> bytes:
-        """Export all of a person's data as a zip: readable pages, their files and their journal."""
-
-    @operation("POST", "/people/{uid}/import", files=["file"])
-    def import_person(self, uid: str, *, file: File) -> models.ImportOut:
-        """Import an export under any UID, creating the person if necessary. Safe to repeat.
-
-        Nothing imported is shared with a project, and sources must be reconnected.
-        """
-
-    @operation("POST", "/projects/{id}/brief")
-    def get_brief(
-        self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
-    ) -> models.Brief:
-        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
-
-        It has only what members let their twins repeat. They see in their disclosure log what was included.
-        """
-
-    @operation("POST", "/projects/{id}/inquiries")
-    def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
-        """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
-
-        It decides nothing. Members see it in their disclosure log.
-        """
-
-    @operation("POST", "/plans", headers=["idempotency_key"])
-    def submit_plan(
-        self,
-        *,
-        project: str,
-        title: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        text: str = NOT_GIVEN,
-        items: Sequence[models.ItemRequest] = NOT_GIVEN,
-        start: datetime | None = NOT_GIVEN,
-        end: datetime | None = NOT_GIVEN,
-        period: parley.schedule.Period | None = NOT_GIVEN,
-        price: parley.attributes.Price | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        revises: str | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-    ) -> models.PlanReview:
-        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
-
-        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
-        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
-        """
-
-    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
-    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
-        """Get your mode in a project, and what the group and the mediator may hear."""
-
-    @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
-    def change_disclosure(
-        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
-    ) -> models.DisclosureOut:
-        """Choose how your twin represents you in a project.
-
-        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
-        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
-        casts sealed ballots.
-        """
-
-    @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
-    def list_disclosures(
-        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[models.LoggedDisclosure]:
-        """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
-
-    @operation("GET", "/people/{uid}/notices")
-    def list_notices(self, uid: str) -> list[models.Notice]:
-        """List the decisions that went against your veto or an unused limit."""
-
-    @operation("GET", "/twin/{uid}/profile", query=["as_of"])
-    def get_profile(self, uid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProfileOut:
-        """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
-
-    @operation("POST", "/twin/{uid}/profile/entries")
-    def add_entries(
-        self, uid: str, *, entries: Sequence[models.EntryIn], replaces: str | None = NOT_GIVEN
-    ) -> models.EntriesOut:
-        """Add confirmed entries atomically. Safe to retry.
-
-        Each replaces any entry about the same thing with the same scope. A narrower or temporary one only
-        stands in for it.
-        """
-
-    @operation("PATCH", "/twin/{uid}/profile/{entry}")
-    def correct_entry(
-        self,
-        uid: str,
-        entry: str,
-        *,
-        change: Literal[
-            "confirm",
-            "not_me",
-            "not_any_more",
-            "stronger",
-            "weaker",
-            "group",
-            "mediator",
-            "self",
-            "private",
-            "do_not_use",
-            "use",
-        ],
-    ) -> models.CorrectionOut:
-        """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
-
-    @operation("PATCH", "/twin/{uid}/summary")
-    def correct_summary(
-        self, uid: str, *, confirm: str | None = NOT_GIVEN, remove: str | None = NOT_GIVEN, add: str | None = NOT_GIVEN
-    ) -> models.SummaryOut:
-        """Confirm your limits and your twin's account of you, or correct that account. Safe to retry.
-
-        Nothing that your twin reads later ends a confirmed hard limit, and an LLM keeps a confirmed sentence
-        when it writes again. Confirming changes no audience, and is refused if it would end or relax a hard
-        limit. To correct a limit, or a sentence that code has worded, correct its entries.
-        """
-
-    @operation("POST", "/twin/{uid}/ratings")
-    def rate_answer(
-        self,
-        uid: str,
-        *,
-        session_id: str,
-        message_id: str,
-        content: int | None = NOT_GIVEN,
-        voice: int | None = NOT_GIVEN,
-        style_change: Literal["shorter", "longer", "more_formal", "more_casual"] | None = NOT_GIVEN,
-        rewrite: str | None = NOT_GIVEN,
-    ) -> models.RatingOut:
-        """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
-
-    @operation("POST", "/twin/{uid}/selftest")
-    def run_selftest(
-        self, uid: str, *, facts: Sequence[models.GoldenFact] | None = NOT_GIVEN
-    ) -> list[models.GoldenFactResult]:
-        """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
-
-        Only the recall rate is stored, for /metrics.
-        """
-
-    @operation("GET", "/people/{uid}/projects")
-    def list_projects(self, uid: str) -> list[models.ProjectSummary]:
-        """List a person's projects with their members."""
-
-    @operation("POST", "/projects/{id}/context")
-    def add_context(
-        self,
-        id: str,
-        *,
-        text: str | None = NOT_GIVEN,
-        value: parley.context.ProjectBudget
-        | parley.context.ProjectShortlist
-        | parley.context.ProjectDecision
-        | parley.context.ProjectExclusion
-        | parley.context.ProjectFact
-        | None = NOT_GIVEN,
-        supersedes: str | None = NOT_GIVEN,
-    ) -> models.ContextOut:
-        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
-
-        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
-        may supersede what others wrote. An entry that the owner repeats becomes theirs.
-        """
-
-    @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
-    def list_context(
-        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
-    ) -> list[models.ProjectNote]:
-        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
-
-    @operation("DELETE", "/projects/{id}/context/{note}")
-    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
-        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
-
-        Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
-        what others wrote, or every entry with the `note` "all".
-        """
-
-    @operation("GET", "/proposals/open", query=["project"])
-    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
-        """List the proposals of open rooms, oldest first: in all your projects or in one."""
-
-    @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
-    def get_proposal_status(
-        self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
-    ) -> models.ProposalStatus:
-        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
-
-    @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
-    def list_questions(
-        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
-    ) -> list[parley.rooms.outcomes.Question]:
-        """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
-
-    @operation("POST", "/people/{uid}/answers")
-    def answer_question(
-        self,
-        uid: str,
-        *,
-        question: str,
-        answer: str = NOT_GIVEN,
-        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
-    ) -> models.SubmissionOut:
-        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room.
-
-        Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
-        `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
-        """
-
-    @operation("POST", "/recommendations/generate")
-    def recommend(
-        self,
-        *,
-        person: str,
-        context: str,
-        project: str | None = NOT_GIVEN,
-        options: Sequence[str] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
-    ) -> models.RecommendationsOut:
-        """Rank or propose options for a person, with reasons and evidence that only they may read."""
-
-    @operation("POST", "/recommendations/{id}/choice")
-    def choose(
-        self,
-        id: str,
-        *,
-        option: str | None = NOT_GIVEN,
-        words: str | None = NOT_GIVEN,
-        ratings: Mapping[str, float] = NOT_GIVEN,
-        why: str | None = NOT_GIVEN,
-    ) -> models.ChoiceOut:
-        """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
-
-    @operation("POST", "/rooms", headers=["idempotency_key"])
-    def open_room(
-        self,
-        *,
-        question: str,
-        project: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
-        optional: Sequence[str] = NOT_GIVEN,
-        wait_for_people: bool = NOT_GIVEN,
-        closes_at: datetime | None = NOT_GIVEN,
-        confirm: bool = NOT_GIVEN,
-        expected: int | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        follows: str | None = NOT_GIVEN,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
-        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        supersedes: Sequence[str] = NOT_GIVEN,
-        rule: str | None = NOT_GIVEN,
-        quorum: int | None = NOT_GIVEN,
-        secret: bool = NOT_GIVEN,
-        admits_guests: bool = NOT_GIVEN,
-        hours: Mapping[str, float] = NOT_GIVEN,
-        period: parley.schedule.Period | None = NOT_GIVEN,
-        rules: parley.attributes.RoomRules | None = NOT_GIVEN,
-        seed: int | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-        from_message: str | None = NOT_GIVEN,
-    ) -> models.RoomOut:
-        """Open a room in which the twins of project members decide a question. Returns immediately.
-
-        Repeating a request with the same `Idempotency-Key` returns the same room.
-        """
-
-    @operation("GET", "/rooms", query=["project", "person", "limit", "offset"])
-    def list_rooms(
-        self,
-        *,
-        project: str | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        limit: int = NOT_GIVEN,
-        offset: int = NOT_GIVEN,
-    ) -> list[models.RoomSummary]:
-        """List the rooms of a `project`, or those in which a `person` has a seat, newest first."""
-
-    @operation("POST", "/rooms/preview")
-    def preview_room(
-        self,
-        *,
-        question: str,
-        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
-        optional: Sequence[str] = NOT_GIVEN,
-        wait_for_people: bool = NOT_GIVEN,
-        closes_at: datetime | None = NOT_GIVEN,
-        confirm: bool = NOT_GIVEN,
-        expected: int | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        follows: str | None = NOT_GIVEN,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
-        topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        supersedes: Sequence[str] = NOT_GIVEN,
-        rule: str | None = NOT_GIVEN,
-        quorum: int | None = NOT_GIVEN,
-        secret: bool = NOT_GIVEN,
-        admits_guests: bool = NOT_GIVEN,
-        hours: Mapping[str, float] = NOT_GIVEN,
-        period: parley.schedule.Period | None = NOT_GIVEN,
-        rules: parley.attributes.RoomRules | None = NOT_GIVEN,
-        seed: int | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-        project: str | None = NOT_GIVEN,
-    ) -> models.PreviewOut:
-        """Show how a question would be understood, without opening a room or asking any twin."""
-
-    @operation("GET", "/rooms/{id}", query=["as_of", "person", "wait_s"])
-    def get_room(
-        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
-    ) -> models.RoomState:
-        """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
-
-    @operation("DELETE", "/rooms/{id}")
-    def delete_room(self, id: str) -> models.ErasureReceipt:
-        """Erase a room with its ballots, debate and results."""
-
-    @operation("PATCH", "/rooms/{id}")
-    def change_room(
-        self,
-        id: str,
-        *,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
-        confirmed: Literal[True] | None = NOT_GIVEN,
-        expected: int | None = NOT_GIVEN,
-        closes_at: datetime | None = NOT_GIVEN,
-        cancelled: Literal[True] | None = NOT_GIVEN,
-    ) -> models.Understanding:
-        """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
-
-        Returns how the room now understands its question.
-        """
-
-    @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
-    def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
-        """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
-
-    @operation("GET", "/rooms/{id}/record.md")
-    def get_record_markdown(self, id: str) -> str:
-        """Get a room's decision record as Markdown."""
-
-    @operation("GET", "/server")
-    def get_server(self) -> models.ServerOut:
-        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
-
-    @operation("GET", "/me")
-    def get_me(self) -> models.CallerOut:
-        """Get your identity, roles, projects and invitations."""
-
-    @operation("POST", "/auth/session/preview")
-    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
-        """Show whom a sign-in link is for, without using it up."""
-
-    @operation("POST", "/auth/session")
-    def sign_in(
-        self,
-        *,
-        token: str,
-        link: Literal["sign_in", "invitation"] = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        name: str | None = NOT_GIVEN,
-        timezone: str = NOT_GIVEN,
-    ) -> models.Person:
-        """Use a link, and set the cookie. An invitation link always creates a new person."""
-
-    @operation("DELETE", "/auth/session", query=["others"])
-    def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
-        """End this browser's session or, with `others`, every other way into your account.
-
-        That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
-        planners, and an e-mail address that this browser has neither entered nor signed in with.
-        """
-
-    @operation("POST", "/people/{uid}/sign-in-links")
-    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
-        """Create a link that signs you in on another device."""
-
-    @operation("POST", "/auth/email")
-    def request_sign_in_email(self, *, address: str) -> None:
-        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
-
-    @operation("GET", "/settings")
-    def get_settings(self) -> models.SettingsOut:
-        """Get the LLM in use without its key, who may create projects, and the storage limits."""
-
-    @operation("PATCH", "/settings")
-    def change_settings(
-        self, *, llm: models.LlmIn | None = NOT_GIVEN, accounts: models.AccountPolicy | None = NOT_GIVEN
-    ) -> models.SettingsOut:
-        """Connect or disconnect an LLM, or set the rules for accounts, without a restart.
-
-        Nothing changes unless a new LLM answers a short request.
-        """
-
-    @operation("POST", "/settings/llm/checks")
-    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
-        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
-
-    @operation("GET", "/people/{uid}/ingestion", query=["limit", "offset"])
-    def get_ingestion_status(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.IngestionOut:
-        """Get a person's uploads, connected sources and failed jobs, and what an LLM has yet to read."""
-
-    @operation("PUT", "/people/{uid}/rereading")
-    def set_rereading(self, uid: str, *, running: bool) -> None:
-        """Start, continue or pause reading offline imports with the LLM.
-
-        Corrections stay, and nothing forgotten returns.
-        """
-
-    @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
-    def connect(
-        self,
-        uid: str,
-        kind: str,
-        name: str,
-        *,
-        wanted: Mapping[str, Any] = NOT_GIVEN,
-        every_s: int | None = NOT_GIVEN,
-        consent: models.GoogleCodeIn | None = NOT_GIVEN,
-    ) -> models.ConnectionOut:
-        """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
-
-        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
-        and `caldav` it is a label, and the secret URL goes into `wanted.url`. With an empty body, a source that
-        is connected already keeps its configuration, and is only fetched now.
-        """
-
-    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
-    def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = NOT_GIVEN) -> models.ErasureReceipt | None:
-        """Disconnect a source and delete its credentials. Imported data is kept (204).
-
-        With `erase=true` the data is erased too, even if the source was disconnected earlier.
-        """
-
-    @operation("POST", "/people/{uid}/google-consent")
-    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
-        """Get the URL at which a person allows read access to their Google Calendar.
-
-        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
-        calendar ID.
-        """
-
-    @operation("PUT", "/rooms/{id}/votes/{uid}")
-    def cast_vote(
-        self,
-        id: str,
-        uid: str,
-        *,
-        option: str | None = NOT_GIVEN,
-        scores: Mapping[str, float] = NOT_GIVEN,
-        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
-        ideas: Mapping[str, str] = NOT_GIVEN,
-        proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = NOT_GIVEN,
-        proposal_id: str | None = NOT_GIVEN,
-        version: int | None = NOT_GIVEN,
-        why: str | None = NOT_GIVEN,
-        post_why: bool = NOT_GIVEN,
-        reopen: bool = NOT_GIVEN,
-    ) -> models.SubmissionOut:
-        """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
-
-        Unless the poll is `secret`, everybody in the room sees it, with your name.
-        """
-
-    @operation("POST", "/rooms/{id}/close")
-    def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Stop waiting: those who have answered decide, and the time is booked.
-
-        This is also how a plan is accepted. Closing a closed room again has no effect.
-        """
-
-    @operation("POST", "/rooms/{id}/reopen")
-    def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
-
-        Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins
-        closed it without waiting, any member with a seat may. Reopening an open room has no effect.
-        """
-
-    @operation("POST", "/rooms/{id}/actions")
-    def record_action(
-        self, id: str, *, status: Literal["accepted", "done"] = NOT_GIVEN, note: str = NOT_GIVEN
-    ) -> models.ActionOut:
-        """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
-
-    @operation("POST", "/upload", query=["dry_run"], files=["files"])
-    def upload(
-        self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
-    ) -> models.UploadOut | models.UploadStatus:
-        """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
-
-        An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
-        """
-
-    @operation("POST", "/uploads/{id}/release")
-    def release_upload(self, id: str) -> None:
-        """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
-
-    @operation("PATCH", "/people/{uid}/documents/{sha256}")
-    def change_document(
-        self,
-        uid: str,
-        sha256: str,
-        *,
-        speakers: Sequence[str] | None = NOT_GIVEN,
-        replaces: Mapping[str, bool] = NOT_GIVEN,
-    ) -> None:
-        """Say which of a file's authors you are, or which earlier file it replaces. You can change either.
-
-        Other files with the same speakers follow, and are read again: see the status of their uploads. A
-        replacement keeps the entries that you have confirmed, or that the newer file repeats.
-        """
-
-    @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
-    def get_excerpt(self, uid: str, sha256: str, *, start: int = NOT_GIVEN, end: int = NOT_GIVEN) -> models.Excerpt:
-        """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
-
-    @operation("POST", "/projects/{id}/webhooks")
-    def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
-        """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
-
-        Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
-        """
-
-    @operation("DELETE", "/projects/{id}/webhooks/{webhook}")
-    def remove_webhook(self, id: str, webhook: str) -> None:
-        """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
+    @operation("GET", "/v1/models")
+    def list_models(self) -> models.TwinModels:
+        """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
+
+    @operation("GET", "/v1/models/{model}")
+    def get_model(self, model: str) -> models.TwinModel:
+        """Get one twin as a model. A plain `UID` also finds the caller's own."""

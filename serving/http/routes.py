@@ -1,5 +1,7 @@
 """Serves the operations over HTTP."""
 
+import re
+import sys
 from collections.abc import Awaitable, Callable
 from http import HTTPStatus
 from importlib import import_module
@@ -32,15 +34,25 @@ _HTTP_PARAMETERS = {
 
 
 def list_routes() -> list[tuple[route, Operation[..., Any]]]:
-    """Return every operation in `serving.api` that has an HTTP address.
-
-    They come by module, in alphabetical order. So `/rooms/{id}.ics` precedes `/rooms/{id}`, which would also match it.
-    """
-    found = []
+    """Return every operation in `serving.api` that has an HTTP address, in the order in which they are matched."""
+    routes: list[tuple[route, Operation[..., Any]]] = []
     for module in walk_packages(serving.api.__path__, "serving.api."):
-        operations = [each for each in vars(import_module(module.name)).values() if isinstance(each, Operation)]
-        found += [(each.route, each) for each in operations if each.route and each.module == module.name]
-    return found
+        for member in vars(import_module(module.name)).values():
+            is_defined_here = isinstance(member, Operation) and member.module == module.name
+            if is_defined_here and member.route:
+                routes.append((member.route, member))
+    return sorted(routes, key=lambda served: _rank_address(served[0].address))
+
+
+def _rank_address(address: str) -> tuple[list[str], str]:
+    """Return the sort key of an address: where two paths first differ, fixed text precedes a parameter.
+
+    So `/rooms/preview` and `/rooms/{id}.ics` both precede `/rooms/{id}`, which would also match them.
+    """
+    method, path = address.split()
+    last = chr(sys.maxunicode)
+    segments = re.sub(r"\{.*?}", last, path).split("/")
+    return [segment + last for segment in segments], method  # The suffix puts `{id}.ics` before `{id}`.
 
 
 def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -> None:
