@@ -44,7 +44,10 @@ async def change_account(services: Services, access: Access, uid: Uid, body: Acc
 
 
 async def _mark_calendars_stale(services: Services, uid: str) -> None:
-    """They are no longer polled, so their free times must not be trusted."""
+    """Mark a suspended person's live calendars as out of date.
+
+    They are no longer polled, so their free times must not be trusted.
+    """
     adapters = services.adapters
     connections = ConnectionStore(adapters.postgres, adapters.clock)
     for source in await connections.list_for_person(uid):

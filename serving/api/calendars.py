@@ -26,7 +26,9 @@ class CalendarFeed(Schema):
 @operation(in_room("id"))
 async def get_room_calendar(services: Services, access: Access, id: Uid) -> bytes:
     """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
-    if not (events := RoomCalendar(await load_listed_room(services.adapters.journal, id)).list_events()):
+    room = await load_listed_room(services.adapters.journal, id)
+    events = RoomCalendar(room).list_events()
+    if not events:
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
         raise RequestError("The room has not decided on a time.", 409, advice)
     return await asyncio.to_thread(render_icalendar, events)
@@ -45,8 +47,10 @@ async def create_calendar_feed(services: Services, access: Access, uid: Uid, bas
 @operation(PUBLIC)
 async def get_calendar_feed(services: Services, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
     """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
-    if (person := await CalendarFeedStore(services.adapters.postgres).find_owner(secret)) is None:
+    person = await CalendarFeedStore(services.adapters.postgres).find_owner(secret)
+    if person is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
+
     events: list[FeedEvent] = []
     for room in await query_rooms(services.adapters.journal, "feed_rooms", person=person):
         events += RoomCalendar(room).list_events(person)

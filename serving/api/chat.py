@@ -168,13 +168,14 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
     if has_own_rights and not as_guest:
         named = message.asker if caller.owner else None
         return ChatThread(uid, named or uid, message.session_id)
+
     projects = await access.list_projects()
-    shared = [each for each in projects if uid in each.members and message.project in (None, each.id)]
-    asker = make_planner_id(each.id for each in shared)
+    shared = [project for project in projects if uid in project.members and message.project in (None, project.id)]
+    asker = make_planner_id(project.id for project in shared)
     session = message.session_id
     if not has_own_rights:
         session = derive_id("session", caller.subject, session).hex
-        if caller.person and all(caller.person in each.members for each in shared):
+        if caller.person and all(caller.person in project.members for project in shared):
             asker = caller.person
     elif message.project and not shared:
         raise RequestError(f"{uid} is not in the project {message.project}.", 404, "Name another project, or none.")
@@ -190,7 +191,6 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
     adapters = services.adapters
     uid = thread.twin
     asker = thread.sender
-    message_id = body.message_id or uuid.uuid4().hex
     person = await adapters.registry.get_person(uid)
     if body.project is not None:
         await require_member(services, uid, body.project)
@@ -200,16 +200,18 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
     if body.tool and role == "guest":
         raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
     await _check_message_id(thread, body, services)
-    last, at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
+
+    message_id = body.message_id or uuid.uuid4().hex
+    last_turn, last_said_at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         role=role,
         sender=asker,
         session_id=thread.session_id,
         message_id=message_id,
-        turn=last + 1,
+        turn=last_turn + 1,
         content=body.message,
-        said_at=next_timestamp(adapters.clock, at),
+        said_at=next_timestamp(adapters.clock, last_said_at),
         project=body.project,
         is_edit=bool(replaces),
         is_follow_up=is_follow_up,
@@ -217,6 +219,7 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
     )
     message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_event, turn)
     events = [message, build_edit_event(message, replaces)] if replaces else [message]
+
     transaction = new_transaction()
     with bind_scope(transaction=transaction, twin=uid):
         await adapters.journal.append_if_new(events, transaction)
@@ -225,6 +228,7 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
 
 
 def _convert_tool(body: ChatIn) -> ButtonCall | None:
+    """Return the message's direct tool call in the form that the journal stores, or None if it has none."""
     return ButtonCall(name=body.tool.name, arguments=body.tool.arguments) if body.tool else None
 
 
@@ -235,6 +239,7 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services
     """
     if not body.message_id:  # A generated ID cannot collide.
         return
+
     keys = [make_chat_key(thread.session_id, body.message_id, role) for role in ("person", "guest")]
     found = [await services.adapters.journal.find(twin_address(thread.twin), key) for key in keys]
     stored = select_events(sorted(filter(None, found), key=lambda turn: turn.version), MessageSent)
@@ -248,17 +253,21 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, services: Services
 async def fetch_answer(thread: ChatThread, message_id: str, services: Services, access: Access) -> ChatOut:
     """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
     answer = await _ask_twin(thread, message_id, services, access)
-    return _publish(message_id, answer, await write_reasons(answer, thread.sender, services, access))
+    return _present_answer(message_id, answer, await write_reasons(answer, thread.sender, services, access))
 
 
 async def _ask_twin(thread: ChatThread, message_id: str, services: Services, access: Access) -> Answer:
-    """The asker pays. The cause is bound here because a stream outlives its operation."""
+    """Get the twin's answer to a stored message, at the asker's expense.
+
+    The payer is bound here because a stream outlives its operation.
+    """
     asker = None if is_planner_id(thread.sender) else thread.sender
     with bind_cause(build_request_cause(access.caller, asker)):
         return await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
 
 
-def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
+def _present_answer(message_id: str, answer: Answer, reasons: str) -> ChatOut:
+    """Convert a twin's answer to its API form, with `reasons` appended to its text."""
     return ChatOut(
         message_id=message_id,
         answer=answer.text + reasons,
@@ -283,10 +292,11 @@ async def stream_answer(
         except (ServerError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
+
     reasons = await write_reasons(answer, thread.sender, services, access)
     if reasons:
         yield StreamEvent("token", ChatToken(text=reasons).model_dump())
-    yield StreamEvent("done", _publish(message_id, answer, reasons).model_dump(mode="json"))
+    yield StreamEvent("done", _present_answer(message_id, answer, reasons).model_dump(mode="json"))
 
 
 async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
@@ -330,6 +340,7 @@ async def list_turns(
 
 
 def _present_turn(turn: StoredEvent[ChatTurn]) -> TurnOut:
+    """Convert a stored message or answer to its API form."""
     event = turn.event
     if isinstance(event, MessageSent):
         return TurnOut(message_id=event.message_id, role="person", content=event.content, at=turn.occurred_at)

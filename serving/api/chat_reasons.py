@@ -20,6 +20,7 @@ from serving.room_index import load_listed_room
 from serving.services import Services
 
 log = logging.getLogger(__name__)
+
 _MAX_EXPLAINED = 3  # An answer that cites more is a list.
 _MAX_REASONS = 5
 _MAX_QUESTION_CHARS = 80
@@ -31,11 +32,12 @@ async def write_reasons(answer: Answer, sender: str, services: Services, access:
     Args:
         sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.
     """
-    cited = [each.id for each in answer.evidence if each.source == "decision"]
+    cited = [evidence.id for evidence in answer.evidence if evidence.source == "decision"]
     if len(cited) > _MAX_EXPLAINED:
         return ""
     if cited and access.caller.owner and not is_planner_id(sender):
         access = Access(Caller(sender, sender), services.adapters.postgres, services.limiter)
+
     text = ""
     for id in cited:
         try:
@@ -49,19 +51,29 @@ async def write_reasons(answer: Answer, sender: str, services: Services, access:
 
 
 async def _load_decision(id: str, services: Services, access: Access) -> list[ExplainedDecision]:
+    """Return the decision that the event with this ID made, with its reasons, or nothing if it is no room's result.
+
+    Raises:
+        RequestError: The caller may not read the room (403), or it is gone (404).
+    """
     closing = await services.adapters.journal.find_by_id(id)
     if closing is None or not isinstance(closing.event, ResultReached):
         return []
-    await access.require(in_room("id"), id=parse_owner(closing.stream))
-    project = (await load_listed_room(services.adapters.journal, parse_owner(closing.stream))).asked.project
-    decided = await services.adapters.decisions.open(project)
-    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], services, access)
+
+    room_id = parse_owner(closing.stream)
+    await access.require(in_room("id"), id=room_id)
+    room = await load_listed_room(services.adapters.journal, room_id)
+    project_log = await services.adapters.decisions.open(room.asked.project)
+    decisions = [decision.resolve() for decision in await project_log.find([id])]
+    return await explain_decisions(project_log, decisions, services, access)
 
 
 def _word_reasons(decision: ExplainedDecision) -> str:
+    """Write a paragraph that lists a decision's reasons, or says why it shows none."""
     question = quote_text(shorten(decision.question, _MAX_QUESTION_CHARS, placeholder="…"))
     if decision.overturned:  # Its record would argue for what no longer holds.
         return f"\n\nParts of {question} have been replaced. Its room has the reasons of the time."
+
     lines = [f"Wording: {quote_text(decision.wording)}"] if decision.wording else []
     lines += decision.reasons[:_MAX_REASONS]
     if not lines:

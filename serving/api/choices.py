@@ -53,11 +53,13 @@ async def build_vote_events(
     uid = submission.person
     room = room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
+
     events: list[NewEvent] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.subject_kind == "task" else ""
         rated = (
-            rate_option(task + each.label, score, expected.get((issue.name, each.id))) for each, score in scores.items()
+            rate_option(task + candidate.label, score, expected.get((issue.name, candidate.id)))
+            for candidate, score in scores.items()
         )
         decision = OwnChoice(
             subject=f"{room}#{issue.name}",
@@ -81,13 +83,15 @@ async def build_answer_events(services: Services, answer: CandidateAnswer, propo
     is_skipped = any(mark.is_rating for mark in answer.marks)
     if proposal.plan or is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
         return []
+
     uid = answer.person
-    events = list[NewEvent]()
+    events: list[NewEvent] = []
     subjects = {
         (issue.name, candidate.id): issue.find_subject(candidate)
         for issue in proposal.issues
         for candidate in issue.candidates
     }
+
     for mark in answer.marks:
         limits = [id for id in mark.evidence if id not in get_args(PendingReason)]
         if limits and (subject := subjects.get((mark.issue, mark.candidate))):
@@ -98,22 +102,28 @@ async def build_answer_events(services: Services, answer: CandidateAnswer, propo
 
 
 async def build_plan_answer_events(services: Services, answer: CandidateAnswer, history: RoomHistory) -> list[NewEvent]:
-    """Remember an answer about a plan for each item in doubt, so that a revision which keeps it does not ask again.
+    """Build the events by which a twin remembers an answer about a plan, one for each item in doubt.
 
-    A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
+    A revision that keeps the item then does not ask again. A "no" does not say which item is impossible. It only takes
+    back an earlier "yes" in the same room.
     """
     uid = answer.person
     proposal = history.get_config().proposal
     if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
-        return [_build_withdrawal(each, services) for each in await services.feedback.list_answers(uid, proposal.room)]
+        earlier = await services.feedback.list_answers(uid, proposal.room)
+        return [_build_withdrawal(choice, services) for choice in earlier]
+
     cleared = {id for mark in answer.marks for id in mark.evidence}
-    ballots = filter(None, (each.ballots.get(uid) for each in history.rounds))
-    doubts = [each for ballot in ballots for each in ballot.objections if each.evidence_id in cleared]
+    doubts = []
+    for count in history.rounds:
+        if ballot := count.ballots.get(uid):
+            doubts += [objection for objection in ballot.objections if objection.evidence_id in cleared]
+
     events: list[NewEvent] = []
     for item in proposal.plan.items:
-        if ids := sorted({each.evidence_id for each in doubts if each.candidate == item.id}):
+        if ids := sorted({doubt.evidence_id for doubt in doubts if doubt.candidate == item.id}):
             decision = record_answer(item, ids, await next_event_time(services, uid), possible=True, room=proposal.room)
             events += await build_decision_events(services, uid, decision)
     return events
@@ -134,15 +144,18 @@ async def build_withdrawal_events(
         for issue in proposal.issues
         if _score_candidates(before, issue, options) and not _score_candidates(submission, issue, options)
     }
-    person = submission.person
-    return [
-        _build_withdrawal(x, services) for each in sorted(omitted) for x in await _list_choices(services, person, each)
-    ]
+
+    events: list[NewEvent] = []
+    for subject in sorted(omitted):
+        choices = await _list_choices(services, submission.person, subject)
+        events += [_build_withdrawal(choice, services) for choice in choices]
+    return events
 
 
 async def _list_choices(services: Services, uid: str, subject: str) -> list[StoredEvent[ChoiceMade]]:
+    """List the stored choices that a person has made on a subject, such as one issue of a room."""
     found = await services.adapters.journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
-    return [each for each in found if each.event.decision.subject == subject]
+    return [choice for choice in found if choice.event.decision.subject == subject]
 
 
 async def build_reversal_events(services: Services, history: RoomHistory, issues: Sequence[Issue]) -> list[NewEvent]:
@@ -153,7 +166,9 @@ async def build_reversal_events(services: Services, history: RoomHistory, issues
     goals = {f"{room}#{issue.name}": issue.goal for issue in issues if (issue.name, issue.goal) not in before}
     if not goals:
         return []
-    voters = {each.person for each in history.get_submissions().values() if isinstance(each, Vote | CandidateAnswer)}
+
+    submissions = history.get_submissions().values()
+    voters = {submission.person for submission in submissions if isinstance(submission, Vote | CandidateAnswer)}
     events = []
     for person in sorted(voters):
         for choice in await services.adapters.journal.read_about(twin_address(person), ChoiceMade, room):
@@ -164,6 +179,7 @@ async def build_reversal_events(services: Services, history: RoomHistory, issues
 
 
 def _build_withdrawal(choice: NewEvent, services: Services) -> NewEvent:
+    """Build the event that retracts a stored choice."""
     return NewEvent(
         stream=choice.stream,
         key=f"retracted:withdrawn:{choice.id}",
@@ -179,16 +195,17 @@ def _score_candidates(
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
+
     by_option = submission.scores if isinstance(submission, Vote) else {}
-    for option in sorted((each for each in options if each.id in by_option), key=lambda each: by_option[each.id]):
-        parts = (one.id for choice in option.choices if choice.issue == issue.name for one in choice.candidates)
-        scores |= dict.fromkeys(parts, by_option[option.id])
+    scored_options = [option for option in options if option.id in by_option]
+    for option in sorted(scored_options, key=lambda option: by_option[option.id]):
+        for choice in option.choices:
+            if choice.issue == issue.name:
+                scores |= {candidate.id: by_option[option.id] for candidate in choice.candidates}
+
     scores |= {mark.candidate: mark.score for mark in marks}
-    return {
-        each: scores[each.id]
-        for each in (*issue.candidates, *submission.proposed.get(issue.name, ()))
-        if each.id in scores
-    }
+    candidates = (*issue.candidates, *submission.proposed.get(issue.name, ()))
+    return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}
 
 
 async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) -> dict[tuple[str, str], Rating]:
@@ -218,20 +235,23 @@ async def build_decision_events(
         if is_same and await _is_still_valid(services, earlier[-1]):
             return [earlier[-1]]
         decision = decision.replace(options=rated)
+
     text = f"{own_words}\n\n{decision.why}".strip()
     event = ChoiceMade(decision=decision.replace(private=is_private(text)), own_words=text)
     key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
+
     stream = twin_address(uid)
     events: list[NewEvent] = [NewEvent(stream=stream, key=key, occurred_at=decision.at, event=event)]
     if earlier:
-        retraction = Retracted(ids=tuple(str(each.id) for each in earlier))
+        retraction = Retracted(ids=tuple(str(choice.id) for choice in earlier))
         events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
     return events
 
 
 async def _is_still_valid(services: Services, choice: NewEvent) -> bool:
+    """Return whether a stored choice has been neither retracted nor ended by its person."""
     trail = await services.adapters.journal.read_trail(str(choice.id))
-    is_ended = any(each.change in ("not_me", "not_any_more") for each in select_events(trail, Corrected))
+    is_ended = any(correction.change in ("not_me", "not_any_more") for correction in select_events(trail, Corrected))
     return not is_ended and not select_events(trail, Retracted)
 
 

@@ -160,6 +160,7 @@ class CompletionBuilder:
         """
         sent = ""
         yield self._build_delta({"role": "assistant", "content": ""})
+
         async with aclosing(events):
             async for event in events:
                 data = cast(dict[str, Any], event.data)
@@ -170,6 +171,7 @@ class CompletionBuilder:
                     sent += data["text"]
                     yield self._build_delta({"content": data["text"]})
                     continue
+
                 answer = ChatOut.model_validate(data)
                 if rest := find_unsent(self._build_content(answer), sent):
                     yield self._build_delta({"content": rest})
@@ -180,19 +182,25 @@ class CompletionBuilder:
 
     @property
     def _identity(self) -> dict[str, Any]:
+        """The fields that a completion and all its chunks share."""
         return {"id": self.id, "created": self.created, "model": self.model}
 
     def _build_content(self, answer: ChatOut) -> str:
-        """Chat programs show nothing but the text, so it also carries the notes."""
+        """Return the answer's text, followed by the note for guests where that applies.
+
+        Chat programs show nothing but the text, so it also carries the notes.
+        """
         paragraphs = [answer.answer]
         if self.guest_note and (answer.kind in ("search", "unanswered") or not answer.evidence):
             paragraphs.append(f"({self.guest_note})")
         return "\n\n".join(paragraphs)
 
     def _build_delta(self, delta: dict[str, str], finish_reason: str | None = None, **details: object) -> StreamEvent:
+        """Build a chunk that adds `delta` to the answer, or finishes it."""
         return self._build_chunk(choices=[{"index": 0, "delta": delta, "finish_reason": finish_reason}], **details)
 
     def _build_chunk(self, **fields: object) -> StreamEvent:
+        """Build a stream event in OpenAI's chunk format, with these fields."""
         return StreamEvent(None, {**self._identity, "object": "chat.completion.chunk", **fields})
 
 
@@ -207,10 +215,12 @@ def find_unsent(answer: str, sent: str) -> str:
 
 
 def _select_details(answer: ChatOut) -> dict[str, Any]:
+    """Return the fields of an answer that Parley adds to OpenAI's, as JSON."""
     return answer.model_dump(mode="json", include=set(AnswerDetails.model_fields))
 
 
 def _build_usage(answer: ChatOut) -> CompletionUsage:
+    """Return an answer's token counts in OpenAI's format."""
     read = answer.cost.tokens_read
     written = answer.cost.tokens_written
     return CompletionUsage(prompt_tokens=read, completion_tokens=written, total_tokens=read + written)
@@ -237,9 +247,9 @@ async def list_models(services: Services, access: Access) -> TwinModels:
 @operation(can_ask_model("model"))
 async def get_model(services: Services, access: Access, model: str) -> TwinModel:
     """Get one twin as a model. A plain `UID` also finds the caller's own."""
-    for each in (await list_models(services, access)).data:
-        if each.id in (model, model + GUEST_SUFFIX):
-            return TwinModel(id=model, name=each.name)
+    for twin in (await list_models(services, access)).data:
+        if twin.id in (model, model + GUEST_SUFFIX):
+            return TwinModel(id=model, name=twin.name)
     raise _ModelNotFoundError("There is no such twin.", 404, "A model is a person's uid: GET /v1/models lists them.")
 
 
@@ -258,6 +268,7 @@ async def complete_chat(
     uid = model.partition(":")[0]
     builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(services.adapters.clock.now().timestamp()), model)
     usage = bool(body.stream_options and body.stream_options.include_usage)
+
     if (text := answer_client_task(body.messages, task)) is not None:
         answer = ChatOut(message_id="", answer=text, evidence=[], missing_sources=[])
     else:
@@ -268,19 +279,23 @@ async def complete_chat(
         if not is_self and access.may_speak_as(uid):
             advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
             builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
+
         message.message_id = await _derive_message_id(uid, thread.session_id, body, services)
         may_edit = chat_id and thread.sender == uid  # without an ID, two chats can look alike
         replaced = await find_replaced_events(uid, thread.session_id, body.messages, services) if may_edit else ()
         message_id = await store_message(thread, message, services, replaced)
+
         if body.stream and services.adapters.llm.name:
             return builder.stream(stream_answer(thread, message_id, services, access), usage=usage)
         answer = await fetch_answer(thread, message_id, services, access)
+
     if body.stream:
         return builder.stream(_stream_complete_answer(answer), usage=usage)
     return builder.build(answer)
 
 
 async def _stream_complete_answer(answer: ChatOut) -> AsyncGenerator[StreamEvent]:
+    """Yield a finished answer as a single `done` event."""
     yield StreamEvent("done", answer.model_dump(mode="json"))
 
 
@@ -289,30 +304,29 @@ def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
     turns = [message for message in body.messages if message.role in ("user", "assistant") and message.content]
     if not turns or turns[-1].role != "user" or not (text := strip_client_context(turns[-1].text)):
         raise RequestError("There is nothing to answer.", 400, 'End `messages` with text of the role "user".')
+
     opening = next(strip_client_context(turn.text) for turn in turns if turn.role == "user")
+    session = derive_id("session", body.user, chat_id or opening).hex
     try:
-        return ChatIn.model_validate(
-            {"message": text, "session_id": f"openai-{derive_id('session', body.user, chat_id or opening).hex}"}
-        )
+        return ChatIn.model_validate({"message": text, "session_id": f"openai-{session}"})
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause
 
 
 async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, services: Services) -> str:
-    """Derive an ID, which the protocol lacks. A quick repeat is a retry unless the twin learned since."""
+    """Derive an ID for the last message, since the protocol has none.
+
+    A quick repeat is a retry and gets the same ID, unless the twin has learned something since.
+    """
     journal = services.adapters.journal
     digest = digest_user_messages(body.messages)
     for last in await journal.read_turns(uid, session_id, 1):
         last_id = last.event.message_id
         if last_id.startswith(digest) and services.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
             since = await journal.read(twin_address(uid), after=last.version)
-            if last.event.role != "twin" or all(isinstance(each.event, EntitiesFound) for each in since):
+            if last.event.role != "twin" or all(isinstance(stored.event, EntitiesFound) for stored in since):
                 return last_id
     return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"
-
-
-# Chat clients send prompt templates as "user", such as requests for a title. These are answered from their own text,
-# and reach neither a twin nor the LLM.
 
 
 def strip_client_context(text: str) -> str:
@@ -325,6 +339,9 @@ def strip_client_context(text: str) -> str:
 def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str | None:
     """Answer a client's automatic request, or return None if a person wrote the last message.
 
+    Chat clients send prompt templates as "user", such as requests for a title. These are answered from their own text,
+    and reach neither a twin nor the LLM.
+
     Args:
         task: The X-OpenWebUI-Task header, or an empty string.
     """
@@ -332,11 +349,14 @@ def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str 
     last = strip_client_context(messages[-1].text)
     instruction = last if task or last.startswith(_OPEN_WEBUI_PREFIX) else None
     # In an ongoing conversation a system message is not a task, even if it mentions titles.
-    for text in [last, *(system if len(messages) - len(system) <= 1 else ())]:
+    is_ongoing = len(messages) - len(system) > 1
+    searched = [last] if is_ongoing else [last, *system]
+    for text in searched:
         if instruction is None and _INSTRUCTION.search(text[:_INSTRUCTION_LENGTH]):
             instruction = text
     if instruction is None:
         return None
+
     kind = _TASK_KINDS.search(f"{task} {instruction[:_INSTRUCTION_LENGTH]}")
     key, value = _build_task_result(kind[0].lower() if kind else "title", _find_opening_words(messages))
     if "JSON" in instruction or instruction.startswith(_OPEN_WEBUI_PREFIX):
@@ -352,7 +372,10 @@ def _find_opening_words(messages: Sequence[CompletionMessage]) -> list[str]:
 
 
 def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str]]:
-    """Return a JSON key and value. Suggestions stay empty: a click would record them as the person's words."""
+    """Return the JSON key and value that answer a client's task, made from the chat's opening words.
+
+    Suggestions stay empty: a click would record them as the person's words.
+    """
     if kind == "title":
         return "title", " ".join(words[:_TITLE_WORDS]) or "Chat with a twin"
     if kind == "tags":
@@ -363,17 +386,14 @@ def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str
     return "follow_ups" if kind.startswith("follow") else "queries", []
 
 
-# OpenAI's protocol has no message IDs, so an edit is the same history with another last message.
-
-
 def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
-    """Identify what the user has written so far. A message's ID starts with this."""
+    """Hash what the user has written so far. A message's ID starts with this."""
     return derive_id("chat", *(message.text for message in messages if message.role == "user")).hex
 
 
 def digest_history(messages: Sequence[CompletionMessage]) -> str:
-    """Identify the conversation before the last message. A message's ID contains this."""
-    return derive_id("history", *(each.text for each in messages[:-1] if each.role != "system")).hex[:16]
+    """Hash the conversation before the last message. A message's ID contains this."""
+    return derive_id("history", *(message.text for message in messages[:-1] if message.role != "system")).hex[:16]
 
 
 async def find_replaced_events(
@@ -381,6 +401,7 @@ async def find_replaced_events(
 ) -> list[str]:
     """Return the IDs of the owner's earlier versions of the last message, and of the entries extracted from them.
 
+    OpenAI's protocol has no message IDs, so an edit is the same history with another last message.
     The history must be one that the session has seen. Otherwise every message of a client that sends no history
     would look like an edit of the first.
     """
@@ -391,14 +412,17 @@ async def find_replaced_events(
     current = digest_user_messages(messages)
     if not any(message_id.startswith(previous) for message_id in sent):
         return []
+
     history = digest_history(messages)
-    replaced = {
-        turn.transaction_id: turn
-        for message_id, turn in sent.items()
-        if history in message_id and not message_id.startswith(current)
-        if (await services.twin(uid).call(Twin.reply, session_id, message_id)).kind
-        != "command"  # also waits for its extraction
-    }
-    first = min((turn.version for turn in replaced.values()), default=0)
-    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated], first) if replaced else []
-    return [str(each.id) for each in (*replaced.values(), *entries) if each.transaction_id in replaced]
+    replaced = {}
+    for message_id, turn in sent.items():
+        if history in message_id and not message_id.startswith(current):
+            answer = await services.twin(uid).call(Twin.reply, session_id, message_id)  # also waits for its extraction
+            if answer.kind != "command":
+                replaced[turn.transaction_id] = turn
+    if not replaced:
+        return []
+
+    first = min(turn.version for turn in replaced.values())
+    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated], first)
+    return [str(stored.id) for stored in (*replaced.values(), *entries) if stored.transaction_id in replaced]

@@ -35,18 +35,20 @@ async def report_conflicts(services: Services, access: Access, uid: Uid, entries
 
     A failure does not undo the entries. The inbox then tells the person, as it does beyond the latest 50 rooms.
     """
-    caused = list[RoomConflict]()
-    questions = list[Question]()
+    caused: list[RoomConflict] = []
+    questions: list[Question] = []
     try:
         now = services.adapters.clock.now()
         rooms = await query_rooms(services.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
         for batch in batched(rooms, _CONCURRENT_ROOMS):
-            for conflict in await asyncio.gather(*(check_room(each, uid, services) for each in batch)):
+            for conflict in await asyncio.gather(*(check_room(room, uid, services) for room in batch)):
                 if conflict and any(id in entries for cause in conflict.causes for id in cause.ids):
                     caused.append(conflict)
                     questions.append(await ask_about_conflict(conflict, uid, services, access))
-        for each in caused:
-            await ConflictStore(services.adapters.postgres).put(uid, each.query.proposal, each.keys, is_read=True)
+
+        store = ConflictStore(services.adapters.postgres)
+        for conflict in caused:
+            await store.put(uid, conflict.query.proposal, conflict.keys, is_read=True)
     except ServerError as error:
         log.warning("conflicts are left to the inbox", exc_info=error)
     return questions
@@ -60,10 +62,12 @@ async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -
         raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
     if room.summary.status != "closed" or room.result_version is None:
         raise RequestError("The room is not closed.", 409, "While it is open, you can change your vote.")
+
     project = await services.adapters.registry.get_project(room.asked.project)
     organiser = project.find_organiser(room.asked.opened_by)
     if organiser is None:
         raise RequestError("The room has no organiser any more.", 409, "Open a new one.")
+
     request = NewNotification(person=organiser, kind="reopen_request", version=room.result_version)
     await NotificationOutbox(services.adapters.postgres).put(room.stream, room.asked.project, request)
 
@@ -79,13 +83,17 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
 
 
 async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:
-    """Put a conflict to its person, with what they may do. One with their own vote is settled by voting."""
+    """Build the question that tells a person of a conflict, with what they may do about it.
+
+    A conflict with their own vote offers no answers, because it is settled by voting.
+    """
     proposal = conflict.query.proposal
     answers = ()
     if conflict.query.against == "decision":
         now = services.adapters.clock.now()
         is_entitled = conflict.is_hard or await may_reopen(await load_history(proposal.room, services), access, now)
         answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
+
     return Question(
         id=f"{proposal.room}:conflict",
         person=person,
@@ -94,5 +102,5 @@ async def ask_about_conflict(conflict: RoomConflict, person: str, services: Serv
         answers=answers,
         room=proposal.room,
         title=proposal.question,
-        evidence=tuple({each.evidence.id: each.evidence for each in conflict.causes}.values()),
+        evidence=tuple({cause.evidence.id: cause.evidence for cause in conflict.causes}.values()),
     )

@@ -22,7 +22,9 @@ from serving.decision_log import ProjectLog
 from serving.room_index import read_listed_room
 from serving.services import Services
 
-_FIRST_MATCHES, _MAX_MATCHES = 20, 200  # A ranking depends on its length, so all pages use the same lengths.
+# A ranking depends on its length, so all pages use the same lengths.
+_FIRST_MATCHES = 20
+_MAX_MATCHES = 200
 
 
 @route("GET /projects/{id}/decisions", errors=[404])
@@ -41,19 +43,22 @@ async def list_decisions(
     await services.adapters.registry.get_project(id)
     log = await services.adapters.decisions.open(id)
     time = as_of or services.adapters.clock.now()
+
     if q.strip():
-        found = dict[LinkedDecision, list[str]]()
+        found: dict[LinkedDecision, list[str]] = {}
         page = []
         for count in (_FIRST_MATCHES, _MAX_MATCHES):
             found |= await log.search(q, None if superseded else time, count)
-            page = [each for each in found if each.entry.decision.valid_at <= time][offset : offset + limit]
+            made = [linked for linked in found if linked.entry.decision.valid_at <= time]
+            page = made[offset : offset + limit]
             if len(page) == limit or len(found) < count:
                 break
     elif superseded:
         page = await log.list_made(time, limit, offset)
     else:
         page = await log.list_held(time, limit, offset)
-    decisions = [each.resolve() if superseded else each.resolve(time) for each in page]
+
+    decisions = [linked.resolve() if superseded else linked.resolve(time) for linked in page]
     return await explain_decisions(log, decisions, services, access)
 
 
@@ -64,7 +69,7 @@ async def confirm_supersession(
     """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
     history = await load_history(id, services)
     context = history.get_context()
-    if all((each.decision, each.item) != (decision, item) for each in context.precedents):
+    if all((precedent.decision, precedent.item) != (decision, item) for precedent in context.precedents):
         raise RequestError(
             "This room's voters were not warned of that decision.",
             409,
@@ -72,6 +77,7 @@ async def confirm_supersession(
         )
     if context.confirm(decision, item, replaces=replaces) == context:
         return
+
     assert history.last is not None
     transaction = new_transaction()
     new = NewEvent(
@@ -86,8 +92,11 @@ async def confirm_supersession(
 async def explain_decisions(
     log: ProjectLog, decisions: Sequence[LoggedDecision], services: Services, access: Access
 ) -> list[ExplainedDecision]:
-    """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
-    related = await log.find_related([each.id for each in decisions])
+    """Return the decisions with the reasons that the caller may see.
+
+    This reads each decision's room. One whose room was deleted meanwhile is left out.
+    """
+    related = await log.find_related([decision.id for decision in decisions])
     explained = []
     for decision in decisions:
         if decision.room_id is None:
@@ -95,17 +104,18 @@ async def explain_decisions(
         elif events := await read_listed_room(services.adapters.journal, room_address(decision.room_id)):
             room = RoomView(events)
             room.reader = await identify_reader(room.history.get_config(), access)
-            quotes = [each.describe() for each in related.get(decision.id, ())]
+            quotes = [statement.describe() for statement in related.get(decision.id, ())]
             explained.append(_explain(decision, room).replace(related=quotes))
     return explained
 
 
 def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
-    """Copy from the record of that closing, without what has been withdrawn since."""
-    closing = next(each for each in select(room.events, ResultReached) if str(each.id) == decision.id)
+    """Add to a decision the wording, reasons and open points of its record, without what was withdrawn since."""
+    closing = next(stored for stored in select(room.events, ResultReached) if str(stored.id) == decision.id)
     if room.history.status != "closed" or closing != room.history.current.result_event:
         room = room.rewind_to(closing.version)
-    lines = {each.name: each.lines for each in room.build_record().sections}
+
+    lines = {section.name: section.lines for section in room.build_record().sections}
     winner = closing.event.result.winner
     return ExplainedDecision(
         **dict(decision),

@@ -34,10 +34,12 @@ from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
 
-_LISTED_TIMES = _MAX_NAMES = 3
+_LISTED_TIMES = 3
+_MAX_NAMES = 3
 _MAX_HARD = 25
 _MAX_SOFT = 5
-_QUOTE_CHARS = _SAMPLE_CHARS = 200
+_QUOTE_CHARS = 200
+_SAMPLE_CHARS = 200
 _DESCRIPTIONS = {
     "asked": "{new} may replace the earlier {old}. Until you answer, both count.",
     "replaced": "{new} replaced {part}the earlier {old}.",
@@ -141,17 +143,18 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
     files = {file.sha256: file for file in upload.files if file.state == "ingested"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
     replacements = await list_replacements(services, person, files.keys())
-    replacing = {each.newer for each in replacements if each.state == "replaced" and each.removed}
+    replacing = {link.newer for link in replacements if link.state == "replaced" and link.removed}
     others = [file for file in files.values() if file.sha256 not in replacing]
 
     new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
     entries = _list_file_entries(profile, new)
     difference = compare_profiles(before, profile, new)
-    spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
+    spans = [*(entry.span for entry in entries), *(appointment.busy.span for appointment in profile.busy)]
     is_offline = services.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
-    standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
+    in_use = [entry for entry in list_standing(profile) if not entry.unused]
+    standing = [entry for entry in in_use if entry.span and entry.span.document in files]
 
     return UploadReview(
         upload_id=upload.id,
@@ -173,11 +176,12 @@ async def build_review(services: Services, upload: StoredUpload) -> UploadReview
 
 
 def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
+    """Return each entry's ID with the wording that others may hear."""
     return [Source(id=entry.id, text=entry.wording) for entry in entries]
 
 
 async def open_replacements(services: Services, person: str) -> ReplacementStore:
-    """Return the store for a person's ID. Raises RequestError (404) if there is no such person."""
+    """Return the store of a person's file replacements. Raises RequestError (404) if there is no such person."""
     adapters = services.adapters
     zone = ZoneInfo((await adapters.registry.get_person(person)).timezone)
     return ReplacementStore(adapters.journal, person, zone, adapters.clock.now())
@@ -188,8 +192,10 @@ async def list_replacements(services: Services, person: str, files: Set[str]) ->
     store = await open_replacements(services, person)
     history, edits = await store.load(files)
     found = await asyncio.to_thread(list, _describe_links(history, files, store.zone))
+
     for (newer, earlier), events in edits.items():
-        state: ReplacementState = "replaced" if any(str(each.id) in history.hidden for each in events) else "kept"
+        is_replaced = any(str(stored.id) in history.hidden for stored in events)
+        state: ReplacementState = "replaced" if is_replaced else "kept"
         for document in await services.adapters.documents.list_documents(person, earlier):
             replacement = FileReplacement(
                 newer=newer,
@@ -205,6 +211,7 @@ async def list_replacements(services: Services, person: str, files: Set[str]) ->
 
 
 def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) -> Iterator[FileReplacement]:
+    """Yield the replacements, made or possible, in which a `reviewed` file is the newer or the outdated one."""
     for newer, earlier in history.answers:
         new = history.files.get(newer)
         old = history.files.get(earlier)
@@ -214,6 +221,7 @@ def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) ->
         is_outdated = earlier in reviewed and (is_whole or old.came_after(new))
         if not (newer in reviewed or is_outdated):
             continue
+
         name = new.name if newer in reviewed else f"{new.name} from another import"
         for state, reason, ids in _list_states(history, newer, earlier):
             yield FileReplacement(
@@ -228,11 +236,15 @@ def _describe_links(history: FileHistory, reviewed: Set[str], zone: ZoneInfo) ->
 
 
 def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tuple[ReplacementState, str, Set[str]]]:
-    """Yield each state with its reason and journal IDs. A calendar can be replaced in part, and asked about too."""
+    """Yield whether one file replaces another, as (state, reason, journal IDs of what is or would be removed).
+
+    There may be two states: a calendar can be replaced in part, and asked about too.
+    """
     answer = history.answers[newer, earlier]
     comparison = history.compare(newer, earlier)
     if removed := history.hidden.keys() & comparison.select_removed(answer):
         yield "replaced", "You said that it is a newer version." if answer else comparison.evidence, removed
+
     new = history.files[newer]
     old = history.files[earlier]
     staying = new.ids | history.find_survivors(new, [old])
@@ -245,15 +257,16 @@ def _list_states(history: FileHistory, newer: str, earlier: str) -> Iterator[tup
 
 
 def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str], zone: ZoneInfo) -> list[str]:
-    """Give one line for each entry, and one for all appointments with the same title."""
-    successors = {each.revision.item: each.busy for each in newer.appointments.values()}
-    times = defaultdict[str, list[str]](list)
-    removed = [each for id, each in earlier.appointments.items() if id in ids]
-    for old in sorted(removed, key=lambda each: each.busy.start):
+    """Describe what a replacement removes: a line for each entry, and one for all appointments of each title."""
+    successors = {appointment.revision.item: appointment.busy for appointment in newer.appointments.values()}
+    times: defaultdict[str, list[str]] = defaultdict(list)
+    removed = [appointment for id, appointment in earlier.appointments.items() if id in ids]
+    for old in sorted(removed, key=lambda appointment: appointment.busy.start):
         new = successors.get(old.revision.item)
         change = f" (now {new.title}, {_format_time(new, zone)})" if new else ""
         times[old.busy.title].append(_format_time(old.busy, zone) + change)
-    lines = _describe_words([each for id, each in earlier.events.items() if id in ids], zone)
+
+    lines = _describe_words([stored for id, stored in earlier.events.items() if id in ids], zone)
     for title, listed in times.items():
         more = f"; and {len(listed) - _LISTED_TIMES} more" if len(listed) > _LISTED_TIMES else ""
         lines.append(f"{title}, {'; '.join(listed[:_LISTED_TIMES])}{more}")
@@ -261,20 +274,23 @@ def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str],
 
 
 def _describe_words(events: list[StoredEvent], zone: ZoneInfo) -> list[str]:
-    """Hard limits come first."""
-    statements = [each.statement for each in select_events(events, PreferenceStated) if not each.statement.is_unread]
-    statements.sort(key=lambda each: not each.value.is_hard)
+    """Describe the statements and imported texts among the events, one line each, with hard limits first."""
+    stated = select_events(events, PreferenceStated)
+    statements = [event.statement for event in stated if not event.statement.is_unread]
+    statements.sort(key=lambda statement: not statement.value.is_hard)
+
     lines: list[str] = []
-    for each in statements:
-        words = each.scope.qualify(each.value.describe(zone.key))
-        if each.is_ending:
+    for statement in statements:
+        words = statement.scope.qualify(statement.value.describe(zone.key))
+        if statement.is_ending:
             lines.append(f"No longer: {words}")
         else:
-            lines.append(f"{words} (a hard limit)" if each.value.is_hard else words)
-    return lines + [f'The wording "{each.text[:_QUOTE_CHARS]}"' for each in select_events(events, ItemImported)]
+            lines.append(f"{words} (a hard limit)" if statement.value.is_hard else words)
+    return lines + [f'The wording "{event.text[:_QUOTE_CHARS]}"' for event in select_events(events, ItemImported)]
 
 
 def _format_time(busy: Busy, zone: ZoneInfo) -> str:
+    """Format an appointment's date and, unless it lasts all day, its hours in this time zone."""
     if busy.all_day:
         return f"{busy.start.day} {busy.start:%B %Y}"
     start = busy.start.astimezone(zone)
@@ -284,17 +300,23 @@ def _format_time(busy: Busy, zone: ZoneInfo) -> str:
 
 def warn_of_replacements(sha256: str, replacements: Iterable[FileReplacement]) -> Iterator[str]:
     """Yield a warning for each removal and each open question that concerns the file with this hash."""
-    for each in replacements:
-        if sha256 not in (each.newer, each.earlier):
+    for replacement in replacements:
+        if sha256 not in (replacement.newer, replacement.earlier):
             continue
-        if each.state == "asked":
-            yield f"{each.description} Answer in the review."
-        elif each.state == "replaced":
-            removed = _shorten([f"“{line}”" for line in each.removed], "entries") or "its text"
-            yield f"{each.description} Removed: {removed}. You can restore that in the review."
+        if replacement.state == "asked":
+            yield f"{replacement.description} Answer in the review."
+        elif replacement.state == "replaced":
+            removed = _list_briefly([f"“{line}”" for line in replacement.removed], "entries") or "its text"
+            yield f"{replacement.description} Removed: {removed}. You can restore that in the review."
 
 
 def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[str]) -> Iterator[tuple[str, str]]:
+    """Yield (file name, explanation) for each file with the person's words that added nothing to the profile.
+
+    Args:
+        new: The hashes of the files that had new content.
+        quoted: The hashes of the files that the profile quotes.
+    """
     for file in files:
         if not file.owned:  # Its warning says so.
             continue
@@ -305,14 +327,17 @@ def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[s
 
 
 def _explain_failure(file: FileRecord) -> str:
-    """Leave the name out, so that files which failed for the same reason share a line."""
+    """Return why a file failed, with "It" for its name, so that files with the same reason share a line."""
     reason = file.reason or ""
     name = repr(file.name)
     return f"It{reason.removeprefix(name)}" if reason.startswith(f"{name} ") else reason
 
 
 def _list_skipped(files: Sequence[FileRecord]) -> Iterator[tuple[str, str]]:
-    """Warnings come first, because readers shorten the list."""
+    """Yield (file name, note) for the files' warnings, and for the parts of them that were left out.
+
+    Warnings come first, because readers shorten the list.
+    """
     for file in files:
         if not file.needs_answer:  # Its question says so.
             yield from ((file.name, warning) for warning in file.list_warnings())
@@ -322,8 +347,8 @@ def _list_skipped(files: Sequence[FileRecord]) -> Iterator[tuple[str, str]]:
 
 def merge_notes(notes: Iterable[tuple[str, str]]) -> list[str]:
     """Turn (file name, note) pairs into one line per note. Counts of the form "What: 1,200." are added up."""
-    names = defaultdict[str, list[str]](list)
-    counts = Counter[str]()
+    names: defaultdict[str, list[str]] = defaultdict(list)
+    counts: Counter[str] = Counter()
     for name, note in notes:
         label, _, ending = note.rpartition(": ")
         digits = ending.removesuffix(".").replace(",", "")
@@ -332,27 +357,30 @@ def merge_notes(notes: Iterable[tuple[str, str]]) -> list[str]:
             names[label].append(name)
         else:
             names[note].append(name)
+
     lines: list[str] = []
     for note, files in names.items():
         total = f": {counts[note]:,}." if note in counts else ""
-        lines.append(f"{_shorten(files, 'files')}: {note}{total}")
+        lines.append(f"{_list_briefly(files, 'files')}: {note}{total}")
     return lines
 
 
 def group_speakers(files: Iterable[_AuthoredFile]) -> list[SpeakerGroup]:
     """Group the files with an open question by their speakers, and the others by the uploader's names in them."""
-    groups = defaultdict[object, list[_AuthoredFile]](list)
+    groups: defaultdict[object, list[_AuthoredFile]] = defaultdict(list)
     for file, authorship in files:
         if authorship.speakers or authorship.unattributed:
-            names = frozenset(each.name for each in authorship.speakers if each.is_person or authorship.needs_answer)
+            speakers = authorship.speakers
+            names = frozenset(speaker.name for speaker in speakers if speaker.is_person or authorship.needs_answer)
             has_own_words = bool(file.owned) and not authorship.needs_answer
             groups[authorship.needs_answer, names, has_own_words].append((file, authorship))
     return sorted(map(_merge_group, groups.values()), key=lambda group: not group.needs_answer)
 
 
 def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
-    files = list[ReviewedFile]()
-    speakers = dict[str, FileSpeaker]()
+    """Combine the authorship of several files into one group, adding up each speaker's messages."""
+    files: list[ReviewedFile] = []
+    speakers: dict[str, FileSpeaker] = {}
     for file, authorship in members:
         names = [speaker.name for speaker in authorship.speakers]
         files.append(ReviewedFile(name=file.name, sha256=file.sha256, speakers=names))
@@ -361,8 +389,9 @@ def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
                 speakers[speaker.name].messages += speaker.messages
             else:
                 speakers[speaker.name] = FileSpeaker(**dict(speaker))
+
     merged = FileAuthorship(
-        speakers=sorted(speakers.values(), key=lambda each: (not each.is_person, -each.messages)),
+        speakers=sorted(speakers.values(), key=lambda speaker: (not speaker.is_person, -speaker.messages)),
         unattributed=sum(authorship.unattributed for _, authorship in members),
         needs_answer=any(authorship.needs_answer for _, authorship in members),
     )
@@ -372,26 +401,30 @@ def _merge_group(members: Sequence[_AuthoredFile]) -> SpeakerGroup:
 
 
 def _describe_group(files: Sequence[str], authorship: FileAuthorship, *, has_own_words: bool) -> str:
+    """Tell the uploader whose words were read in these files, or ask which speaker they are."""
     if authorship.needs_answer:
         question = _word_question(files[0], authorship.speakers)
         question += " Until you answer, your twin learns nothing about you from it."
         return question if len(files) == 1 else f"{question} {len(files):,} files have these speakers."
-    own = [each for each in authorship.speakers if each.is_person]
-    others = [each for each in authorship.speakers if not each.is_person]
+
+    own = [speaker for speaker in authorship.speakers if speaker.is_person]
+    others = [speaker for speaker in authorship.speakers if not speaker.is_person]
     if not (own and has_own_words):
         sentences = ["Nothing was read as your words."]
-    elif [each.name for each in authorship.speakers] in ([SELF], [UNNAMED]):
+    elif [speaker.name for speaker in authorship.speakers] in ([SELF], [UNNAMED]):
         sentences = ["Read as your own words."]
     else:
-        sentences = [f"Read as your words: {_count_passages(own)}."]
+        sentences = [f"Read as your words: {_describe_passages(own)}."]
+
     if others:
-        sentences.append(f"Only context: {_count_passages(others)}.")
+        sentences.append(f"Only context: {_describe_passages(others)}.")
     if authorship.unattributed:
         sentences.append(f"Passages without a known speaker, which count for nobody: {authorship.unattributed:,}.")
-    return f"{_shorten(files, 'files')}: {' '.join(sentences)}"
+    return f"{_list_briefly(files, 'files')}: {' '.join(sentences)}"
 
 
 def _word_question(file: str, speakers: Sequence[FileSpeaker]) -> str:
+    """Write the question that asks the uploader which words in a file are theirs."""
     if len(speakers) > 1:
         return f"Who are you in {file}? Choose every name under which you wrote."
     if speakers[0].name == UNNAMED:
@@ -399,14 +432,16 @@ def _word_question(file: str, speakers: Sequence[FileSpeaker]) -> str:
     return f"Are the words in {file} yours? They may be somebody else's. For yes, choose “{speakers[0].name}”."
 
 
-def _count_passages(speakers: Sequence[FileSpeaker]) -> str:
-    count = sum(each.messages for each in speakers)
+def _describe_passages(speakers: Sequence[FileSpeaker]) -> str:
+    """Say how much these speakers wrote, as in "12 passages by you and Ben"."""
+    count = sum(speaker.messages for speaker in speakers)
     noun = "passage" if count == 1 else "passages"
-    names = ["you" if each.is_person and each.name == SELF else each.name for each in speakers]
-    return f"{count:,} {noun} by {_shorten(names, 'people')}"
+    names = ["you" if speaker.is_person and speaker.name == SELF else speaker.name for speaker in speakers]
+    return f"{count:,} {noun} by {_list_briefly(names, 'people')}"
 
 
-def _shorten(names: Sequence[str], plural: str) -> str:
+def _list_briefly(names: Sequence[str], plural: str) -> str:
+    """Join names into a phrase. A long list is cut short, as in "a, b and 5 other files"."""
     if len(names) <= _MAX_NAMES:
         return join_phrases(names)
     shown = _MAX_NAMES - 1
@@ -426,10 +461,12 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     current = _sort_by_importance(entry for claim, entry in stated.items() if claim in holding)
     hard = [entry for entry in current if entry.value.is_hard]
     soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
+
+    busy_spans = [appointment.busy.span for appointment in after.busy]
     counts = {
         "More hard limits in your profile": len(hard[_MAX_HARD:]),
         "More preferences, ratings and facts in your profile": len(soft[_MAX_SOFT:]),
-        "Busy times": sum(each.busy.span.document in files for each in after.busy if each.busy.span),
+        "Busy times": sum(span.document in files for span in busy_spans if span),
         "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
         "Statements that have expired, or that newer ones replace": len(stated) - len(current),
     }
@@ -455,7 +492,7 @@ async def describe_authorship(services: Services, person: str, sha256: str) -> F
     found = await services.adapters.documents.find_speakers(person, sha256) or FileAuthors()
     samples = await _load_samples(services, person, sha256, found)
     speakers: list[FileSpeaker] = []
-    for author in sorted(found.authors, key=lambda each: (not each.is_own, -each.messages, each.name)):
+    for author in sorted(found.authors, key=lambda author: (not author.is_own, -author.messages, author.name)):
         sample = " ".join(samples.get(author.sample, "").split())[:_SAMPLE_CHARS]
         speakers.append(FileSpeaker(name=author.name, messages=author.messages, sample=sample, is_person=author.is_own))
     return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)

@@ -121,6 +121,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
         if not proposal.admits_guests:
             await submit(GuestsAdmitted(), history, services)
+
     link = await services.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
     return _present_link(link, find_link_base(services.settings, base_url))
 
@@ -130,7 +131,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
 async def list_links(services: Services, access: Access, id: Uid, base_url: str) -> list[LinkOut]:
     """List the working links to the rooms that you manage. The owner also gets those to the project."""
     base = find_link_base(services.settings, base_url)
-    return [_present_link(each, base) for each in await _list_managed_links(id, services, access)]
+    return [_present_link(link, base) for link in await _list_managed_links(id, services, access)]
 
 
 @route("DELETE /projects/{id}/links/{link}", status=204, errors=[404, 409])
@@ -151,6 +152,7 @@ async def revoke_link(
     await services.links.revoke(id, link)
     if not remove_people:
         return
+
     for person, room in await services.links.list_arrivals(id, link):
         if person == access.caller.person:
             continue
@@ -159,15 +161,17 @@ async def revoke_link(
             await remove_from_project(id, removal, services)
         else:
             await vacate_seat(removal, await load_history(room, services), services)
+
     await services.links.drop_seats(id, link)
     await services.sessions.end_invited(id, link=link)
 
 
 async def _list_managed_links(project: str, services: Services, access: Access) -> list[InvitationLink]:
+    """List the project's working links that the caller manages: all for its owner, else those to their rooms."""
     links = await services.links.list_working(project)
     if access.caller.owner or await access.can_access("ownership", [project]):
         return links
-    return [each for each in links if each.room and await access.manages_room(each.room)]
+    return [link for link in links if link.room and await access.manages_room(link.room)]
 
 
 @route("POST /invitations/preview", errors=[404, 409, 429])
@@ -180,24 +184,28 @@ async def preview_invitation(services: Services, access: Access, body: LinkToken
     project = await registry.get_project(link.project)
     caller = await access.identify()
     person = caller.person if await registry.list_people([caller.person or ""]) else None
+
     invitation = InvitationOut(
         project=project.id,
         title=None if link.room else project.title,
         invited_by=(await registry.get_person(link.person or project.members[0])).name,
         has_joined=person in project.members,
     )
+
     if history := await load_invited_room(link, person, services):
         proposal = history.get_config().proposal
         result = history.last_count.result
         invitation.room = link.room
         invitation.question = proposal.question
         invitation.timezone = proposal.timezone
-        invitation.status, invitation.version = history.status, history.get_submissions().version
+        invitation.status = history.status
+        invitation.version = history.get_submissions().version
         invitation.has_joined = person in proposal.participants
         invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())
         invitation.is_waiting = await services.seats.find_request(proposal.room, person or "") is not None
         invitation.turnout = result.turnout if result else None
-        invitation.secret, invitation.notice = history.is_secret, write_ballot_notice(history.get_config())
+        invitation.secret = history.is_secret
+        invitation.notice = write_ballot_notice(history.get_config())
         invitation.ballot = await fill_ballot(history, person, services)
         if history.status == "open" and (invitation.has_joined or not invitation.needs_approval):
             invitation.proposal = fill_proposal(history, person)
@@ -219,6 +227,7 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
         raise RequestError("The link is for another project.", 404, "POST /invitations/preview names its project.")
     elif history := await load_invited_room(link, uid, services):
         return await take_seat(uid, history, services, link, body.vote)
+
     if body.vote:
         raise RequestError("This invitation is not for a room.", 422, "Leave `vote` out.")
     await services.memberships.join(id, uid, link.id if link else None)
@@ -229,6 +238,7 @@ async def load_invited_room(link: InvitationLink, person: str | None, services: 
     """Return a link's room, if it has one. Raises RequestError (409) if the person, or a newcomer, gets no seat."""
     if link.room is None:
         return None
+
     history = await load_history(link.room, services)
     config = history.get_config()
     if person not in config.proposal.participants:
@@ -247,6 +257,7 @@ def find_link_base(settings: Settings, base_url: str) -> str:
 
 
 def _present_link(link: InvitationLink, base: str) -> LinkOut:
+    """Convert a link to its API form, with its URL under `base` and a QR code."""
     url = f"{base}/#/join/{link.secret}"
     return LinkOut(
         id=link.id,

@@ -108,12 +108,13 @@ async def post_message(
     """
     if body.replaces:
         return await _correct_message(id, body.replaces, body.text, services, access)
+
     members = (await services.adapters.registry.get_project(id)).members
     if body.person is None and access.caller.person in members:
         body = body.model_copy(update={"person": access.caller.person})
     events = await _write_message(id, body, idempotency_key, services, access)
     stored = await services.adapters.journal.append(events, new_transaction())
-    return (await _publish(id, select(stored, MessagePosted), services, access))[0]
+    return (await _present_messages(id, select(stored, MessagePosted), services, access))[0]
 
 
 async def _correct_message(project: str, message: str, text: str, services: Services, access: Access) -> ProjectMessage:
@@ -123,11 +124,12 @@ async def _correct_message(project: str, message: str, text: str, services: Serv
     events = await _write_message(project, correction, message, services, access, before=stored.version)
     withdrawal = build_withdrawal_events(stored, services.adapters.clock.now())
     await services.adapters.journal.append_if_new(withdrawal + events, new_transaction())
+
     posted = await MessageStore(services.adapters.postgres, project).find(str(events[0].id))
     if posted is None:
         raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
     await _take_from_rooms(stored, services)
-    return (await _publish(project, [posted], services, access))[0]
+    return (await _present_messages(project, [posted], services, access))[0]
 
 
 @route("GET /projects/{id}/messages", errors=[404])
@@ -139,7 +141,7 @@ async def list_messages(
     await services.adapters.registry.get_project(id)
     head = await services.adapters.journal.head(project_address(id))
     latest = await MessageStore(services.adapters.postgres, id).list_latest(limit + 1, offset=offset)
-    messages = await _publish(id, latest[-limit:], services, access)
+    messages = await _present_messages(id, latest[-limit:], services, access)
     older = offset + limit if len(latest) > limit else None
     return MessagePage(messages=messages, older=older, last_event_id=head)
 
@@ -163,7 +165,10 @@ async def withdraw_message(services: Services, access: Access, id: Uid, message:
 
 
 async def _take_from_rooms(withdrawn: StoredMessage, services: Services) -> None:
-    """A twin that catches up tells the rooms in which it used the message. After a crash, the projector starts it."""
+    """Have the author's twin take a withdrawn message out of the rooms in which it used it.
+
+    A twin does so when it catches up with its journal. After a crash, the projector starts that.
+    """
     if withdrawn.event.by:
         await services.twin(withdrawn.event.by).call(TwinMemory.refresh)
 
@@ -171,27 +176,34 @@ async def _take_from_rooms(withdrawn: StoredMessage, services: Services) -> None
 async def _write_message(
     project: str, body: MessageIn, key: str | None, services: Services, access: Access, before: int | None = None
 ) -> list[NewEvent]:
-    """A correction is understood in the context `before` the version of the message that it replaces."""
+    """Build the events that post a message to a project, and that let its author's twin learn from it.
+
+    Args:
+        key: The idempotency key.
+        before: For a correction, the version of the replaced message. What precedes that is its context.
+    """
     store = MessageStore(services.adapters.postgres, project)
     recent = await store.list_latest(CONTEXT_MESSAGES, before)
     latest = None
     if recent and not await _is_withdrawn(recent[-1], store):
         latest = recent[-1].event.message
     context = await _list_thread(body.replies_to, store) if body.replies_to else recent
+
     speaker = body.person or access.author
     said = compose_message(project, speaker, body.text, body.replies_to, key, latest)
     message = MessagePosted(message=said, by=body.person)
     if body.person is None:
         return build_message_events(project, message, services.adapters.clock.now())
+
     await require_member(services, body.person, project)
     person = await services.adapters.registry.get_person(body.person)
     at = await next_event_time(services, person.uid)
     pasted = await asyncio.to_thread(_find_pasted, body.text, person, at)
-    return build_message_events(project, message, at, [str(each.id) for each in context], pasted)
+    return build_message_events(project, message, at, [str(earlier.id) for earlier in context], pasted)
 
 
 async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:
-    """Return a message that is answered, after what that one answers or follows."""
+    """Return the context of a reply to message `id`: what that message answers or follows, and then itself."""
     answered = await store.find(id)
     if answered is None or str(answered.id) != id:
         raise build_reply_error()
@@ -205,21 +217,26 @@ async def _is_withdrawn(message: StoredMessage, store: MessageStore) -> bool:
 
 
 async def _load_own_message(project: str, id: str, services: Services, access: Access) -> StoredMessage:
-    """Anybody may ask, so a missing message and somebody else's get the same answer."""
+    """Return a message that the caller wrote, or raise RequestError (404).
+
+    Anybody may ask, so a missing message and somebody else's get the same answer.
+    """
     stored = await MessageStore(services.adapters.postgres, project).find(id)
     if stored is None or not (access.caller.owner or stored.event.message.person == access.author):
         raise RequestError("You have no such message.", 404, "Use the ID of a message that you wrote.")
     return stored
 
 
-async def _publish(
+async def _present_messages(
     project: str, messages: Sequence[StoredMessage], services: Services, access: Access
 ) -> list[ProjectMessage]:
+    """Convert stored messages to their API form, with names and rooms, and without withdrawn or erased words."""
     updates = await MessageStore(services.adapters.postgres, project).list_updates(messages)
-    withdrawn = {each.message for each in select_events(updates, MessageWithdrawn)}
+    withdrawn = {withdrawal.message for withdrawal in select_events(updates, MessageWithdrawn)}
     questions = select_events(updates, QuestionRaised)
-    people = await services.adapters.registry.list_people([each.event.by or "" for each in messages])
-    names = {each.uid: each.name for each in people}
+    people = await services.adapters.registry.list_people([message.event.by or "" for message in messages])
+    names = {person.uid: person.name for person in people}
+
     published = []
     for message in messages:
         id = str(message.id)
@@ -230,13 +247,16 @@ async def _publish(
         shown = publish_message(said, name, access.author, is_withdrawn=is_erased or id in withdrawn)
         if by is None:
             shown = shown.replace(author="", voice="planner")
-        rooms = tuple(each.room for each in questions if each.message == id)
+        rooms = tuple(question.room for question in questions if question.message == id)
         published.append(ProjectMessage(**dict(shown), at=message.occurred_at, number=message.version, rooms=rooms))
     return published
 
 
 async def _follow_messages(project: str, after: int, services: Services, access: Access) -> AsyncGenerator[StreamEvent]:
-    """Each event has its message as it is now, so a replay shows no withdrawn words."""
+    """Stream the messages that are posted or changed after version `after`, until the caller's access ends.
+
+    Each event has its message as it is now, so a replay shows no withdrawn words.
+    """
     address = project_address(project)
     store = MessageStore(services.adapters.postgres, project)
     async for _ in services.notifier.watch(address):
@@ -248,8 +268,9 @@ async def _follow_messages(project: str, after: int, services: Services, access:
                 return
             if not events:
                 break
+
             changed = await _list_changed(events, store)
-            messages = await _publish(project, list(changed.values()), services, access)
+            messages = await _present_messages(project, list(changed.values()), services, access)
             for version, message in zip(changed, messages, strict=True):
                 yield StreamEvent("message", message.model_dump(mode="json"), str(version))
             after = events[-1].version
@@ -257,7 +278,7 @@ async def _follow_messages(project: str, after: int, services: Services, access:
 
 async def _list_changed(events: Sequence[StoredEvent], store: MessageStore) -> dict[int, StoredMessage]:
     """Return the message that each event concerns, if any, by the event's version."""
-    changed = dict[int, StoredMessage]()
+    changed: dict[int, StoredMessage] = {}
     for stored in events:
         if has_event(stored, MessagePosted):
             changed[stored.version] = stored
@@ -335,6 +356,7 @@ async def request_pass(services: Services, access: Access, id: Uid) -> None:
 
 
 async def _load_as_participant(room: str, person: str | None, services: Services) -> RoomHistory:
+    """Return a room's history, or raise RequestError (409) if the person has no seat in it."""
     history = await load_history(room, services)
     if person not in history.get_config().proposal.participants:
         raise RequestError(
@@ -344,6 +366,7 @@ async def _load_as_participant(room: str, person: str | None, services: Services
 
 
 async def _post(message: Message, history: RoomHistory, services: Services) -> PublicMessage:
+    """Store a message in a room, and return it as its author sees it."""
     await _append(message, history, services)
     return publish_message(message, history.get_config().proposal.get_name(message.person), message.person)
 
@@ -351,6 +374,10 @@ async def _post(message: Message, history: RoomHistory, services: Services) -> P
 async def _append(
     said: Message | NoteCorrected | Withdrawal | PassRequested, history: RoomHistory, services: Services
 ) -> None:
+    """Store a contribution to a room's debate, and start the room unless it is only a comment.
+
+    If the room has closed meanwhile, this tries again with its new history.
+    """
     room = history.get_config().proposal.room
     clock = services.adapters.clock
     if isinstance(said, PassRequested):
@@ -359,6 +386,7 @@ async def _append(
         events = build_comment_events(history, said, clock)
     if not events:
         return
+
     try:
         await services.adapters.journal.append(events, new_transaction())
     except ClosingConflict:

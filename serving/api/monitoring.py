@@ -36,7 +36,7 @@ _MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
 _PROBE_TIMEOUT_S = 3.0
 _PROBE_SHA256 = "0" * 64
 _HOST_TIMEOUT_S = 3.0
-_BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
+_BUCKET_LABELS = {bound: str(bound).replace("inf", "+Inf") for bound in BUCKETS_S}
 
 PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
 
@@ -124,6 +124,7 @@ async def get_health(services: Services, access: Access) -> Health:
         _probe(adapters.originals.read_variants(_PROBE_SHA256)),
     )
     llm, budget = await probing_llm
+
     available = {
         "postgres": lag is not None,
         "redis": bool(redis),
@@ -135,6 +136,7 @@ async def get_health(services: Services, access: Access) -> Health:
     if lag is None:  # Without Postgres nothing can be stored.
         unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
         raise SyncError(f"No answer from: {unavailable}", retryable=True)
+
     model = adapters.llm.name or "composed"
     is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
     lacks_llm = budget == "spent" or (llm is not None and llm.status == "down")
@@ -176,7 +178,7 @@ async def get_jobs(services: Services, access: Access, limit: PageSize = 200, of
     letters = await services.adapters.documents.list_dead_letters(None, limit, offset)
     return JobsOut(
         **counts.model_dump(),
-        dead_letters=[present_dead_letter(each, access.caller) for each in letters],
+        dead_letters=[present_dead_letter(letter, access.caller) for letter in letters],
         reconciliations=await MetricsStore(services.adapters.postgres).list_reconciliations(),
     )
 
@@ -234,11 +236,10 @@ async def publish_evaluation(services: Services, access: Access, body: Evaluatio
         await MetricsStore(services.adapters.postgres).record_evaluation(body.measure, subject, value)
 
 
-# The dashboard and the alerts in deploy/ depend on the names of the metrics below.
-
-
 @dataclass
 class _StaticCollector(Collector):
+    """Hands Prometheus's renderer the metrics that were collected beforehand."""
+
     families: list[Metric]
 
     @override
@@ -247,7 +248,10 @@ class _StaticCollector(Collector):
 
 
 async def render_server_metrics(services: Services, store: MetricsStore) -> bytes:
-    """Render request, worker, usage and quality metrics in Prometheus text format."""
+    """Render request, worker, usage and quality metrics in Prometheus text format.
+
+    The dashboard and the alerts in deploy/ depend on their names.
+    """
     families = list(_collect_requests(await store.list_request_counts()))
     for part in (
         _collect_workers(services, store),
@@ -260,12 +264,16 @@ async def render_server_metrics(services: Services, store: MetricsStore) -> byte
 
 
 def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
+    """Yield the histogram of request times by route, and the counter of errors by code."""
     seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
-    for path, group in groupby(counts, lambda each: each.route):
+    for path, group in groupby(counts, lambda count: count.route):
         rows = list(group)
-        buckets = [(name, sum(row.requests for row in rows if row.bucket <= le)) for le, name in _BUCKET_LABELS.items()]
+        buckets = []
+        for bound, label in _BUCKET_LABELS.items():
+            buckets.append((label, sum(row.requests for row in rows if row.bucket <= bound)))
         seconds.add_metric([path], buckets, sum(row.seconds for row in rows))
     yield seconds
+
     errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])
     for code in sorted({*ErrorCode, "INTERNAL", *(count.code for count in counts)} - {""}):
         errors.add_metric([code], sum(count.requests for count in counts if count.code == code))
@@ -273,18 +281,21 @@ def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
 
 
 async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    """Yield the gauges of background work: projection lag, jobs, periodic tasks and loaded twins."""
     adapters = services.adapters
     lag = await adapters.outbox.measure_lag()
     jobs = await adapters.postgres.run(count_jobs)
     yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
     yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
     yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
+
     letters = await store.count_dead_letters()
     yield _build_gauge("dead_letters", "Permanently failed jobs", sum(letters.values()))
     routines = {task: letters.get(task, 0) for task in PERIODIC_TASKS}
     yield _build_labelled_gauge("routine_dead_letters", "Permanently failed periodic jobs", "task", routines)
     times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
     yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
+
     try:
         active = await asyncio.wait_for(services.directory.count_active(), _HOST_TIMEOUT_S)
     except TimeoutError:
@@ -293,6 +304,7 @@ async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIter
 
 
 async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    """Yield the gauges of people, projects and running rooms."""
     usage = await store.get_usage(services.adapters.clock.now())
     yield _build_gauge("people", "People who have a twin", usage.people)
     yield _build_gauge("people_engaged", "People who have voted, chosen or posted this week", usage.engaged_people)
@@ -302,12 +314,14 @@ async def _collect_usage(services: Services, store: MetricsStore) -> AsyncIterat
 
 
 async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
+    """Yield the gauges of the LLM's state, and of today's calls, tokens and cost."""
     state = await services.adapters.llm.read_state()
     cost = await services.adapters.ledger.get_server_cost()
     statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
     yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
     calls = {"waiting": state.waiting, "running": state.running}
     yield _build_labelled_gauge("model_calls", "Unfinished LLM calls", "state", calls)
+
     yield _build_gauge("model_calls_today", "Requests to the language model since midnight UTC", cost.calls)
     yield _build_gauge("model_refusals_today", "Calls that a budget stopped since midnight UTC", cost.over_budget)
     tokens = {"read": cost.tokens_read, "written": cost.tokens_written}
@@ -320,18 +334,22 @@ async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
 
 
 async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
+    """Yield the gauges of the twins' faithfulness, of evaluations, and of differences that reconciliation found."""
     twins = await load_faithfulness(services.adapters.postgres)
     for name, (description, read) in TWIN_GAUGES.items():
         values = {uid: value for uid, twin in twins.items() if (value := read(twin)) is not None}
         yield _build_labelled_gauge(f"twin_{name}", description, "twin", values)
+
     for name, field in SelftestResult.model_fields.items():
         yield _build_labelled_gauge(name, field.description or "", "twin", await store.get_evaluations(name))
     yield _build_labelled_gauge(
         "entity_f1", "F1 in the last `evals ner --publish`", "type", await store.get_evaluations("entity_f1")
     )
-    differences = Counter[str]()
-    for each in await store.list_reconciliations():
-        differences.update(mem0=each.mem0.missing + each.mem0.stray, graph=each.graph.missing + each.graph.stray)
+
+    differences: Counter[str] = Counter()
+    for report in await store.list_reconciliations():
+        differences["mem0"] += report.mem0.missing + report.mem0.stray
+        differences["graph"] += report.graph.missing + report.graph.stray
     yield _build_labelled_gauge(
         "view_differences", "Entries that the last reconciliation found missing or stray", "view", differences
     )
@@ -342,6 +360,7 @@ def _build_gauge(name: str, description: str, value: float) -> Metric:
 
 
 def _build_labelled_gauge(name: str, description: str, label: str, values: Mapping[str, float]) -> Metric:
+    """Build the gauge `parley_{name}`, with a sample for each value and its key as the `label`."""
     family = GaugeMetricFamily(f"parley_{name}", description, labels=[label])
     for key, value in sorted(values.items()):
         family.add_metric([key], value)

@@ -112,24 +112,30 @@ async def list_notifications(
     person = await adapters.registry.get_person(uid)
     inbox = InboxStore(adapters.postgres)
     latest = await inbox.list_latest(uid, limit, offset)
+    streams = {notification.stream for notification in latest if notification.stream}
+    rooms = {room.stream: room for room in await load_listed_rooms(adapters.journal, list(streams))}
+
     notifications = []
-    listed = await load_listed_rooms(adapters.journal, list({each.stream for each in latest if each.stream}))
-    rooms = {each.stream: each for each in listed}
-    for each in latest:
-        room = rooms.get(each.stream or "")
-        content = await describe_notification(each, room, adapters.registry, person.timezone)
-        if content and room and each.kind == "conflict":
+    for notification in latest:
+        room = rooms.get(notification.stream or "")
+        content = await describe_notification(notification, room, adapters.registry, person.timezone)
+        if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content:
-            fields = each.model_dump(include={"id", "kind", "project", "created_at", "read"}) | content.model_dump()
-            notifications.append(NotificationOut(**fields, room_id=each.stream and parse_owner(each.stream)))
+            fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})
+            fields |= content.model_dump()
+            room_id = notification.stream and parse_owner(notification.stream)
+            notifications.append(NotificationOut(**fields, room_id=room_id))
     return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
 
 
 async def _name_conflict(
     content: NotificationContent, person: str, room: ListedRoom, services: Services
 ) -> NotificationContent | None:
-    """Add the words that e-mail leaves out. An erasure or the passing of time may have ended the conflict."""
+    """Return a conflict's notification with the details that e-mail leaves out.
+
+    If an erasure or the passing of time has ended the conflict, remove it and return None.
+    """
     try:
         conflict = await check_room(room, person, services)
     except VoteError:
@@ -174,15 +180,18 @@ async def change_email_settings(
         await services.sessions.record_address(access.caller.session, body.address.strip())
     elif "address" in body.model_fields_set:
         await addresses.remove(uid)
+
     if body.kinds is not None:
         await addresses.set_muted(uid, set(NOTIFICATION_KINDS) - set(body.kinds))
     return await load_email_settings(services, uid)
 
 
 async def _request_confirmation(services: Services, person: Person, address: str) -> None:
+    """Mail a confirmation link to an address, and store it as pending. Raises RequestError (422) if it is invalid."""
     if not re.fullmatch(EMAIL_PATTERN, address):
         raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
     await services.limiter.spend(f"confirmation to {address.lower()}", "emails")
+
     name = name_or_default(person.name, person.uid)
     token = secrets.token_urlsafe(32)
     text = _CONFIRMATION.format(name=name, base_url=find_base_url(services.settings), token=token)

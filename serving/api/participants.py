@@ -81,6 +81,8 @@ class JoinOut(Schema):
 
 
 class _Ballot(NamedTuple):
+    """A newcomer's parsed vote, with the options that it refers to, its reason, and any comment to post."""
+
     vote: Vote
     paper: BallotPaper
     why: str
@@ -89,9 +91,10 @@ class _Ballot(NamedTuple):
 
 async def name_waiting(room: str, services: Services) -> dict[str, str]:
     """Return who waits for a seat, oldest first, with the name that each would have in the room."""
-    waiting = [each.person for each in await services.seats.list_requests(room) if not each.is_declined]
+    waiting = [request.person for request in await services.seats.list_requests(room) if not request.is_declined]
     if not waiting:
         return {}
+
     config = (await load_history(room, services)).get_config()
     names = {}
     for person in waiting:
@@ -112,6 +115,7 @@ async def take_seat(
     registry = services.adapters.registry
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     ballot = _read_ballot(body, person, history) if body else None
+
     if person in config.proposal.participants or not link.needs_approval:
         with suppress(SeatsTaken):
             vote_counts = await _join_and_vote(join, ballot, history, services, is_approved=False)
@@ -138,7 +142,10 @@ async def give_seat(person: str, config: RoomConfig, services: Services, access:
 
 
 async def _approve(room: str, request: SeatRequest, services: Services) -> None:
-    """The vote is about the options that its person saw. The room asks them again about any that were edited."""
+    """Seat somebody who asked for it, and cast the vote that was kept with their request.
+
+    The vote is about the options that its person saw. The room asks them again about any that were edited.
+    """
     view = RoomView(await load_room_events(room, services))
     person = await services.adapters.registry.get_person(request.person)
     ballot = None
@@ -146,24 +153,29 @@ async def _approve(room: str, request: SeatRequest, services: Services) -> None:
         seen = view.rewind_to(request.seen_version).history
         with suppress(RequestError):  # An option has been withdrawn. Their inbox says that the room lacks their vote.
             ballot = _read_ballot(VoteIn.model_validate_json(request.vote), person.uid, seen, is_delayed=True)
+
     join = Joined(person=person.uid, name=person.name, link=request.link)
     await _join_and_vote(join, ballot, view.history, services, is_approved=True)
 
 
 def _read_ballot(body: VoteIn, person: str, history: RoomHistory, *, is_delayed: bool = False) -> _Ballot:
+    """Parse a person's vote with its reason and comment. `is_delayed` marks one that waited for a seat."""
     vote, paper = parse_vote(history, person, body)
-    return _Ballot(
-        vote.replace(is_delayed=is_delayed), paper, body.why or "", parse_posted_reason(history, person, body)
-    )
+    vote = vote.replace(is_delayed=is_delayed)
+    comment = parse_posted_reason(history, person, body)
+    return _Ballot(vote, paper, body.why or "", comment)
 
 
 async def _join_and_vote(
     join: Joined, ballot: _Ballot | None, history: RoomHistory, services: Services, *, is_approved: bool
 ) -> bool:
-    """Return whether the room has the vote. If it no longer takes votes, only the twin learns it."""
-    cast = list[NewEvent]()
-    learned = list[NewEvent]()
-    posted = list[NewEvent]()
+    """Seat a person and cast their vote in one transaction, and return whether the room has the vote.
+
+    If the room no longer takes votes, only the twin learns it.
+    """
+    cast: list[NewEvent] = []
+    learned: list[NewEvent] = []
+    posted: list[NewEvent] = []
     if ballot:
         vote, paper, why, comment = ballot
         if comment:
@@ -175,6 +187,7 @@ async def _join_and_vote(
         with suppress(RequestError):
             check_submission_limit(len(earlier))
             cast = build_submission_events(history, vote, name_submission(vote, len(earlier)), services.adapters.clock)
+
     try:
         await append_join(join, history, services, is_approved=is_approved, related=[*posted, *cast, *learned])
     except ClosingConflict:
@@ -197,7 +210,10 @@ async def vacate_seat(departure: Left | Removed, history: RoomHistory, services:
 
 
 def _is_needed(person: str, history: RoomHistory) -> bool:
-    """A room that is back to the people it opened with goes on, or any guest could cancel it by coming and going."""
+    """Return whether a room cannot go on without this person.
+
+    A room that is back to the people it opened with goes on, or any guest could cancel it by coming and going.
+    """
     assert history.opening is not None
     config = history.get_config()
     others = set(config.proposal.participants) - {person}
@@ -215,10 +231,10 @@ async def add_participant(services: Services, access: Access, id: Uid, uid: Uid,
     history = await load_history(id, services)
     config = history.get_config()
     becomes_required = optional is False and uid in config.optional
-    if becomes_required or not (
-        access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
-    ):
+    may_seat_self = access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
+    if becomes_required or not may_seat_self:
         await access.require(manages_room("id"), id=id)
+
     if uid not in config.proposal.participants:
         await give_seat(uid, config, services, access, optional=bool(optional))
     elif optional not in (None, uid in config.optional):
@@ -251,6 +267,7 @@ async def remove_participant(
         if uid in config.proposal.participants and history.status != "closed":
             check_can_remove(config, uid)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
+
     await services.seats.decline_request(id, uid)
     await vacate_seat(departure, history, services)
 
@@ -267,7 +284,8 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     sections = await fill_ballot(view.history, uid, services)
     version = view.history.get_submissions().version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
-    ballot.proposal, ballot.answered_by = fill_proposal(view.history, uid), _find_who_answered(view.history, uid)
+    ballot.proposal = fill_proposal(view.history, uid)
+    ballot.answered_by = _find_who_answered(view.history, uid)
     if reasons:
         ballot.ratings = await list_own_ratings(view, uid, services)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
@@ -275,6 +293,7 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
 
 
 def _find_who_answered(history: RoomHistory, person: str) -> Literal["you", "twin"] | None:
+    """Return whether the person or their twin has answered the room, or None if they are still awaited."""
     count = history.last_count
     if has_answered_in_person(history, person):
         return "you"
@@ -296,6 +315,7 @@ async def accept_ballot(
     check_version(history, version)
     if history.status != "open":
         return SubmissionOut(id=None)
+
     is_cast = any(uid in record.ballots for record in history.rounds)  # A newcomer has seen it in the invitation.
     sections = await fill_ballot(history, uid, services) if is_cast else []
     if blank := [row.option.label for section in sections for row in section.rows if row.is_blank]:
@@ -317,9 +337,11 @@ async def fill_ballot(history: RoomHistory, person: str | None, services: Servic
 def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
     """Return the mediator's proposal with a person's answer, if one is on the ballot."""
     paper = build_ballot_paper(history)
-    answer = None
-    if (option := paper.mediated) is None:
+    option = paper.mediated
+    if option is None:
         return None
+
+    answer = None
     counted = history.last_count.counted.get(person or "")
     if counted and (rating := counted.find_rating(option.id)):
         answer = find_mediated_answer(OwnVote(counted.person, history.get_submissions()), rating)
@@ -329,7 +351,10 @@ def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | 
 
 
 async def _load_ratings(history: RoomHistory, form: BallotForm, person: str, services: Services) -> Ratings:
-    """Ask the twin, which may cost an LLM call, only if the room itself does not."""
+    """Return the ratings of a person's twin, from its latest ballot in the room.
+
+    The twin itself is asked, which may cost an LLM call, only if the person has no seat yet.
+    """
     proposal = history.get_config().proposal
     if person not in proposal.participants:
         return await predict_ratings(services, person, proposal.with_issues(form.issues))

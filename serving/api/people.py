@@ -91,6 +91,7 @@ async def get_person(services: Services, access: Access, uid: Uid) -> AccountOut
 
 
 async def _load_usage(services: Services, uid: str) -> ModelUsage:
+    """Return a person's LLM usage today and over the last 31 days, with what is left of their budget."""
     ledger = services.adapters.ledger
     budget = services.settings.model.tokens_per_day
     today = await ledger.get_cost_today(uid)
@@ -109,6 +110,7 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
     """
     if not (await access.load_rights()).may_create_projects and not await access.can_access("membership", [id]):
         raise RequestError("You may not create projects on this server.", 403, "Ask its operator to allow it.")
+
     project = Project(id=id, title=body.title, members=tuple(body.members))
     caller = access.caller.person
     if caller is None:
@@ -117,6 +119,7 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
         members = await services.memberships.put_project(project, by=caller)
     if body.description is not None:
         await describe_project(id, body.description.strip(), caller, services)
+
     wanted = {caller, *body.members}
     for person in members:
         if person not in wanted:
@@ -155,17 +158,22 @@ async def remove_from_project(project: str, removal: Removed, services: Services
 
 
 async def _depart(project: str, departure: Left | Removed, services: Services) -> None:
-    """The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin."""
+    """Take a person out of a project's rooms, and then out of the project.
+
+    The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin.
+    """
     await _leave_rooms(project, departure, services)
     await services.memberships.leave(project, departure.person, is_removed=isinstance(departure, Removed))
     await _leave_rooms(project, departure, services)  # those that they entered or opened meanwhile
 
 
 async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
+    """Vacate a person's seats in a project. A removal that discards their vetoes cancels the rooms they opened."""
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
     journal = services.adapters.journal
     person = departure.person
     streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
+
     async for events in read_rooms(journal, streams):
         history = RoomHistory(events)
         if cancels_own_rooms and history.get_config().opened_by == person:

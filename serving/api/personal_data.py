@@ -47,6 +47,7 @@ async def erase_person(services: Services, access: Access, uid: Uid) -> ErasureR
     target = ErasureTarget(what="person", of=uid)
     if access.may_speak_as(uid):
         return await services.hosts.erase(target)
+
     await services.accounts.change(uid, AccountChange(suspended=True))
     receipt = await services.hosts.erase(target)
     return receipt.model_copy(update={"removed": {}, "remains": []})
@@ -76,8 +77,9 @@ async def list_memories(
     else:
         newest = offset + limit + len(list_profile_memory_ids(uid))
         memories = await services.stores.memory_store.list_memories(uid, newest=newest)
-    found = [each for each in memories if each.metadata["journal_id"] not in list_profile_memory_ids(uid)]
-    return [cite_memory(each) for each in found[offset : offset + limit]]
+
+    found = [memory for memory in memories if memory.metadata["journal_id"] not in list_profile_memory_ids(uid)]
+    return [cite_memory(memory) for memory in found[offset : offset + limit]]
 
 
 @route("DELETE /twin/{uid}/memories/{id}", errors=[404])
@@ -112,12 +114,14 @@ async def import_person(services: Services, access: Access, uid: Uid, file: IO[b
     adapters = services.adapters
     stream = twin_address(uid)
     before = await adapters.journal.head(stream)
-    files = await (await asyncio.to_thread(ExportImporter, file, uid, adapters)).run()
+    importer = await asyncio.to_thread(ExportImporter, file, uid, adapters)
+    files = await importer.run()
     head = await adapters.journal.head(stream)
+
     with suppress(TimeoutError):
         async with asyncio.timeout(_PROJECTION_WAIT_S):
             while await adapters.outbox.count_pending(stream, head):
                 await asyncio.sleep(0.1)
-    return ImportOut(
-        person=uid, files=files, events=head - before, done=not await adapters.outbox.count_pending(stream, head)
-    )
+
+    pending = await adapters.outbox.count_pending(stream, head)
+    return ImportOut(person=uid, files=files, events=head - before, done=not pending)

@@ -156,20 +156,22 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     members = await ask_each(
         project.members, lambda uid: services.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, services
     )
+
     log = await services.adapters.decisions.open(id)
     decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
     views = ComparisonRequest(topic, description, members, decisions)
     compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
+
     notes = await list_context(services, access, id)
     facts = BriefFacts(
         description=description,
-        context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
+        context=[note for note in notes if not isinstance(note.value, ProjectDecision)],
         decisions=await explain_decisions(log, decisions, services, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(services, access, id),
-        agreements=[each for each in compared.points if len(each.sides) == 1],
-        differences=[each for each in compared.points if len(each.sides) > 1],
-        members=[each.leave_out(compared.unrelated) for each in members],
+        agreements=[point for point in compared.points if len(point.sides) == 1],
+        differences=[point for point in compared.points if len(point.sides) > 1],
+        members=[member.leave_out(compared.unrelated) for member in members],
     )
     return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
 
@@ -199,7 +201,7 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
 ) -> list[R]:
     """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
     people = await services.adapters.registry.list_people(list(uids))
-    names = distinguish_names({each.uid: name_or_default(each.name, each.uid) for each in people})
+    names = distinguish_names({person.uid: name_or_default(person.name, person.uid) for person in people})
     slots = asyncio.Semaphore(CONCURRENT_TWINS)
 
     async def ask_one(uid: str) -> R:
@@ -213,7 +215,10 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
 
 
 async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
-    """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
+    """Return the standing decisions for a brief, oldest first, and how many less relevant ones were left out.
+
+    If the search among them fails, the result is ([], None).
+    """
     selected = await log.list_held(now, _MAX_DECISIONS + 1)
     left_out = 0
     if len(selected) > _MAX_DECISIONS:
@@ -222,7 +227,9 @@ async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple
         except RetrievalError:
             return [], None
         left_out = await log.count_standing() - len(selected)
-    return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out
+
+    decisions = [linked.resolve(now) for linked in reversed(selected)]
+    return sorted(decisions, key=lambda decision: decision.valid_at), left_out
 
 
 @route("POST /plans", status=202, errors=[400, 404])
@@ -235,16 +242,18 @@ async def submit_plan(
     Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
     `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    config = await create_room(body, partial(_configure, body, services), services, access, idempotency_key)
+    config = await create_room(body, partial(_configure_review, body, services), services, access, idempotency_key)
     review = (await load_room(config.proposal.room, services, access)).build_state().review
     assert review is not None
     return review
 
 
-async def _configure(body: PlanIn, services: Services, room: str) -> RoomConfig:
+async def _configure_review(body: PlanIn, services: Services, room: str) -> RoomConfig:
+    """Build the configuration of the room that reviews a submitted plan."""
     members = (await services.adapters.registry.get_project(body.project)).members
     previous = await load_plan_proposal(body.revises, body.project, services) if body.revises else None
-    people = body.participants or [each for each in members if previous is None or each in previous.participants]
+    people = body.participants or [uid for uid in members if previous is None or uid in previous.participants]
+
     request = RoomRequest(
         project=body.project,
         question=body.title,
@@ -255,30 +264,29 @@ async def _configure(body: PlanIn, services: Services, room: str) -> RoomConfig:
     return await configure_plan(room, request, plan, previous, services)
 
 
-# A brief and the twins' answers, in words
-
-
 def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:
     """Put each part of a brief into words. With `is_offline`, no LLM has compared the members' views."""
-    names = {each.person: each.name for each in brief.members}
-    background = [brief.description, *(each.text for each in brief.context if not each.is_description)]
+    names = {member.person: member.name for member in brief.members}
+    background = [brief.description, *(note.text for note in brief.context if not note.is_description)]
     no_points = _explain_no_points(brief.members, is_offline=is_offline)
     return [
         _build_section(
             "The project",
-            [ReportItem(text=each) for each in background if each],
+            [ReportItem(text=text) for text in background if text],
             "It has no description or notes yet. Its owner can describe it, and any member can add context.",
         ),
         ReportSection(
-            title="Standing decisions", items=list(map(_word_decision, brief.decisions)), note=_explain_decisions(brief)
+            title="Standing decisions",
+            items=list(map(_word_decision, brief.decisions)),
+            note=_explain_missing_decisions(brief),
         ),
         _build_section(
             "Open questions",
-            [ReportItem(text=each.question, room_id=each.room_id) for each in brief.open_questions],
+            [ReportItem(text=asked.question, room_id=asked.room_id) for asked in brief.open_questions],
             "No room is open. A question is listed here while it waits for people.",
         ),
-        _build_section("Where members agree", [_word_point(each, names) for each in brief.agreements], no_points),
-        _build_section("Where members differ", [_word_point(each, names) for each in brief.differences], no_points),
+        _build_section("Where members agree", [_word_point(point, names) for point in brief.agreements], no_points),
+        _build_section("Where members differ", [_word_point(point, names) for point in brief.differences], no_points),
         _build_work_section(brief.members),
         ReportSection(
             title="What else members say",
@@ -295,21 +303,25 @@ def word_answer(answer: TwinAnswer) -> ReportItem:
     if not answer.citations:
         return ReportItem(text=f"{answer.name}: Their twin does not know, or may not say.")
     text = answer.text or "Their closest words are:"
-    return ReportItem(text=f"{answer.name}: {text}", details=[quote_text(each.text) for each in answer.citations])
+    quotes = [quote_text(citation.text) for citation in answer.citations]
+    return ReportItem(text=f"{answer.name}: {text}", details=quotes)
 
 
 def _build_section(title: str, items: list[ReportItem], if_empty: str) -> ReportSection:
+    """Build a section of a brief, whose note is `if_empty` if it has no items."""
     return ReportSection(title=title, items=items, note="" if items else if_empty)
 
 
 def _word_decision(decision: ExplainedDecision) -> ReportItem:
+    """Put a decision into words: its question, with its result and reasons as details."""
     status = "Decided" if decision.binding else "Result, which does not bind"
     details = [f"{status}: {decision.result}", decision.wording, *decision.items]
-    details += [f"Reason: {each}" for each in decision.reasons]
-    return ReportItem(text=decision.question, details=[each for each in details if each], room_id=decision.room_id)
+    details += [f"Reason: {reason}" for reason in decision.reasons]
+    return ReportItem(text=decision.question, details=[line for line in details if line], room_id=decision.room_id)
 
 
-def _explain_decisions(brief: BriefFacts) -> str:
+def _explain_missing_decisions(brief: BriefFacts) -> str:
+    """Say why a brief's list of decisions is empty or incomplete. The text is empty if it is neither."""
     if brief.decisions_left_out is None:
         return "The decision log could not be read, so there may be some. Try again."
     if brief.decisions_left_out:
@@ -320,11 +332,13 @@ def _explain_decisions(brief: BriefFacts) -> str:
 
 
 def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
+    """Put an agreement or a difference into words: each view, who holds it, and what would settle it."""
     details = []
     for side in point.sides:
-        holders = ", ".join(dict.fromkeys(names[each.person] for each in side.quotes))
+        holders = ", ".join(dict.fromkeys(names[quote.person] for quote in side.quotes))
         details.append(f"{side.view} ({holders})")
-        details += [f"{names[each.person]}: {quote_text(each.text)}" for each in side.quotes]
+        details += [f"{names[quote.person]}: {quote_text(quote.text)}" for quote in side.quotes]
+
     if point.settled_by:
         details.append("A standing decision settles this.")
     elif point.question:
@@ -333,7 +347,8 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
 
 
 def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> str:
-    if sum(bool(each.list_sources()) for each in members) < 2:
+    """Say why a brief may list no agreements or no differences."""
+    if sum(bool(member.list_sources()) for member in members) < 2:
         return f"Fewer than two members have words on this that may be repeated. {_HOW_TO_SPEAK}"
     if is_offline:
         return "None found. Without an LLM, only views on subjects with the same words are compared."
@@ -341,16 +356,18 @@ def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> s
 
 
 def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
+    """Build the section on members' skills and hours, with a note on who has shared none."""
     items = []
-    notes = []
     for member in members:
-        details = [each.words for each in (*member.skills, *member.hours)]
+        details = [entry.words for entry in (*member.skills, *member.hours)]
         if member.hours_in_period is not None:
             details.append(f"Up to {member.hours_in_period:g} hours in the period, less any absence that is not listed")
         if details:
             items.append(ReportItem(text=member.name, details=details))
-    without_skills = [each.name for each in members if not each.skills]
-    without_hours = [each.name for each in members if not each.hours]
+
+    notes = []
+    without_skills = [member.name for member in members if not member.skills]
+    without_hours = [member.name for member in members if not member.hours]
     for part, names in ("skills", without_skills), ("hours", without_hours):
         if names:
             notes.append(f"No {part} shared: {', '.join(names)}.")
@@ -363,11 +380,12 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
     """List each member's limits, and those of their other words that no point has quoted."""
     sides = [side for point in (*brief.agreements, *brief.differences) for side in point.sides]
     quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
+
     items = []
     for member in brief.members:
-        said = [*(each.words for each in member.wants), *(each.text for each in member.posts)]
-        details = [f"Hard limit: {each.words}" for each in member.needs]
-        details += [quote_text(each) for each in dict.fromkeys(said) if (member.person, each) not in quoted]
+        said = [*(want.words for want in member.wants), *(post.text for post in member.posts)]
+        details = [f"Hard limit: {need.words}" for need in member.needs]
+        details += [quote_text(text) for text in dict.fromkeys(said) if (member.person, text) not in quoted]
         details += _explain_gaps(member)
         if details:
             items.append(ReportItem(text=member.name, details=details))
@@ -375,8 +393,10 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
 
 
 def _explain_gaps(member: MemberBrief) -> list[str]:
+    """Return the sentences that say why a brief has little or nothing of a member's."""
     if not member.available:
         return [_NO_ANSWER]
+
     notes = []
     if member.left_out:
         notes.append(f"Statements left out as less relevant: {member.left_out}.")

@@ -125,6 +125,7 @@ def summarise_advice(record: RecommendationRecord) -> str:
 
 
 def _state_result(record: RecommendationRecord) -> str:
+    """Say in the twin's voice which option it recommends and how firmly, or why it recommends none."""
     best = record.recommended
     if not record.advice and record.request.suggested.candidates:
         return "Your limits, your calendar or the project rule out all my ideas. Name some options, and I'll rank them."
@@ -134,6 +135,7 @@ def _state_result(record: RecommendationRecord) -> str:
         return "I don't know which you would prefer. Tell me what you choose, and I'll learn from it."
     if best is None:
         return "All of these are ruled out."
+
     drops = record.request.goal == "give_up"
     name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
     if best.rating.unknown_limits:
@@ -176,23 +178,26 @@ async def list_own_ratings(view: RoomView, uid: str, services: Services) -> list
     record = history.last_count
     if uid not in record.ballots:
         return []
+
     ratings = record.ballots[uid].index_ratings()
     ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
     evidence = await load_evidence(services.adapters, uid, sorted(ids))
     descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
+
     hidden = history.debate.list_hidden_ids()
     lost = history.find_lost_candidates(record)
     explanations = await services.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
-    reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
-    return [
-        _present_rating(
-            issue.name, candidate.label, ratings[issue.name, candidate.id], reasons, explanations.get(issue.name, {})
-        )
-        for issue in history.build_proposal(record).issues
-        for candidate in issue.candidates
-        if (issue.name, candidate.id) in ratings and candidate.id not in lost
-    ]
+    reasons = [OwnReason(description=descriptions.get(cited.id, ""), evidence=cited) for cited in evidence]
+
+    own_ratings = []
+    for issue in history.build_proposal(record).issues:
+        explained = explanations.get(issue.name, {})
+        for candidate in issue.candidates:
+            rating = ratings.get((issue.name, candidate.id))
+            if rating is not None and candidate.id not in lost:
+                own_ratings.append(_present_rating(issue.name, candidate.label, rating, reasons, explained))
+    return own_ratings
 
 
 async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[OwnVeto]:
@@ -200,12 +205,14 @@ async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[
     counted = view.history.published
     if counted is None or counted.result is None:
         return []
-    hidden = {each.id for each in counted.options if view.shown.publish_option(each) is None}
+
+    hidden = {option.id for option in counted.options if view.shown.publish_option(option) is None}
     hidden.update(view.history.find_lost_candidates(counted))
-    own = [each for each in counted.result.tally.vetoes if each.person == uid and each.option not in hidden]
-    ids = filter(is_journal_id, {each.veto.evidence_id for each in own})
-    evidence = {each.id: each for each in await load_evidence(services.adapters, uid, ids)}
-    return [OwnVeto(option=each.option, label=each.label, evidence=evidence.get(each.veto.evidence_id)) for each in own]
+    own = [cast for cast in counted.result.tally.vetoes if cast.person == uid and cast.option not in hidden]
+
+    ids = filter(is_journal_id, {cast.veto.evidence_id for cast in own})
+    evidence = {cited.id: cited for cited in await load_evidence(services.adapters, uid, ids)}
+    return [OwnVeto(option=cast.option, label=cast.label, evidence=evidence.get(cast.veto.evidence_id)) for cast in own]
 
 
 @route("GET /people/{uid}/disclosures", errors=[404])
@@ -215,14 +222,15 @@ async def list_disclosures(
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await services.adapters.registry.get_person(uid)
-    by_room = dict[str, list[StoredEvent[Disclosed]]]()
-    ids = set[str]()
+    by_room: dict[str, list[StoredEvent[Disclosed]]] = {}
+    ids: set[str] = set()
     for logged in await services.feedback.list_disclosures(uid, limit, offset):
         by_room.setdefault(logged.event.record.room, []).append(logged)
         ids.update(logged.event.record.named, logged.event.record.checked)
+
     descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
     rooms = await load_listed_rooms(services.adapters.journal, [room_address(id) for id in by_room])
-    questions = {each.asked.room: each.asked.question for each in rooms}
+    questions = {room.asked.room: room.asked.question for room in rooms}
     return [_summarise_room(events, descriptions, questions.get(id)) for id, events in by_room.items()]
 
 
@@ -233,7 +241,7 @@ async def list_notices(services: Services, access: Access, uid: Uid) -> list[Not
     await services.adapters.registry.get_person(uid)
     profile = await services.twin(uid).call(TwinMemory.profile, ())
     journal = services.adapters.journal
-    notices = list[Notice]()
+    notices: list[Notice] = []
     for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
         if room.closings and room.is_current(services.adapters.clock.now()):
             notices += await _list_room_notices(uid, room, profile, services)
@@ -241,17 +249,20 @@ async def list_notices(services: Services, access: Access, uid: Uid) -> list[Not
 
 
 def _describe_entries(profile: Profile) -> dict[str, str]:
+    """Return a description of each of a profile's entries and choices, by ID."""
     entries = {entry.id: entry.describe(profile.timezone, profile.titles) for entry in profile.entries}
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 
 def _collect_evidence(rating: Rating) -> set[str]:
+    """Return the IDs of all that a rating rests on: its evidence, obstacles and joint limits."""
     return {*rating.evidence, *rating.obstacles, *rating.joint_limits}
 
 
 def _present_rating(
     issue: str, label: str, rating: Rating, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
 ) -> OwnRating:
+    """Convert a rating to the form that its person sees, with those of the `reasons` that it rests on."""
     ids = _collect_evidence(rating)
     return OwnRating(
         issue=issue,
@@ -270,7 +281,8 @@ def _present_rating(
 def _summarise_room(
     events: Sequence[StoredEvent[Disclosed]], descriptions: dict[str, str], question: str | None
 ) -> LoggedDisclosure:
-    records = [each.event.record for each in events]
+    """Merge what a twin disclosed in one room into one item of its disclosure log."""
+    records = [stored.event.record for stored in events]
 
     def describe(ids: Iterable[str]) -> list[str]:
         return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
@@ -288,17 +300,21 @@ def _summarise_room(
 
 
 async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
+    """Return the notices that a room's winner overruled a person's veto, or may break a limit that they left unused."""
     closing = room.closings[-1]
     proposal = closing.proposal
     winner = closing.winner
-    notices = list[Notice]()
-    if winner is None or not (uid in closing.not_attending or any(each.unused for each in profile.entries)):
+    has_unused = any(entry.unused for entry in profile.entries)
+    if winner is None or not (uid in closing.not_attending or has_unused):
         return []
+
+    notices: list[Notice] = []
     descriptions = _describe_entries(profile)
     if uid in closing.not_attending:
         record = RoomHistory(await read_listed_room(services.adapters.journal, room.stream)).decision
         if record and uid in record.list_vetoers(winner):
             notices.append(await _report_overruled(uid, record, proposal, winner, services))
+
     for entry in await services.twin(uid).call(Twin.check_unused, proposal, winner):
         text = (
             f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
@@ -314,11 +330,13 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
 async def _report_overruled(
     uid: str, record: CountState, proposal: RoomQuestion, winner: Option, services: Services
 ) -> Notice:
+    """Build the notice that a room chose an option which the person had vetoed."""
     ballot = record.counted.get(uid)
     rating = ballot and ballot.find_rating(winner.id)
     entry = rating.veto.evidence_id if rating and rating.veto else ""
     descriptions = _describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
+
     text = (
         f"On “{sanitize_title(proposal.question, 'a question')}”, "
         f"the room chose “{format_option(winner, proposal.issues)}”, which is not possible for you{cause}. "

@@ -88,20 +88,28 @@ def find_routines(profile: Profile, now: datetime) -> Iterator[ProfileEntryOut]:
     """
     zone = ZoneInfo(profile.timezone)
     by_label: dict[str, list[KnownBusy]] = defaultdict(list)
-    for appointment in (each for each in profile.busy if not (each.busy.unsure or each.is_booking)):
-        start, end = (
-            at if appointment.busy.all_day else at.astimezone(zone)
-            for at in (appointment.busy.start, appointment.busy.end)
-        )
-        hours = "" if appointment.busy.all_day else f" {start:%H:%M} to {end:%H:%M}"
-        by_label[f"{start:%A}s{hours} ({appointment.busy.title})"].append(appointment)
+    for appointment in profile.busy:
+        busy = appointment.busy
+        if busy.unsure or appointment.is_booking:
+            continue
+        if busy.all_day:
+            when = f"{busy.start:%A}s"
+        else:
+            start = busy.start.astimezone(zone)
+            when = f"{start:%A}s {start:%H:%M} to {busy.end.astimezone(zone):%H:%M}"
+        by_label[f"{when} ({busy.title})"].append(appointment)
+
+    week = timedelta(weeks=1)
     for label, series in by_label.items():
-        weekly = [b.busy for a, b in pairwise(series) if round((b.busy.start - a.busy.start) / timedelta(weeks=1)) == 1]
+        times = [appointment.busy for appointment in series]
+        weekly = [later for earlier, later in pairwise(times) if round((later.start - earlier.start) / week) == 1]
         if len(weekly) >= _MIN_ROUTINE_WEEKS - 1:
-            yield _present_routine(label, series[0], weekly[-1].end if weekly[-1].end <= now else None)
+            last_end = weekly[-1].end
+            yield _present_routine(label, series[0], last_end if last_end <= now else None)
 
 
 def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> ProfileEntryOut:
+    """Show a weekly appointment as a profile entry, valid from its first occurrence until it `ended`."""
     busy = first.busy
     return ProfileEntryOut(
         id=first.evidence_id,
@@ -134,16 +142,18 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
         present_entry(entry, profile, mentions[identify_claim(entry)], entry.id in profile.corrected)
         for entry in restore_reasons(profile).entries
     ]
-    return statements + [_present_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
+    choices = [_present_choice(id, choice, id in profile.corrected) for id, choice in profile.decisions.items()]
+    return statements + choices
 
 
 def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
     """List the words that exactly this audience may hear in some project, newest first."""
-    standing = [each for each in reversed(list_standing(profile)) if each.audience == audience and not each.unused]
-    return [Source(id=each.id, text=each.wording) for each in standing]
+    standing = [entry for entry in reversed(list_standing(profile)) if entry.audience == audience and not entry.unused]
+    return [Source(id=entry.id, text=entry.wording) for entry in standing]
 
 
 def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEntryOut:
+    """Show a person's own choice as a profile entry."""
     return ProfileEntryOut(
         id=id,
         description=decision.description,
@@ -193,26 +203,30 @@ def present_entry(
 
 async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:
     """Load the evidence for event or passage IDs, in order, skipping those that are not this person's."""
-    found = list[Evidence]()
     journal = adapters.journal
     stream = twin_address(uid)
     zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
+
+    found: list[Evidence] = []
     for id in ids:
         stored = await journal.find_by_id(id.split(":", 1)[0])
-        if stored is not None and stored.stream == stream:
-            passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [stored])]
-            if isinstance(stored.event, ValuesWritten):
-                passages = [cite_value(each) for each in stored.event.statements]
-            passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
-            found.append(passage or _cite_event(stored, zone))
+        if stored is None or stored.stream != stream:
+            continue
+        passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [stored])]
+        if isinstance(stored.event, ValuesWritten):
+            passages = [cite_value(statement) for statement in stored.event.statements]
+        matching = [passage for passage in passages if passage.id == id and passage.source != "preference"]
+        found.append(matching[0] if matching else _cite_event(stored, zone))
     return found
 
 
 def _cite_event(stored: StoredEvent, zone: ZoneInfo) -> Evidence:
+    """Quote a journal event as evidence. An event without words gives an empty quote."""
     evidence_id = str(stored.id)
     event = stored.event
     cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
     cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=stored.occurred_at)
+
     match event:
         case PreferenceStated(statement=statement):
             return cite_statement(evidence_id, statement)

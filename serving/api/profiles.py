@@ -242,7 +242,10 @@ class EntryIn(Schema):
     @model_validator(mode="after")
     def _check_dates(self) -> Self:
         intervals = (*self.value.intervals, *self.value.exceptions) if isinstance(self.value, Availability) else ()
-        times = [self.valid_from, self.valid_until, *(at for each in intervals for at in (each.start, each.end))]
+        times = [self.valid_from, self.valid_until]
+        for interval in intervals:
+            times += [interval.start, interval.end]
+
         if any(at.year not in _YEARS for at in times if at):
             raise ValueError(f"use dates in the years {_YEARS[0]} to {_YEARS[-1]}")
         if self.valid_from and self.valid_until and self.valid_until <= self.valid_from:
@@ -259,8 +262,10 @@ class EntriesIn(Schema):
 
     @model_validator(mode="after")
     def _check_conflicts(self) -> Self:
+        """Reject entries that would replace each other, and an edit with more than one entry."""
         if self.replaces and len(self.entries) > 1:
             raise ValueError("replace an entry with exactly one entry")
+
         seen: dict[tuple[object, ...], int] = {}
         for index, entry in enumerate(self.entries):
             scope = Scope(project=entry.project, occasion=entry.occasion).conditions
@@ -287,9 +292,10 @@ async def load_faithfulness(postgres: Postgres, person: str | None = None) -> di
         if stored:
             twins[uid] = Faithfulness.model_validate_json(stored)
             continue
+
         feedback = await FeedbackStore(postgres).list_feedback(uid)
-        decisions = {each.decision.subject: each.decision for each in select_events(feedback, ChoiceMade)}
-        ratings = {each.rating.evidence: each.rating for each in select_events(feedback, AnswerRated)}
+        decisions = {event.decision.subject: event.decision for event in select_events(feedback, ChoiceMade)}
+        ratings = {event.rating.evidence: event.rating for event in select_events(feedback, AnswerRated)}
         twins[uid] = await asyncio.to_thread(measure_faithfulness, decisions.values(), [*ratings.values()], likeness)
         await FeedbackStore(postgres).save_faithfulness(uid, revision, twins[uid].model_dump_json())
     return twins
@@ -307,6 +313,7 @@ async def get_profile(
     person = await services.adapters.registry.get_person(uid)
     stored = await services.twin(uid).call(TwinMemory.profile)
     entries = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())]
+
     stream = twin_address(uid)
     documents, chat_turns = await services.adapters.journal.count_sources(stream)
     stats = ProfileStats(
@@ -318,7 +325,9 @@ async def get_profile(
         position=await services.adapters.leases.get_position(stream),
         head=await services.adapters.journal.head(stream),
     )
+
     style = await services.twin(uid).call(TwinMemory.voice)
+    choices = [choice for choice in stored.decisions.values() if choice.valid_until is None]
     return ProfileOut(
         person=uid,
         name=person.name,
@@ -330,7 +339,7 @@ async def get_profile(
         entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
         unread=list(stored.unread),
         manner=estimate_manner(style, stored.tuning),
-        tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
+        tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
         selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
         stats=stats,
@@ -350,6 +359,7 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
     person = await registry.get_person(uid)
     if {entry.project for entry in body.entries if entry.project} - await registry.get_memberships(uid):
         raise RequestError("You are not a member of that project.", 422, "Choose one of your projects, or none.")
+
     form = Form(
         statements=tuple(_build_statement(entry, person.timezone, now) for entry in body.entries),
         transaction=new_transaction(),
@@ -357,17 +367,23 @@ async def add_entries(services: Services, access: Access, uid: Uid, body: Entrie
         sets_audience=all(entry.audience for entry in body.entries),
     )
     saved = await twin.call(ProfileEditor.save_form, form)
+
     profile = await twin.call(TwinMemory.profile, ())
     entries = [present_entry(entry, profile) for entry in saved]
-    limits = {each.id for each in saved if may_cause_conflict(each.value)}
-    return EntriesOut(
-        entries=entries, conflicts=await report_conflicts(services, access, uid, limits) if limits else []
-    )
+    limits = {entry.id for entry in saved if may_cause_conflict(entry.value)}
+    conflicts = await report_conflicts(services, access, uid, limits) if limits else []
+    return EntriesOut(entries=entries, conflicts=conflicts)
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
+    """Convert a form's entry to a confirmed statement, with its scope and audience.
+
+    Raises:
+        RequestError: It ends in the past, or its type cannot have that scope (422).
+    """
     if entry.valid_until and entry.valid_until <= now:
         raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
+
     scope = Scope(project=entry.project, occasion=entry.occasion)
     description = scope.qualify(entry.value.describe(timezone))
     statement = Statement(
@@ -384,6 +400,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
     if statement.scope.project != entry.project or (entry.occasion and statement.is_vital):
         rule = "Allergies and access needs hold everywhere and for every occasion, and diets in every project."
         raise RequestError(rule, 422, "Save it without that restriction.")
+
     if is_private_entry(description):
         statement = statement.make_private()
     if entry.audience is None:
@@ -399,11 +416,11 @@ async def correct_entry(services: Services, access: Access, uid: Uid, entry: Uid
     """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
     await services.adapters.registry.get_person(uid)
     profile = await services.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
-    is_limit = any(each.id == entry and may_cause_conflict(each.value) for each in profile.current)
+    is_limit = any(current.id == entry and may_cause_conflict(current.value) for current in profile.current)
     return CorrectionOut(
         id=entry,
         change=body.change,
-        entry=next((each for each in list_entries(profile) if each.id == entry), None),
+        entry=next((listed for listed in list_entries(profile) if listed.id == entry), None),
         conflicts=await report_conflicts(services, access, uid, {entry}) if is_limit else [],
     )
 
@@ -420,13 +437,15 @@ async def correct_summary(services: Services, access: Access, uid: Uid, body: Su
     await services.adapters.registry.get_person(uid)
     twin = services.twin(uid)
     now = services.adapters.clock.now()
-    limits = set[str]()
+
+    limits: set[str] = set()
     if body.confirm:
         read = build_summary(await twin.call(TwinMemory.profile), now)
         limits = set(read.limits).intersection(read.unconfirmed)
         await twin.call(ProfileEditor.confirm_summary, body.confirm)
     else:
         await twin.call(ProfileEditor.edit_values, body.remove, body.add, new_transaction())
+
     return SummaryOut(
         summary=build_summary(await twin.call(TwinMemory.profile), now),
         conflicts=await report_conflicts(services, access, uid, limits) if limits else [],
@@ -444,6 +463,7 @@ async def rate_answer(services: Services, access: Access, uid: Uid, body: Rating
     answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
     if answer is None or not isinstance(answer.event, MessageAnswered):
         raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
+
     ratings = body.model_dump(exclude={"session_id", "message_id"})
     rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
     new = NewEvent(
@@ -453,11 +473,11 @@ async def rate_answer(services: Services, access: Access, uid: Uid, body: Rating
         event=AnswerRated(rating=rating),
     )
     await adapters.journal.append([new], transaction)
+
     twin = services.twin(uid)
-    return RatingOut(
-        id=str(new.id),
-        manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile, ())).tuning),
-    )
+    voice = await twin.call(TwinMemory.voice)
+    profile = await twin.call(TwinMemory.profile, ())
+    return RatingOut(id=str(new.id), manner=estimate_manner(voice, profile.tuning))
 
 
 @route("POST /twin/{uid}/selftest", errors=[404], streams=True)
@@ -469,14 +489,13 @@ async def run_selftest(services: Services, access: Access, uid: Uid, body: Selft
     """
     await services.adapters.registry.get_person(uid)
     twin = services.twin(uid)
-    facts = (
-        build_golden_set(await twin.call(TwinMemory.profile))[-MAX_SELFTEST_FACTS:]
-        if body.facts is None
-        else body.facts
-    )
+    facts = body.facts
+    if facts is None:
+        profile = await twin.call(TwinMemory.profile)
+        facts = build_golden_set(profile)[-MAX_SELFTEST_FACTS:]
+
     results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
     if results:
-        await MetricsStore(services.adapters.postgres).record_evaluation(
-            "golden_recall", uid, fmean(result.recalled for result in results)
-        )
+        recall = fmean(result.recalled for result in results)
+        await MetricsStore(services.adapters.postgres).record_evaluation("golden_recall", uid, recall)
     return results

@@ -108,7 +108,7 @@ class ContextIn(Schema):
     supersedes: str | None = Field(None, pattern=UID_PATTERN, description="The ID of an entry that this one replaces.")
 
     @model_validator(mode="after")
-    def _check(self) -> Self:
+    def _check_content(self) -> Self:
         if not (self.text or self.value):
             raise ValueError("give text or value")
         if self.value and len(self.text or "") > 500:
@@ -130,7 +130,8 @@ async def list_projects(services: Services, access: Access, uid: Uid) -> list[Pr
     """List a person's projects with their members."""
     registry = services.adapters.registry
     await registry.get_person(uid)
-    return [await _summarise_project(each, services, access) for each in await registry.list_person_projects(uid)]
+    projects = await registry.list_person_projects(uid)
+    return [await _summarise_project(project, services, access) for project in projects]
 
 
 @route("GET /projects/{id}", errors=[404], core=True)
@@ -144,19 +145,21 @@ async def get_project(services: Services, access: Access, id: Uid) -> ProjectDet
     return ProjectDetails(
         **dict(summary),
         description=await services.context.store.get_description(id),
-        guests=distinguish_names({each.uid: each.name for each in guests}, taken=summary.names.values()),
+        guests=distinguish_names({guest.uid: guest.name for guest in guests}, taken=summary.names.values()),
         planners=await PlannerStore(postgres).list_admitted(id),
-        webhooks=[each.replace(url=urljoin(each.url, "/")) for each in webhooks],
+        webhooks=[webhook.replace(url=urljoin(webhook.url, "/")) for webhook in webhooks],
     )
 
 
 async def _summarise_project(project: Project, services: Services, access: Access) -> ProjectSummary:
+    """Return a project with its members' names, and with its invitations if the caller is a member."""
     people = await services.adapters.registry.list_people(list(project.members))
     names = {person.uid: person.name for person in people}
     members = [uid for uid in project.members if uid in names]
     invited = []
     if access.caller.owner or access.caller.person in members:
         invited = await list_invitees(services.adapters.postgres, project.id)
+
     return ProjectSummary(
         id=project.id,
         title=project.title,
@@ -178,12 +181,14 @@ async def change_project(services: Services, access: Access, id: Uid, body: Proj
     await services.adapters.registry.get_project(id)
     if body.promote:
         await services.memberships.promote(id, body.promote)
+
     planners = PlannerStore(services.adapters.postgres)
     for planner, is_admitted in body.planners.items():
         if is_admitted:
             await planners.admit(id, planner, by=access.caller.person)
         else:
             await planners.remove(id, planner)
+
     if body.owner:
         await services.memberships.transfer(id, body.owner)
 
@@ -248,9 +253,9 @@ async def list_context(
     """List a project's notes and typed entries, newest first. Shared documents are excluded."""
     await services.adapters.registry.get_project(id)
     entries = (await services.context.store.list_entries(id, limit, offset, superseded=superseded))[::-1]
-    people = await services.adapters.registry.list_people([each.by for each in entries if each.by])
-    names = {each.uid: each.name for each in people}
-    return [each.replace(author=each.by and names.get(each.by, PLANNER)) for each in entries]
+    people = await services.adapters.registry.list_people([entry.by for entry in entries if entry.by])
+    names = {person.uid: person.name for person in people}
+    return [entry.replace(author=entry.by and names.get(entry.by, PLANNER)) for entry in entries]
 
 
 @route("DELETE /projects/{id}/context/{note}", errors=[404])
@@ -265,6 +270,7 @@ async def erase_context(services: Services, access: Access, id: Uid, note: Uid) 
         await access.require(owns_project("id"), id=id)
     editor = await _identify_editor(id, access)
     await editor.require_may_remove(project_address(id), [note], services.adapters.journal.query_events)
+
     receipt = await services.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
     while True:
         with suppress(ClosingConflict):
@@ -286,6 +292,7 @@ class _Editor(NamedTuple):
 
 
 async def _identify_editor(project: str, access: Access) -> _Editor:
+    """Return the caller as an editor of a project's context: their author ID, and whether they own the project."""
     if access.caller.owner:
         return _Editor(None, is_owner=True)
     return _Editor(access.author, await access.can_access("ownership", [project]))
@@ -304,11 +311,13 @@ async def _store_entry(
     recounts = [] if note.is_description else await _build_recounts(project, services)
 
     async def decide(query: EventQuery) -> Sequence[NewEvent]:
+        """Return the events to append: an existing copy of the note, or else the note and the recounts."""
         current = select(await query("current_notes", stream=stream, slot=note.slot, id=supersedes), NoteAdded)
-        for each in current:
-            if _is_copy(note, each.event, editor) and supersedes in (None, str(each.id), *each.event.replaces):
-                return [each]  # Appending it again changes nothing.
-        replaced = [str(each.id) for each in current if each.event.is_description == note.is_description]
+        for stored in current:
+            if _is_copy(note, stored.event, editor) and supersedes in (None, str(stored.id), *stored.event.replaces):
+                return [stored]  # Appending it again changes nothing.
+
+        replaced = [str(stored.id) for stored in current if stored.event.is_description == note.is_description]
         if supersedes and supersedes not in replaced:
             advice = "Load the project's context again, and change a current entry."
             raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
@@ -322,12 +331,16 @@ async def _store_entry(
 
 
 def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
-    """Another's entry does not stand in for the owner's, because its author could remove it."""
+    """Return whether a stored entry already says what the new note does, so that it need not be added.
+
+    Another's entry does not stand in for the owner's, because its author could remove it.
+    """
     is_same = (stored.slot, stored.text, stored.value) == (note.slot, note.text, note.value)
     return is_same and (stored.by == editor.id or not editor.is_owner)
 
 
 def _derive_slot(text: str, value: ContextValue | None) -> str:
+    """Derive the key under which context entries supersede each other, such as two budgets for one topic."""
     match value:
         case ProjectBudget():
             return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
@@ -338,10 +351,14 @@ def _derive_slot(text: str, value: ContextValue | None) -> str:
 
 
 async def _build_recounts(project: str, services: Services) -> Sequence[NewEvent]:
-    """Appending them raises ClosingConflict if one of the rooms has closed meanwhile."""
+    """Build the events that make a project's open rooms count again, because its context has changed.
+
+    Appending them raises ClosingConflict if one of the rooms has closed meanwhile.
+    """
     journal = services.adapters.journal
     clock = services.adapters.clock
     key = new_transaction()
     rooms = await journal.find_rooms("open_rooms", projects=[project], person=None)
     histories = [RoomHistory(events) async for events in read_rooms(journal, rooms)]
-    return [build_submission_event(ContextChanged(), key, each, clock) for each in histories if each.status == "open"]
+    still_open = [history for history in histories if history.status == "open"]
+    return [build_submission_event(ContextChanged(), key, history, clock) for history in still_open]

@@ -63,9 +63,9 @@ class ProposalStatus(Schema):
 @operation(SIGNED_IN)
 async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenProposal]:
     """List the proposals of open rooms, oldest first: in all your projects or in one."""
-    projects = [each.id for each in await access.list_projects() if project in (None, each.id)]
+    projects = [own.id for own in await access.list_projects() if project in (None, own.id)]
     rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
-    return [_present_proposal(each) for each in rooms if project in (None, each.asked.project)]
+    return [_present_proposal(room) for room in rooms if project in (None, room.asked.project)]
 
 
 @route("GET /proposals/{pid}/status", errors=[404], core=True)
@@ -81,15 +81,19 @@ async def get_proposal_status(
     rooms = await query_rooms(services.adapters.journal, "room_of_proposal", proposal=pid)
     if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
+
     asked = rooms[0].asked
     view = await load_room(asked.room, services, access, person, with_past=as_of is not None)
     at = as_of or max(services.adapters.clock.now(), view.events[-1].occurred_at)
-    state = view.rewind_to(max((x.version for x in view.events if x.occurred_at <= at), default=1)).build_state()
+    version = max((stored.version for stored in view.events if stored.occurred_at <= at), default=1)
+    state = view.rewind_to(version).build_state()
+
     facts = []
     if voter := person or access.caller.person:
         group = project_group(asked.project)
         source = ontology.twin(voter, voter)
         facts = await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
+
     labels = view.label_options()
     return ProposalStatus(
         proposal_id=pid,
@@ -105,6 +109,7 @@ async def get_proposal_status(
 
 
 def _present_proposal(room: ListedRoom) -> OpenProposal:
+    """Convert an open room to an item of the list of open questions."""
     return OpenProposal(
         proposal_id=room.asked.id,
         room_id=room.asked.room,
@@ -117,12 +122,14 @@ def _present_proposal(room: ListedRoom) -> OpenProposal:
 
 
 def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
+    """Convert a vote in the graph to its API form. `labels` has the options' labels by ID."""
     attributes = fact.target.attributes
     choice = str(attributes.get("choice", ""))
     ids = attributes.get("options", [])
     points = attributes.get("scores", [])
     assert isinstance(ids, (list, tuple))
     assert isinstance(points, (list, tuple))
+
     return VoteOut(
         person=fact.source.key,
         choice=choice,

@@ -57,13 +57,15 @@ async def list_questions(
     if room:
         listed = await load_listed_room(journal, room)
         return await _ask_in_rooms([listed], [listed.stream], uid, services, access)
+
     now = services.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
-    conflicts = await journal.find_rooms("conflicts_among", person=uid, streams=[each.stream for each in rooms])
+    streams = [asking.stream for asking in rooms]
+    conflicts = await journal.find_rooms("conflicts_among", person=uid, streams=streams)
     questions = await _ask_in_rooms(rooms, conflicts, uid, services, access)
     if offset:
         return questions
-    questions += [each async for each in _ask_about_uploads(uid, services)]
+    questions += [question async for question in _ask_about_uploads(uid, services)]
     return questions + await _ask_about_unread(uid, services)
 
 
@@ -78,30 +80,31 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
         case ["twin", "unread", *id]:
-            _choose(body, (_DISMISS,))
+            _require_answer(body, (_DISMISS,))
             await services.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
             await ask_to_reopen(services, access, room, uid)
         case [room, "supersession", decision, *item] if len(item) <= 1 and all(map(str.isdecimal, item)):
-            replaces = _choose(body, _YES_OR_NO) == "yes"
+            replaces = _require_answer(body, _YES_OR_NO) == "yes"
             await confirm_supersession(services, access, room, decision, int(item[0]) if item else None, replaces)
         case [room, id] if id not in get_args(QuestionKind):
             return await answer_room(services, access, room, uid, body)
         case _:
             question = await _find_question(body.question, uid, services, access)
-            await _carry_out(question, _choose(body, question.answers), services, access)
+            await _carry_out(question, _require_answer(body, question.answers), services, access)
     return SubmissionOut(id=None)
-
-
-# Asking
 
 
 async def _ask_in_rooms(
     rooms: Sequence[ListedRoom], conflicts: Sequence[str], person: str, services: Services, access: Access
 ) -> list[Question]:
-    """The twin checks only the rooms whose addresses are among `conflicts`. Concurrent reads share one statement."""
-    managed = await access.select_managed([each.asked.room for each in rooms])
-    requested = await services.adapters.journal.find_rooms("rooms_with_request", streams=[x.stream for x in rooms])
+    """List the questions that these rooms have for a person, as a participant and as their organiser.
+
+    The twin checks only the rooms whose addresses are among `conflicts`. Concurrent reads share one statement.
+    """
+    managed = await access.select_managed([room.asked.room for room in rooms])
+    streams = [room.stream for room in rooms]
+    requested = await services.adapters.journal.find_rooms("rooms_with_request", streams=streams)
 
     async def ask(room: ListedRoom) -> list[Question]:
         questions = []
@@ -110,25 +113,29 @@ async def _ask_in_rooms(
                 questions.append(await ask_about_conflict(conflict, person, services, access))
         except VoteError as error:
             log.warning("questions are listed without a conflict", exc_info=error)
-        questions += [await _complete(each, room, services) for each in room.list_questions(person)]
-        questions += [each async for each in _ask_to_send(room, person, services)]
+
+        questions += [await _add_quotes(question, room, services) for question in room.list_questions(person)]
+        questions += [question async for question in _ask_to_send(room, person, services)]
         if room.asked.room in managed:
             waiting = await name_waiting(room.asked.room, services) if room.stream in requested else {}
             questions += _ask_organiser(room, person, waiting)
         return questions
 
-    return [question for asked in await asyncio.gather(*map(ask, rooms)) for question in asked]
+    by_room = await asyncio.gather(*map(ask, rooms))
+    return [question for asked in by_room for question in asked]
 
 
 def _place(question: Question, room: ListedRoom) -> Question:
+    """Return a question marked with the ID and the title of the room that asks it."""
     return question.place_in(room.asked.room, room.asked.question)
 
 
-async def _complete(question: Question, room: ListedRoom, services: Services) -> Question:
+async def _add_quotes(question: Question, room: ListedRoom, services: Services) -> Question:
     """Add the person's own words to a question of the count. The room never holds them."""
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
     evidence = await load_evidence(services.adapters, question.person, sorted(ids)) if ids else []
-    quotes = " and ".join(dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence))
+    quotes = " and ".join(dict.fromkeys(f"“{shorten(cited.quote, 200, placeholder='…')}”" for cited in evidence))
+
     text = question.text
     if question.kind == "rating":
         if quotes:
@@ -142,9 +149,13 @@ async def _complete(question: Question, room: ListedRoom, services: Services) ->
 
 
 async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> AsyncIterator[Question]:
-    """The ID names the message, so that nobody sends words that they have not seen."""
+    """Yield the question whether to send the position that a person's twin has written, if one is unsent.
+
+    The ID names the message, so that nobody sends words that they have not seen.
+    """
     if person not in room.summary.unsent or person not in room.summary.participants:
         return
+
     events = await services.adapters.journal.read(room.stream, after=room.summary.unsent[person] - 1, limit=1)
     for written in select_events(events, PositionWritten):
         if position := written.opening.position:
@@ -155,66 +166,88 @@ async def _ask_to_send(room: ListedRoom, person: str, services: Services) -> Asy
 
 
 def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:
+    """Yield a room's questions for its organiser: on seats, replaced decisions and the best attended time.
+
+    Args:
+        waiting: The names of those who wait for a seat, by UID.
+    """
+
     def ask(kind: QuestionKind, key: str, text: str, *answers: str) -> Question:
         return _place(Question(id=f"{kind}:{key}", person=person, kind=kind, text=text, answers=answers), room)
 
     for uid, name in waiting.items():
         yield ask("seat", uid, f"{name} wants to take part.", "approve", "decline")
-    for each in room.summary.precedents:
-        key = each.decision if each.item is None else f"{each.decision}:{each.item}"
-        yield ask("supersession", key, each.text, *_YES_OR_NO)
+    for precedent in room.summary.precedents:
+        key = precedent.decision if precedent.item is None else f"{precedent.decision}:{precedent.item}"
+        yield ask("supersession", key, precedent.text, *_YES_OR_NO)
     for best in room.summary.best_attended[:1]:
         text = f"No time suits everybody. Do you accept “{best.label}”, which is the best attended?"
         yield ask("attendance", best.option, text, "accept")
 
 
 async def _ask_about_uploads(person: str, services: Services) -> AsyncIterator[Question]:
+    """Yield the questions on recent uploads: which speaker the person is, and whether a file replaces another."""
+
     def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
         return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
 
     doubtful = await services.adapters.documents.list_doubtful_files(person, _RECENT_UPLOADS)
-    files = {each.sha256: each for each in doubtful}
-    unclear = [(x, await describe_authorship(services, person, x.sha256)) for x in files.values() if x.needs_answer]
+    files = {record.sha256: record for record in doubtful}
+    if not files:
+        return
+
+    unclear = [
+        (record, await describe_authorship(services, person, record.sha256))
+        for record in files.values()
+        if record.needs_answer
+    ]
     for group in group_speakers(unclear):
         file = group.files[0]
         if group.needs_answer:
             yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, _NOBODY)
-    for each in await list_replacements(services, person, files.keys()) if files else ():
-        if each.state == "asked":
-            text = f"{each.description} Does it replace it?"
-            yield ask("replacement", f"{each.newer}:{each.earlier}", each.name, text, *_YES_OR_NO)
+
+    for replacement in await list_replacements(services, person, files.keys()):
+        if replacement.state == "asked":
+            text = f"{replacement.description} Does it replace it?"
+            yield ask("replacement", f"{replacement.newer}:{replacement.earlier}", replacement.name, text, *_YES_OR_NO)
 
 
 async def _ask_about_unread(person: str, services: Services) -> list[Question]:
+    """List a question for each passage that the person's twin could not read, which they can dismiss."""
+    profile = await services.twin(person).call(TwinMemory.profile, ())
     questions = []
-    for each in (await services.twin(person).call(TwinMemory.profile, ())).unread:
-        quote = shorten(each.quote, 600, placeholder="…")
-        others = " Dismissing it also covers further passages that could not be read." if each.failed == "many" else ""
+    for unread in profile.unread:
+        quote = shorten(unread.quote, 600, placeholder="…")
+        others = ""
+        if unread.failed == "many":
+            others = " Dismissing it also covers further passages that could not be read."
+
         question = Question(
-            id=f"{_TWIN}:unread:{each.id}",
+            id=f"{_TWIN}:unread:{unread.id}",
             person=person,
             kind="unread",
-            title=each.source_file or "One of your messages",
+            title=unread.source_file or "One of your messages",
             text=f"{_UNREAD}{others}\n“{quote}”",
             answers=(_DISMISS,),
-            evidence=(Evidence(id=each.id, source="profile", quote=each.quote, whose="own"),),
+            evidence=(Evidence(id=unread.id, source="profile", quote=unread.quote, whose="own"),),
         )
         questions.append(question)
     return questions
 
 
-# Answering
-
-
 async def _find_question(id: str, person: str, services: Services, access: Access) -> Question:
+    """Return the waiting question with this ID, or raise RequestError (404)."""
     origin, _, key = id.partition(":")
-    for question in await list_questions(services, access, person, None if origin == _TWIN else origin) if key else ():
+    room = None if origin == _TWIN else origin
+    waiting = await list_questions(services, access, person, room) if key else []
+    for question in waiting:
         if question.id == id:
             return question
     raise RequestError("No such question is waiting. It may be settled.", 404, f"See GET /people/{person}/questions.")
 
 
-def _choose(body: AnswerIn, answers: tuple[str, ...]) -> str:
+def _require_answer(body: AnswerIn, answers: tuple[str, ...]) -> str:
+    """Return the given answer if it is one of `answers`, or else raise RequestError (422)."""
     if body.answer in answers:
         return body.answer
     advice = f"Give one of {list(answers)}." if answers else "Confirm or change your vote instead."
@@ -222,8 +255,9 @@ def _choose(body: AnswerIn, answers: tuple[str, ...]) -> str:
 
 
 async def _carry_out(question: Question, answer: str, services: Services, access: Access) -> None:
-    """Each of these operations checks the caller's rights itself."""
+    """Call the operation that an answer to a question stands for. That operation checks the caller's rights."""
     person = question.person
+
     match question.id.split(":"), answer:
         case [room, "position", _], "send":
             await send_position(services, access, room, person, PositionIn())

@@ -136,6 +136,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
     person = await services.adapters.registry.get_person(body.person)
     if body.project is not None:
         await require_member(services, body.person, body.project)
+
     request = RecommendationRequest(
         id=uuid4().hex,
         context=body.context,
@@ -145,16 +146,19 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         project=body.project,
         asked_at=services.adapters.clock.now(),
     )
+
     with bind_scope(twin=person.uid):
         sources = await services.context.load_sources(body.project, body.context) if body.project else []
-        request = request.replace(notes=[each.to_citation() for each in sources])
+        request = request.replace(notes=[source.to_citation() for source in sources])
         if body.project and not request.is_offline:
             request = request.replace(notes=[*request.notes, *await _describe_project(body.project, services, access)])
         if request.options is None:
             request = await _add_suggestions(request, sources, person, services)
         request = await _parse_options(request, person.timezone, services)
         request = await _add_project_context(request, sources, person, services)
-    return await _present(await services.twin(person.uid).call(Twin.recommend, request), person.uid, services)
+
+    record = await services.twin(person.uid).call(Twin.recommend, request)
+    return await _present_ranking(record, person.uid, services)
 
 
 @route("POST /recommendations/{id}/choice", errors=[404])
@@ -162,18 +166,20 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
 async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
     uid, record = await _load_record(id, services)
-    labels = [item.label for item in record.advice]
+    labels = [advice.label for advice in record.advice]
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
             raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
         rated = record_scores(record, body.ratings, body.why or "", await next_event_time(services, uid))
         return await _save_choice(rated, "", record, uid, services)
+
     text = " ".join((body.option or body.words or "").split())
     label = _find_label(text, labels)
     if label is None and (body.option or record.request.goal == "give_up"):
         raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
-    if label is None and any(contains_words(text, each) for each in labels):  # such as "anything but pizza"
+    if label is None and any(contains_words(text, shown) for shown in labels):  # such as "anything but pizza"
         raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
+
     decision = record_choice(record, label or text, body.why or "", await next_event_time(services, uid))
     own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
     return await _save_choice(decision, own_words, record, uid, services)
@@ -182,8 +188,10 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
 async def _save_choice(
     decision: OwnChoice, own_words: str, record: RecommendationRecord, uid: str, services: Services
 ) -> ChoiceOut:
+    """Store a person's choice for their twin to learn from, and report whether it matched the recommendation."""
     events = await build_decision_events(services, uid, decision, own_words)
     await services.adapters.journal.append(events, new_transaction())
+
     chosen = decision.best.label if decision.best.score > NO_OPINION else None
     recommended = record.recommended.label if record.recommended else None
     matched = chosen is not None and chosen == recommended
@@ -194,9 +202,9 @@ async def _parse_options(request: RecommendationRequest, timezone: str, services
     """Add the options' times, prices and attributes. Their labels stay as they were given."""
     if not (given := build_candidates(request.options or ())):
         return request
-    parsed = await services.parser.parse_options(
-        request.context, [each.label for each in given], request.asked_at, timezone
-    )
+
+    labels = [candidate.label for candidate in given]
+    parsed = await services.parser.parse_options(request.context, labels, request.asked_at, timezone)
     (issue,) = parsed.issues
     candidates = tuple(
         plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
@@ -217,14 +225,16 @@ async def _add_suggestions(
     if not request.is_offline:
         request = await _add_members(request, person, services)
         return request.replace(suggested=await twin.call(Twin.suggest, request))
+
     proposal = _build_named_proposal(request, person)
     (listed,) = fill_shortlists(proposal.with_context(build_context(proposal, sources, None))).issues
     if listed.candidates:
-        return request.replace(options=[each.label for each in listed.candidates])
+        return request.replace(options=[candidate.label for candidate in listed.candidates])
     return request.replace(suggested=await twin.call(Twin.suggest, request, _find_issues(request, person)))
 
 
 def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Issue]:
+    """Return the issues that the offline parser finds in a request's text, or none if it cannot read it."""
     asked = ParseRequest(question=request.context, asked_at=request.asked_at, timezone=person.timezone)
     try:
         return parse_question(asked).issues
@@ -233,9 +243,12 @@ def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Iss
 
 
 def _build_named_proposal(request: RecommendationRequest, person: Person) -> RoomQuestion:
-    """Name the only issue as a room would, so that the same topics of the project's context match it."""
+    """Express a request as a room's question with one issue.
+
+    The issue is named as a room would name it, so that the same topics of the project's context match it.
+    """
     proposal = build_proposal(request, person.uid, person.timezone)
-    name = " and ".join(each.name for each in _find_issues(request, person))[:80] or ISSUE_NAME
+    name = " and ".join(issue.name for issue in _find_issues(request, person))[:80] or ISSUE_NAME
     return proposal.with_issues((proposal.issues[0].replace(name=name),))
 
 
@@ -243,16 +256,18 @@ async def _add_members(request: RecommendationRequest, person: Person, services:
     """Add who else is in the project, and what a brief would tell of them."""
     if request.project is None:
         return request
+
     project = await services.adapters.registry.get_project(request.project)
     others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
     briefs = await ask_each(
         others, lambda uid: services.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, services
     )
+
     notes = []
     for brief in briefs:
         said = brief.replace(wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
-        notes += [ContextCitation(source=each.id, quote=f"{brief.name}: {each.text}") for each in said]
-    names = ", ".join(each.name for each in (person, *briefs))
+        notes += [ContextCitation(source=source.id, quote=f"{brief.name}: {source.text}") for source in said]
+    names = ", ".join(member.name for member in (person, *briefs))
     roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
     return request.replace(notes=[*notes, *request.notes, roster], members=others)
 
@@ -263,14 +278,19 @@ async def _add_project_context(
     """Add what the project's context means for each option."""
     if not (request.project and sources and (request.options or request.suggested.candidates)):
         return request
+
     members = (await services.adapters.registry.get_project(request.project)).members
     proposal = _build_named_proposal(request, person).replace(participants=members)
     context = await services.context.reader.read(proposal, sources)
     if context.llm_failure:
         kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
         raise kind("The LLM could not read the project's context.")
-    contradicted = [each for each in context.precedents if each.judgements]  # Advice overturns nothing.
-    decided = [ContextRule(**dict(x.to_citation()), issues=x.issues, judgements=x.judgements) for x in contradicted]
+
+    decided = [  # Advice overturns nothing, so an earlier decision counts as a rule.
+        ContextRule(**dict(precedent.to_citation()), issues=precedent.issues, judgements=precedent.judgements)
+        for precedent in context.precedents
+        if precedent.judgements
+    ]
     rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
     return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()))
 
@@ -279,15 +299,17 @@ async def _describe_project(project: str, services: Services, access: Access) ->
     """Return the latest decisions with their open points, and then the description. They rule nothing out."""
     notes = []
     with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
-        for each in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
-            quotes = [f"Still open after “{each.question}”: {point}" for point in each.open_points]
-            quotes.append(f"{each.question} {each.status}: {each.wording or each.result}")
-            notes += [ContextCitation(source=each.id, quote=quote, origin="result") for quote in quotes]
+        for decision in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
+            quotes = [f"Still open after “{decision.question}”: {point}" for point in decision.open_points]
+            quotes.append(f"{decision.question} {decision.status}: {decision.wording or decision.result}")
+            notes += [ContextCitation(source=decision.id, quote=quote, origin="result") for quote in quotes]
+
     entries = await services.context.store.list_entries(project)
-    return notes + [ContextCitation(source=each.id, quote=each.text) for each in entries if each.is_description]
+    return notes + [ContextCitation(source=entry.id, quote=entry.text) for entry in entries if entry.is_description]
 
 
-async def _present(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:
+async def _present_ranking(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:
+    """Convert a twin's stored recommendation to its API form, with the evidence for each option."""
     (issue,) = build_proposal(record.request, uid, "UTC").issues
     is_guessed = bool(record.request.is_offline and record.request.options and record.recommended)
     return RecommendationsOut(
@@ -298,29 +320,38 @@ async def _present(record: RecommendationRecord, uid: str, services: Services) -
         needs_rating=record.needs_rating,
         goal=issue.goal,
         assumption=describe_assumption([issue], is_guessed=is_guessed),
-        recommendations=[await _present_advice(item, uid, services) for item in record.advice],
+        recommendations=[await _present_advice(advice, uid, services) for advice in record.advice],
         importing=record.importing,
     )
 
 
 async def _present_advice(advice: Advice, uid: str, services: Services) -> Recommendation:
+    """Convert the advice on one option to its API form, with its evidence and its worst limit status."""
     rating = advice.rating
-    doubts = describe_checks(each for each in advice.context if each.status == "unknown")
-    is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
+    doubts = describe_checks(check for check in advice.context if check.status == "unknown")
+    status: LimitStatus = rating.status
+    if advice.is_ruled_out or any(check.status == "violated" for check in advice.checks):
+        status = "violated"
+    elif doubts:
+        status = "unknown"
+
     ids = dict.fromkeys(rating.evidence + rating.unknown_limits)
     evidence = await load_evidence(services.adapters, uid, ids)
     evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
-    breaks_context = any(each.status == "violated" for each in advice.context)
-    applied = [each for each in advice.context if each.status != "not_applied"]
-    cited = {each.source: each for each in (*advice.notes, *applied)}
+    by_quote = {quoted.quote: quoted for quoted in evidence}
+
+    breaks_context = any(check.status == "violated" for check in advice.context)
+    applied = [check for check in advice.context if check.status != "not_applied"]
+    cited = {citation.source: citation for citation in (*advice.notes, *applied)}
+
     return Recommendation(
         option=advice.label,
         proposal=advice.proposal,
         explanation=rating.explanation or _join_reasons(rating.reasons),
         certainty="From the project's context." if breaks_context else describe_certainty(rating),
-        evidence=[*{each.quote: each for each in evidence}.values(), *map(_cite_context, cited.values())],
+        evidence=[*by_quote.values(), *map(_cite_context, cited.values())],
         unknowns=[*(check.question for check in advice.checks if check.question), *rating.unknowns, *doubts],
-        status="violated" if is_violated else "unknown" if doubts else rating.status,
+        status=status,
         context=list(advice.context),
         checks=list(advice.checks),
         **rating.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
@@ -328,6 +359,7 @@ async def _present_advice(advice: Advice, uid: str, services: Services) -> Recom
 
 
 def _join_reasons(reasons: Sequence[str]) -> str:
+    """Join reasons into one capitalised sentence, or return an empty text if there are none."""
     text = "; ".join(reasons)
     return f"{text[0].upper()}{text[1:]}." if text else ""
 
@@ -338,10 +370,12 @@ def _cite_context(cited: ContextCitation) -> Evidence:
 
 def _find_label(text: str, labels: Sequence[str]) -> str | None:
     """Find the label that equals the text, or else the only one that has all of its words."""
-    exact = [label for label in labels if label.casefold() == text[:300].casefold()]
-    found = exact[:1] or [
-        label for label in labels if split_words(text) and set(split_words(text)) <= set(split_words(label))
-    ]
+    for label in labels:
+        if label.casefold() == text[:300].casefold():
+            return label
+
+    words = set(split_words(text))
+    found = [label for label in labels if words and words <= set(split_words(label))]
     return found[0] if len(found) == 1 else None
 
 

@@ -30,13 +30,17 @@ _MAX_CONTEXT_NOTES = 50
 
 
 async def configure_room(room: str, request: RoomRequest, services: Services) -> RoomConfig:
-    """Parse a question. If it is about a whole proposal, the room reviews that. Raises RequestError (400, 404, 422)."""
+    """Parse a question, and build the configuration of its room. Raises RequestError (400, 404, 422).
+
+    If the question is about a whole proposal, the room reviews that.
+    """
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
     sources = await _load_sources(request, environment, services)
     parsed = await services.parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, services)
+
     config = build_room_config(request, environment, parsed)
     if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
         read = await ContextReader(services.adapters.model).read(config.proposal, sources)
@@ -86,10 +90,16 @@ def require_group(request: RoomRequest) -> RoomRequest:
 
 
 async def _load_sources(request: RoomRequest, environment: RoomEnvironment, services: Services) -> list[ContextSource]:
+    """Load the project's context entries and decisions that bear on a question.
+
+    Raises:
+        RequestError: `supersedes` names something that is not a standing decision (409).
+    """
     absent = environment.names.keys() - set(request.participants)
-    text = add_unnamed(request.question, (each.label for issue in request.issues for each in issue.options))
+    text = add_unnamed(request.question, (option.label for issue in request.issues for option in issue.options))
     query = DecisionQuery([text], cited=request.supersedes, absent=absent, with_unsettled=True)
     sources = await services.context.load_sources(request.project, request.question, query)
+
     if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
         raise RequestError(
             "`supersedes` must name decisions of rooms that still stand.",
@@ -100,11 +110,15 @@ async def _load_sources(request: RoomRequest, environment: RoomEnvironment, serv
 
 
 async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironment, services: Services) -> None:
-    """A revision supersedes the accepted version, so it must ask the members who accepted that."""
+    """Raise RequestError (409) if a plan's revision leaves out a member who accepted an earlier version.
+
+    A revision supersedes the accepted version, so it must ask the members who accepted that.
+    """
     absent = environment.names.keys() - set(config.proposal.participants)
     first_version = config.proposal.first_version
     if not absent or first_version == config.proposal.room:
         return
+
     log = await services.adapters.decisions.open(config.proposal.project)
     for accepted in await log.list_accepted(first_version):
         if missing := sorted(absent.intersection(accepted.entry.voters)):
@@ -116,6 +130,7 @@ async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironme
 async def _configure_proposal(
     request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion, services: Services
 ) -> RoomConfig:
+    """Configure the review of a plan that a question submits, revises or asks for feedback on."""
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, services)
     if parsed.intent != "feedback":
         title = parsed.title or (previous.issues[0].name if previous else "The proposal")
@@ -127,7 +142,10 @@ async def _configure_proposal(
 
 
 def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
-    """There is no debate, because it is the planner who amends a plan."""
+    """Build the configuration of a poll that reviews a plan.
+
+    There is no debate, because it is the planner who amends a plan.
+    """
     request = request if request.asks_to_wait else require_group(request)
     return build_room_config(request.replace(mode="poll", issues=()), environment, parsed)
 
@@ -138,12 +156,18 @@ async def _find_latest_plan(project: str, services: Services) -> RoomQuestion | 
 
 
 async def _find_plan(stream: str, services: Services) -> RoomQuestion | None:
+    """Return the question of the room at this address, or None unless that room reviews a plan."""
     opening = await find_opening(services.adapters.journal, stream)
     proposal = opening.event.config.proposal if opening else None
     return proposal if proposal and proposal.plan else None
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:
+    """Load what a new room needs to know of its project, its people and the server.
+
+    Raises:
+        RequestError: A participant is unknown (404), or is neither a member nor a guest (422).
+    """
     adapters = services.adapters
     project = await adapters.registry.get_project(request.project)
     people = await adapters.registry.list_people([*project.members, *request.participants])
@@ -154,9 +178,10 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
         raise RequestError(
             f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
         )
+
     zones = [known[uid].timezone for uid in sorted(request.participants)]
     entries = await services.context.store.list_entries(project.id, _MAX_CONTEXT_NOTES)
-    notes = [each.text for each in entries if not each.is_description]
+    notes = [entry.text for entry in entries if not entry.is_description]
     description = await services.context.store.get_description(project.id)
     return RoomEnvironment(
         room=room,

@@ -185,9 +185,10 @@ class RoomView:
 
     def rewind_to(self, version: int) -> "RoomView":
         """Return the room as it stood at a stream version, without the words that were hidden or replaced since."""
-        past = RoomView([each for each in self.events if each.version <= version], self.reader)
+        past = RoomView([stored for stored in self.events if stored.version <= version], self.reader)
         debate = self.history.debate
-        standing = {each.id for each in debate.list_messages()}
+        standing = {message.id for message in debate.list_messages()}
+
         for then, now in zip(past.history.debate.contributions, debate.contributions, strict=False):
             then.hidden_at = now.hidden_at
             then.is_withdrawn = now.is_withdrawn
@@ -210,6 +211,7 @@ class RoomView:
         proposal = config.proposal
         result = shown.result
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
+
         return RoomState(
             room_id=proposal.room,
             project=proposal.project,
@@ -254,7 +256,7 @@ class RoomView:
     def label_options(self) -> dict[str, str]:
         """Return the labels of the options that the reader sees, by ID. They name the task that a person takes."""
         issues = self.history.get_config(self.shown.round).proposal.issues
-        return {each.id: format_option(each, issues) for each in self.shown.options}
+        return {option.id: format_option(option, issues) for option in self.shown.options}
 
     def list_observable(self) -> list[tuple[str, StoredEvent]]:
         """Return the events of which readers may know, each under its name in the stream.
@@ -277,6 +279,7 @@ class RoomView:
             return MessageFrame(at=at, **dict(message)) if message else None
         if not self._is_observable(stored):
             return None
+
         match stored.event:
             case Submitted(submission=submission):
                 person = submission.person if self.shown.shows_author(submission) else None
@@ -294,7 +297,10 @@ class RoomView:
                 return Frame(at=at)
 
     def _is_observable(self, stored: StoredEvent) -> bool:
-        """Of ballots, drafts, checks and private input, readers notice only that the room counts again."""
+        """Return whether readers may know that this event happened.
+
+        Of ballots, drafts, checks and private input, readers notice only that the room counts again.
+        """
         match stored.event:
             case Submitted(submission=ProfileChanged() | RoomAnswer() | NoteCorrected() | CountRetried()):
                 return False
@@ -308,13 +314,15 @@ class RoomView:
     @cached_property
     def _posted(self) -> dict[int, str]:
         """The IDs of the posted messages, by stream version."""
-        return {each.version: each.content.id for each in self.history.debate.messages}
+        return {message.version: message.content.id for message in self.history.debate.messages}
 
     @cached_property
     def _conversation(self) -> dict[str, PublicMessage]:
-        return {each.id: each for each in self.shown.list_messages()}
+        """The messages that the reader may see, by ID."""
+        return {message.id: message for message in self.shown.list_messages()}
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
+        """Yield the outcome of each finished count that is not withheld, oldest first."""
         issues = self.history.get_config(self.shown.round).proposal.issues
         for record in self.history.rounds:
             if record.result_event is None or self.history.is_withheld(record):
@@ -333,6 +341,6 @@ class RoomView:
 def list_actions(events: Sequence[StoredEvent]) -> list[ActionOut]:
     """List the actions that these events record."""
     return [
-        ActionOut(status=each.event.status, note=each.event.note, person=each.event.person, at=each.occurred_at)
-        for each in select(events, ActionRecorded)
+        ActionOut(status=stored.event.status, note=stored.event.note, person=stored.event.person, at=stored.occurred_at)
+        for stored in select(events, ActionRecorded)
     ]

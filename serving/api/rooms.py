@@ -198,6 +198,7 @@ async def may_reopen(history: RoomHistory, access: Access, now: datetime) -> boo
     """Return whether the room is closed and the caller may reopen it without having a hard conflict."""
     if history.status != "closed":
         return False
+
     proposal = history.get_config().proposal
     person = access.caller.person
     if await access.manages_room(proposal.room):
@@ -215,6 +216,7 @@ async def require_may_reopen(history: RoomHistory, access: Access, services: Ser
         return
     if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
         return
+
     conflict = await find_conflict(history, person, partial(services.twin(person).call, Twin.find_conflicts), now)
     if conflict is None or not conflict.is_hard:
         advice = "Ask its organiser. If its result is not possible for you, tell your twin why: then you may reopen it."
@@ -258,7 +260,10 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
 async def _configure(
     body: RoomIn | PreviewIn, guests: Collection[str], services: Services, access: Access, room: str
 ) -> RoomConfig:
-    """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
+    """Build the configuration of the room that a request asks for, with its participants filled in.
+
+    A room of one would only reveal that person's preferences, so only they can open it, to wait for the others.
+    """
     fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
     if body.follows:
@@ -266,6 +271,7 @@ async def _configure(
         people = [person for person in earlier.participants if person in people or person in guests]
         fields["admits_guests"] |= earlier.admits_guests
         fields["is_new_matter"] = True
+
     request = RoomRequest(
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())
     )
@@ -276,12 +282,14 @@ async def _configure(
 async def _configure_new(
     body: RoomIn, guests: Collection[str], services: Services, access: Access, room: str
 ) -> RoomConfig:
+    """Build the configuration of a room to open, linked to the project's message that it puts to a vote, if any."""
     if body.from_message is None:
         return await _configure(body, guests, services, access, room)
     message = await MessageStore(services.adapters.postgres, body.project).find(body.from_message)
     if message is None:
         raise RequestError("The project has no such message.", 404, "Leave out `from_message`.")
-    return (await _configure(body, guests, services, access, room)).replace(from_message=str(message.id))
+    config = await _configure(body, guests, services, access, room)
+    return config.replace(from_message=str(message.id))
 
 
 async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services) -> RoomQuestion:
@@ -295,9 +303,11 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
 
 
 async def _configure_without_project(services: Services, body: PreviewIn) -> RoomConfig:
+    """Build the configuration that previews one person's question, without any project's context."""
     [uid] = body.participants
     person = await services.adapters.registry.get_person(uid)
     now = services.adapters.clock.now()
+
     request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
     parsed = await services.parser.parse(make_parse_request(request, environment))
@@ -322,6 +332,7 @@ async def create_room(
     """
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     transaction = new_transaction()
+
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
         stored = await services.adapters.journal.read(room_address(room), limit=1) if key else []
         if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
@@ -331,6 +342,7 @@ async def create_room(
                 config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
             else:
                 config = config.replace(opener=identify_caller(access.caller))
+
             events = [build_opening(config), *build_guest_seats(config, guests or {}), *build_question_events(config)]
             stored = await services.adapters.journal.append(events, transaction)
         await services.hosts.start_room(room)
@@ -353,25 +365,28 @@ async def get_room(
             await wait_for_room(services, access, id, wait_s)
     view = await load_room(id, services, access, person, with_past=as_of is not None)
     if as_of:
-        if not (versions := [stored.version for stored in view.events if stored.occurred_at <= as_of]):
+        versions = [stored.version for stored in view.events if stored.occurred_at <= as_of]
+        if not versions:
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
+
     state = view.build_state()
     state.you.may_manage = await access.manages_room(id)
     if state.you.may_manage:
         cost = await services.adapters.ledger.get_room_cost(id)
         state.you.cost = cost if access.caller.owner else cost.round_up()
     state.you.may_reopen = not as_of and await may_reopen(view.history, access, services.adapters.clock.now())
-    if not as_of:
-        if state.status == "closed":
-            state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
-                view.history.get_config().proposal, with_quotes=not state.you.is_guest
-            )
-        if not view.history.is_settled:
-            is_slow = (await services.adapters.llm.read_state()).status in ("limited", "down")
-            state.progress.text = _PROGRESS.get(state.phase, "Counting") + (
-                "; waiting for the LLM." if is_slow else "."
-            )
+    if as_of:
+        return state
+
+    if state.status == "closed":
+        state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
+            view.history.get_config().proposal, with_quotes=not state.you.is_guest
+        )
+    if not view.history.is_settled:
+        llm = await services.adapters.llm.read_state()
+        ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
+        state.progress.text = _PROGRESS.get(state.phase, "Counting") + ending
     return state
 
 
@@ -402,15 +417,17 @@ async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access:
 
 
 async def _follow_events(room: str, after: int, reader: Reader, services: Services) -> AsyncGenerator[StreamEvent]:
-    """Yield events until a result covers all submissions, or the room is deleted."""
+    """Yield a room's visible events, except the first `after`, until all is counted or the room is deleted."""
     journal = services.adapters.journal
     address = room_address(room)
     seen = 0
+
     async for _ in services.notifier.watch(address):
         if not (head := await journal.head(address)):
             return
         if head == seen or not (events := await read_stream(journal, address)):
             continue
+
         view = RoomView(events, reader)
         for name, stored in view.list_observable()[after:]:
             after += 1
@@ -434,6 +451,7 @@ async def wait_for_room(services: Services, access: Access, id: str, seconds: fl
     """
     if not seconds:
         return
+
     now = asyncio.get_running_loop().time
     journal = services.adapters.journal
     address = room_address(id)
@@ -501,7 +519,7 @@ async def list_room_tasks(
     services: Services, access: Access, filters: Mapping[str, object]
 ) -> tuple[list[RoomTask], int]:
     """Return a page of the tasks in the caller's projects, and their total. `filters` are for the statement `tasks`."""
-    return await services.receipts.list_tasks([each.id for each in await access.list_projects()], **filters)
+    return await services.receipts.list_tasks([project.id for project in await access.list_projects()], **filters)
 
 
 @route("GET /rooms/{id}/record.md", errors=[404])
@@ -532,10 +550,11 @@ async def list_rooms(
         rooms = await query_rooms(journal, "rooms_of_person", person=person, limit=limit, offset=offset)
     else:
         raise RequestError("It is unclear whose rooms you want.", 422, "Give either `project` or `person`.")
-    return [_present_room(each) for each in rooms]
+    return [_present_room(room) for room in rooms]
 
 
 def _present_room(room: ListedRoom) -> RoomSummary:
+    """Convert a room to the summary that lists show."""
     return RoomSummary(
         room_id=room.asked.room,
         project=room.asked.project,

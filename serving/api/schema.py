@@ -122,6 +122,7 @@ class Problem(BaseModel):
         else:
             status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
+
         code = getattr(error, "code", get_default_code(status))
         return cls(
             title=HTTPStatus(status).phrase,
@@ -149,18 +150,23 @@ def convert_validation_error(
     error: _ValidationFailure, advice: str = "Correct these fields. See /docs for the schemas."
 ) -> RequestError:
     """Build a 422 error that names the invalid fields without echoing their values."""
-    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {_get_message(item)}" for item in error.errors()]
+    lines = []
+    for failure in error.errors():
+        field = ".".join(map(str, failure["loc"])) or "body"
+        lines.append(f"{field}: {_get_message(failure)}")
+
     invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
     invalid.errors = tuple(map(_describe_field, error.errors()))
     return invalid
 
 
-def _get_message(item: Mapping[str, Any]) -> str:
-    """Pydantic puts the exception's type before a validator's own words."""
-    return item["msg"].removeprefix("Value error, ")
+def _get_message(failure: Mapping[str, Any]) -> str:
+    """Return a validation failure's message, without the exception's type that Pydantic puts before it."""
+    return failure["msg"].removeprefix("Value error, ")
 
 
-def _describe_field(item: Mapping[str, Any]) -> FieldError:
-    template = _FIELD_SENTENCES.get(item["type"])
-    text = template.format_map(item.get("ctx", {})) if template else _get_message(item)
-    return FieldError(field=".".join(map(str, item["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")
+def _describe_field(failure: Mapping[str, Any]) -> FieldError:
+    """Convert a validation failure to a sentence that can be shown beside its input."""
+    template = _FIELD_SENTENCES.get(failure["type"])
+    text = template.format_map(failure.get("ctx", {})) if template else _get_message(failure)
+    return FieldError(field=".".join(map(str, failure["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")

@@ -121,6 +121,7 @@ async def get_server(services: Services, access: Access) -> ServerOut:
 
 
 async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsOut:
+    """Describe how to sign in to this server and, with built-in sign-in, whether the caller has a session."""
     auth = services.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
     if auth["issuer"] == LOCAL_ISSUER:
         caller = await access.identify()
@@ -164,7 +165,7 @@ async def preview_sign_in(services: Services, access: Access, body: LinkTokenIn)
     await services.sessions.check_token(token)
     registry = services.adapters.registry
     people = [await registry.get_person(token.person)] if token.person else await registry.list_people()
-    return SignInChoices(is_setup=token.person is None, people={each.uid: each.name for each in people})
+    return SignInChoices(is_setup=token.person is None, people={person.uid: person.name for person in people})
 
 
 @route("POST /auth/session", status=201, errors=[404, 409, 429])
@@ -174,6 +175,7 @@ async def sign_in(services: Services, access: Access, body: SignInIn) -> Started
     services.require_built_in_sign_in()
     if body.link == "invitation":
         return await _register(body, services)
+
     token = read_sign_in_token(services.settings, body.token)
     uid = token.person or body.person
     person = await services.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
@@ -182,9 +184,11 @@ async def sign_in(services: Services, access: Access, body: SignInIn) -> Started
 
 
 async def _register(body: SignInIn, services: Services) -> StartedSession:
+    """Create a new person for the holder of an invitation link, and start their session."""
     link = await services.links.get(body.token)
     await load_invited_room(link, None, services)
     await services.limiter.spend(f"link {link.id}", "registrations")
+
     person = _make_person(body.name or "", body.timezone)
     session = new_session_id()
     token = SignInToken(session=session, person=person.uid, issued_at=time.time(), invitation=link.id)
@@ -232,14 +236,17 @@ async def request_sign_in_email(
 
 
 async def _send_sign_in_links(address: str, services: Services) -> None:
+    """Mail to an address a sign-in link for each person who has confirmed it. A failure is only logged."""
     settings = services.settings
     adapters = services.adapters
     if not (uids := await AddressStore(adapters.postgres).find_people(address)):
         return
+
     links = []
     for person in await adapters.registry.list_people(uids):
         url = issue_sign_in_link(settings, find_base_url(settings), person.uid, sent_to=address)
         links.append(f"Sign in as {person.name}:\n{url}")
+
     note = f"A link works once, for {LINK_MINUTES} minutes. If you did not ask for it, ignore this message."
     try:
         await Mailer(settings).send(address, "Sign in to Parley", "\n\n".join([*links, note]))
@@ -248,9 +255,14 @@ async def _send_sign_in_links(address: str, services: Services) -> None:
 
 
 def _make_person(name: str, timezone: str) -> Person:
-    """The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited."""
-    words = re.findall("[a-z0-9]+", normalize("NFKD", name).encode("ascii", "ignore").decode().lower())
+    """Build a new person, whose UID is made of their name and a random suffix.
+
+    The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited.
+    """
+    ascii_name = normalize("NFKD", name).encode("ascii", "ignore").decode()
+    words = re.findall("[a-z0-9]+", ascii_name.lower())
+    stem = "-".join(words)[:40] or "person"
     try:
-        return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
+        return Person(uid=f"{stem}-{secrets.token_hex(4)}", name=name, timezone=timezone)
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause

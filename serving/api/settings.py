@@ -111,6 +111,7 @@ async def change_settings(services: Services, access: Access, body: SettingsIn) 
         await llm.refresh()
         _require_editable(services.settings)
         await llm.save(None)
+
     if body.accounts:
         await services.accounts.set_policy(body.accounts)
     return await get_settings(services, access)
@@ -127,7 +128,7 @@ async def run_llm_checks(services: Services, access: Access, body: LlmChecksIn) 
         settings = (await _build_connection(services, body.candidate)).apply(services.settings)
     require_llm(settings)
     async with llm.meter.count():
-        return [FindingOut(**asdict(each)) async for each in check_llm(settings, llm.traffic)]
+        return [FindingOut(**asdict(finding)) async for finding in check_llm(settings, llm.traffic)]
 
 
 def require_llm(settings: Settings) -> None:
@@ -137,11 +138,18 @@ def require_llm(settings: Settings) -> None:
 
 
 async def _describe_llm(services: Services) -> LlmOut:
+    """Describe the LLM in use and where it is configured, without its key."""
     llm = services.adapters.llm
     await llm.refresh()
-    stored = "stored" if llm.name else "unreadable" if llm.is_unreadable else "none"
+    if services.settings.has_model:
+        source = "environment"
+    elif llm.name:
+        source = "stored"
+    else:
+        source = "unreadable" if llm.is_unreadable else "none"
+
     return LlmOut(
-        source="environment" if services.settings.has_model else stored,
+        source=source,
         base_url=None if services.settings.has_model else llm.settings.model.base_url,
         name=llm.name and (llm.settings.model.name or llm.name),
         has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
@@ -151,11 +159,15 @@ async def _describe_llm(services: Services) -> LlmOut:
 
 
 async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
-    """Keep the stored key if none is given, but never for another provider or address."""
+    """Build the LLM connection that an operator has entered. Raises RequestError (409, 422).
+
+    The stored key is kept if none is given, but never for another provider or address.
+    """
     await services.adapters.llm.refresh()
     _require_editable(services.settings)
     base_url = str(body.base_url).rstrip("/") if body.base_url else None
     connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
+
     old = services.adapters.llm.settings.llm
     new = connection.apply(services.settings).llm
     if new is None:
@@ -166,6 +178,7 @@ async def _build_connection(services: Services, body: LlmIn) -> LlmConnection:
 
 
 def _require_editable(environment: Settings) -> None:
+    """Raise RequestError (409) if the LLM is set in the server's environment, where the API cannot change it."""
     if environment.has_model:
         advice = "Change it there, or remove its key, address and name and restart."
         raise RequestError("The LLM is set in the server's environment.", 409, advice)

@@ -183,7 +183,8 @@ async def get_ingestion_status(
 
 
 async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
-    sources = defaultdict[str, Counter[str]](Counter)
+    """Count a person's files and their items, by kind of source."""
+    sources: defaultdict[str, Counter[str]] = defaultdict(Counter)
     for row in await services.adapters.documents.count_by_source(uid):
         counts = {row.state: row.files, "files": row.files, "items": row.items, "done": row.done}
         sources[row.source or "unread"].update(counts)
@@ -191,15 +192,20 @@ async def _count_files(services: Services, uid: str) -> dict[str, SourceCounts]:
 
 
 async def _estimate_rereading(services: Services, uid: str) -> RereadingOut | None:
-    """This sends nothing to the LLM."""
+    """Estimate what it costs to have the LLM read a person's offline imports, or return None without an LLM.
+
+    This sends nothing to the LLM.
+    """
     adapters = services.adapters
     llm = services.adapters.llm
     if not llm.name:
         return None
+
     queue = TextQueue(adapters.postgres, uid)
     queued = await queue.measure("again")
     files = queued or await queue.measure("offline")
     cost = estimate_cost(files.values())
+
     spent = await adapters.ledger.get_cost_today(uid)
     budget = int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND])
     return RereadingOut(
@@ -244,13 +250,14 @@ async def connect(
     await services.adapters.registry.get_person(uid)
     connection = ConnectionKey(person=uid, kind=kind, name=name)
     if body.model_fields_set or not await services.adapters.connections.poll_now(connection):
-        await _configure(connection, body, services)
+        await _save_connection(connection, body, services)
     stored = await services.adapters.connections.find(connection)
     assert stored is not None
     return _present_connection(stored)
 
 
-async def _configure(connection: ConnectionKey, body: ConnectionIn, services: Services) -> None:
+async def _save_connection(connection: ConnectionKey, body: ConnectionIn, services: Services) -> None:
+    """Validate a source's configuration and store it, after redeeming any consent from Google."""
     from serving.ingestion_composition import load_connectors  # A replica starts without importing the parsers.
 
     wanted = body.wanted
@@ -316,6 +323,7 @@ async def _redeem_consent(settings: Settings, person: str, kind: str, consent: G
 
 
 def _verify_ticket(settings: Settings, person: str, body: GoogleCodeIn) -> _Ticket:
+    """Decrypt a consent's ticket. Raises RequestError (409) if it has expired, or has another person or state."""
     with suppress(InvalidToken):
         ticket = _Ticket.model_validate_json(build_cipher(settings, _GOOGLE).decrypt(body.ticket, _TICKET_TTL_S))
         if ticket.person == person and secrets.compare_digest(ticket.state, body.state):
@@ -324,6 +332,7 @@ def _verify_ticket(settings: Settings, person: str, body: GoogleCodeIn) -> _Tick
 
 
 def _build_consent(settings: Settings, ticket: _Ticket) -> "GoogleConsent":
+    """Build the Google OAuth flow for a ticket. Raises RequestError (409) if the server is not set up for it."""
     if steps := list_setup_steps(_GOOGLE, settings):
         raise RequestError("Google Calendar is not set up on this server.", 409, " ".join(steps))
     from ingestion.connectors.google_consent import GoogleConsent

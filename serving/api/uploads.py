@@ -149,10 +149,12 @@ async def upload(
     owner = await services.adapters.registry.get_person(person)
     if project is not None:
         await require_member(services, person, project)
+
     received = _ReceivedFiles(files, services.settings.serve.max_upload_mb * 1024 * 1024)
     if dry_run:
         previews = [await _preview_part(services, owner, part) async for part in received.parts()]
         return UploadStatus(upload_id=None, person=person, done=True, left_out=received.skipped, files=previews)
+
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
     new = NewUpload(person, project, stored, new_transaction(), received.skipped)
@@ -172,7 +174,7 @@ class _ReceivedFiles:
         """Yield every part. If all were rejected, raise the first error at the end."""
         from ingestion.unpacking import Unpacker  # A replica starts without importing the parsers.
 
-        errors = list[RejectedInputError]()
+        errors: list[RejectedInputError] = []
         any_accepted = False
         for name, file in self._files:
             unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
@@ -183,11 +185,13 @@ class _ReceivedFiles:
                     errors.append(part.error)
                 yield part
             self.skipped += unpacked.left_out
+
         if errors and not any_accepted:
             raise errors[0]
 
 
 async def _preview_part(services: Services, person: Person, part: UnpackedFile) -> FileStatus:
+    """Parse one file of a dry run without storing it, and report what it holds or why it is rejected."""
     from serving.workers.tasks import preview_upload  # A replica starts without importing the parsers.
 
     try:
@@ -213,6 +217,7 @@ async def get_upload(services: Services, access: Access, id: str, review: _WithR
     status = await _present_upload(services, stored)
     if review:
         status.review = await build_review(services, stored)
+
     if status.done:
         if status.review:
             replacements = status.review.replacements
@@ -245,6 +250,7 @@ async def _present_upload(services: Services, status: StoredUpload) -> UploadSta
         )
         for file in status.files
     ]
+
     left_out = list(status.left_out)
     cost = await services.adapters.ledger.get_upload_cost(id)
     return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
@@ -252,8 +258,8 @@ async def _present_upload(services: Services, status: StoredUpload) -> UploadSta
 
 def estimate_cost(files: Collection[TextAmount], share: float = 1.0) -> Cost:
     """Return a `share` of the tokens for reading these files together, without thinking and retries."""
-    chars = sum(each.chars for each in files)
-    batches = (each.chars / (MAX_HISTORY_BATCH_CHARS if each.is_bulk else MAX_BATCH_CHARS) for each in files)
+    chars = sum(file.chars for file in files)
+    batches = (file.chars / (MAX_HISTORY_BATCH_CHARS if file.is_bulk else MAX_BATCH_CHARS) for file in files)
     requests = math.ceil(sum(batches))
     overhead = len(SYSTEM_PROMPT) + len(describe_schema(ExtractionResponse).content) + _PROFILE_CHARS
     read = (chars + requests * overhead) / _CHARS_PER_TOKEN
@@ -269,13 +275,15 @@ def estimate_progress(file: FileRecord, waiting: Mapping[str, TextAmount], llm: 
     """
     if file.state != "reading" or not file.items or file.reason:
         return None
+
     chars = waiting[file.sha256].chars if file.sha256 in waiting else 0
     unjournaled = file.items - file.done
     seconds = chars * (_LLM_S_PER_CHAR if llm.name else _OFFLINE_S_PER_CHAR) + unjournaled * _JOURNAL_S_PER_ITEM
     seconds += (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
+
     cost = Cost()
     if llm.name and chars:
-        cost = estimate_cost(waiting.values(), share=chars / sum(each.chars for each in waiting.values()))
+        cost = estimate_cost(waiting.values(), share=chars / sum(text.chars for text in waiting.values()))
     later_stage = "extraction" if chars else "embedding"
     return ImportProgress(
         stage="journal" if unjournaled else later_stage,
@@ -291,7 +299,7 @@ async def release_upload(services: Services, access: Access, id: str) -> None:
     """Let the group hear what an upload's review lists as `releasable`. Safe to retry."""
     upload = await services.adapters.documents.get_upload(id)
     review = await build_review(services, upload)
-    await services.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
+    await services.twin(upload.person).call(ProfileEditor.release_entries, [entry.id for entry in review.releasable])
 
 
 @route("PATCH /people/{uid}/documents/{sha256}", status=204, errors=[404, 409])
@@ -313,6 +321,12 @@ async def change_document(services: Services, access: Access, uid: Uid, sha256: 
 
 
 async def _set_speakers(services: Services, uid: str, sha256: str, names: list[str]) -> None:
+    """Store which of a file's authors the person is, and have their files attributed again.
+
+    Raises:
+        RequestError: The file is unknown (404), it has no such author (422), or it was partly erased or the name is
+            another member's (409).
+    """
     documents = services.adapters.documents
     speakers = await documents.find_speakers(uid, sha256)
     if speakers is None:
@@ -325,12 +339,16 @@ async def _set_speakers(services: Services, uid: str, sha256: str, names: list[s
     for author in speakers.authors:
         if author.name in names and not (author.is_own or author.is_label):
             await _require_free_name(services, uid, author.name)
+
     await documents.save_speaker_answer(uid, sha256, names)
     await services.hosts.reattribute(uid)
 
 
 async def _require_free_name(services: Services, person: str, name: str) -> None:
-    """Refuse another member's name, in each project that would get the lines under it as the person's."""
+    """Raise RequestError (409) if a speaker's name belongs to another member, and not to the person.
+
+    This checks each project that would get the lines under that name as the person's.
+    """
     registry = services.adapters.registry
     for project in await services.adapters.documents.list_projects_with_speaker(person, name):
         members = await registry.list_people(list((await registry.get_project(project)).members))
@@ -341,7 +359,7 @@ async def _require_free_name(services: Services, person: str, name: str) -> None
 
 def _list_namesakes(members: Sequence[Person], name: str) -> list[str]:
     """Return the IDs of the members who have this very name or, if there are none, its first word."""
-    authors = [Author(uid=each.uid, name=each.name, aliases=each.aliases) for each in members]
+    authors = [Author(uid=member.uid, name=member.name, aliases=member.aliases) for member in members]
     for wanted in (name.lower(), *name.lower().split()[:1]):
         namesakes = [author.uid for author in authors if wanted in author.names]
         if namesakes:
@@ -361,6 +379,7 @@ async def get_excerpt(
     text = await services.adapters.originals.read_text(sha256)
     if not start <= end <= min(len(text), start + _MAX_QUOTE_BYTES):
         raise RequestError(f"Invalid byte range: {start} to {end}.", 422, "Use the `span` of a piece of evidence.")
+
     first = max(0, start - _EXCERPT_CONTEXT_BYTES)
     last = end + _EXCERPT_CONTEXT_BYTES
     return Excerpt(

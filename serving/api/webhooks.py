@@ -44,24 +44,30 @@ async def add_webhook(services: Services, access: Access, id: Uid, body: Webhook
     await services.adapters.registry.get_project(id)
     url = await _validate_url(body.url, services.settings.webhooks.networks)
     webhooks = WebhookStore(services.adapters.postgres)
-    if sum(each.url != url for each in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
+    if sum(existing.url != url for existing in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
         raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
+
     caller = access.caller
-    member, planner = (None, caller.planner_id) if id in caller.plans else (caller.person, None)
+    is_planner = id in caller.plans
+    member = None if is_planner else caller.person
+    planner = caller.planner_id if is_planner else None
     webhook, secret = await webhooks.add(id, url, caller.subject, member, planner)
     await webhooks.redrive(webhook)
     return WebhookOut(id=webhook, url=url, secret=secret)
 
 
 async def _validate_url(url: str, allowed: str) -> str:
-    """Reject invalid and private URLs (422). Unresolved names pass, as each delivery checks again."""
+    """Return a normalised URL, or raise RequestError (422) if it is invalid, or private and not in `allowed`.
+
+    A name that does not resolve passes, because each delivery checks again.
+    """
     if (address := WebAddress.parse(url)) is None:
         raise RequestError("The URL is invalid.", 422, "Give it as https://host/path, without user and password.")
+
     try:
         with suppress(ResolutionError, TimeoutError):
-            await asyncio.wait_for(
-                AddressGuard.from_networks(allowed).resolve_allowed(address.host, address.port, resolve), _DNS_TIMEOUT_S
-            )
+            guard = AddressGuard.from_networks(allowed)
+            await asyncio.wait_for(guard.resolve_allowed(address.host, address.port, resolve), _DNS_TIMEOUT_S)
     except RejectedInputError as error:
         advice = "Use a public address, or have its network added to PARLEY_WEBHOOKS__NETWORKS."
         raise RejectedInputError(error.code, str(error), advice) from None
@@ -73,7 +79,7 @@ async def _validate_url(url: str, allowed: str) -> str:
 async def remove_webhook(services: Services, access: Access, id: Uid, webhook: Uid) -> None:
     """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
     webhooks = WebhookStore(services.adapters.postgres)
-    if not any(each.id == webhook for each in await webhooks.list_for_project(id)):
+    if not any(existing.id == webhook for existing in await webhooks.list_for_project(id)):
         raise RequestError("The project has no such webhook.", 404, f"GET /projects/{id} lists them.")
     if not await webhooks.was_added_by(webhook, access.caller.subject):
         await access.require(owns_project("id"), id=id)

@@ -24,16 +24,19 @@ async def record_action(services: Services, access: Access, id: Uid, body: Actio
     events = await load_room_events(id, services)
     if RoomHistory(events).status != "closed":
         raise RequestError("The room is not closed.", 409, "Record an action once it has a decision.")
+
     last = events[-1]
     action = ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
     if last.event == action:
         return list_actions([last])[0]
     if len(list_actions(events)) >= _MAX_ACTIONS:
         raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
+
     new = NewEvent(
         stream=room_address(id),
         key=f"action:{derive_id('action', last.version, action.model_dump_json()).hex}",
         occurred_at=next_timestamp(services.adapters.clock, last.occurred_at),
         event=action,
     )
-    return list_actions(await services.adapters.journal.append([new], new_transaction()))[0]
+    stored = await services.adapters.journal.append([new], new_transaction())
+    return list_actions(stored)[0]

@@ -45,13 +45,16 @@ class VoteIn(Schema):
 
 
 def build_ballot_paper(history: RoomHistory) -> BallotPaper:
-    """Use the latest count with options for the current issues, or else the issues alone."""
+    """Return the issues and options on which people can vote now.
+
+    They come from the latest count that has options for the current issues. Without one, there are only the issues.
+    """
     proposal = history.get_config().proposal
     for record in reversed(history.completed_rounds):
         if record.options and history.get_config(record).proposal.issues == proposal.issues:
             options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
             shown = Visibility(history, Reader(insider=True))
-            issues = [shown.restrict_issue(each) for each in history.build_proposal(record).issues]
+            issues = [shown.restrict_issue(issue) for issue in history.build_proposal(record).issues]
             return BallotPaper(issues, list(filter(shown.publish_option, options)))
     return BallotPaper(proposal.issues, ())
 
@@ -72,12 +75,14 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
     paper = build_ballot_paper(history)
     version = history.get_submissions().version
     check_version(history, body.version)
+
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
         vote = form.parse(body.answers, body.ideas)
         paper = BallotPaper(form.issues, paper.options)
     else:
         vote = paper.parse_vote(uid, body.option, body.scores)
+
     if body.proposal:
         if paper.mediated is None or body.proposal_id not in (None, paper.mediated.id):
             raise RequestError("That proposal is not on the ballot.", 409, "Reload the ballot, and vote again.")

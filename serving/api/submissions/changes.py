@@ -87,7 +87,10 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     history = await load_history(id, services)
     if body.confirmed or body.goal or body.issues is not None:
         await access.spend("rooms")
-        return await (_reverse(history, body.goal, services) if body.goal else _review(history, body.issues, services))
+        if body.goal:
+            return await _change_goal(history, body.goal, services)
+        return await _review_issues(history, body.issues, services)
+
     config = history.get_config()
     if body.cancelled:
         await cancel_room(services, access, id)
@@ -101,17 +104,21 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     return describe_understanding(config)
 
 
-async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, services: Services) -> Understanding:
+async def _review_issues(
+    history: RoomHistory, corrected: list[IssueRequest] | None, services: Services
+) -> Understanding:
     """Replace a room's issues or, without any, confirm them."""
     config = history.get_config()
     issues = ()
     if corrected:
-        issues = apply_goal((await read_correction(history, corrected, services.parser)).issues, goal=None)
+        correction = await read_correction(history, corrected, services.parser)
+        issues = apply_goal(correction.issues, goal=None)
     await submit(IssuesReviewed(issues=issues), history, services)
     return describe_understanding(config.apply_review(issues))
 
 
-async def _reverse(history: RoomHistory, goal: Goal, services: Services) -> Understanding:
+async def _change_goal(history: RoomHistory, goal: Goal, services: Services) -> Understanding:
+    """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
     config = history.get_config()
     listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
     issues = apply_goal(listed, goal)
@@ -152,6 +159,7 @@ async def reopen_room(services: Services, access: Access, id: Uid, body: ReopenI
     if body.closes_at and not is_organiser:
         raise RequestError("Only the organiser sets a room's deadline.", 403, "Leave out `closes_at`.")
     check_deadline(body.closes_at, services.adapters.clock.now())
+
     waits = history.get_config().wait_for_people or body.closes_at is not None
     reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
     return await submit(reopening, history, services, reopener=access)

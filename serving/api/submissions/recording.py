@@ -75,24 +75,30 @@ async def submit(
         RequestError: The room does not accept it in its present state (409), or the caller may not reopen it (403).
     """
     own = history.get_submissions().get_own(submission.person)
-    earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
+    earlier = [(id, given) for id, given in own.items() if given.kind == submission.kind]
     posted = build_comment_events(history, comment, services.adapters.clock) if comment else []
-    if earlier and earlier[-1][1] == submission and not (posted or _is_renewal(submission, history)):
-        return SubmissionOut(id=earlier[-1][0])
+    if earlier and not posted:
+        last_id, last = earlier[-1]
+        if last == submission and not _is_renewal(submission, history):
+            return SubmissionOut(id=last_id)
+
     if not isinstance(submission, Left | Removed):  # Nobody can use up their own removal.
         check_submission_limit(len(earlier))
     if reopener:
         await require_may_reopen(history, reopener, services)
+
     key = name_submission(submission, len(earlier))
     room = history.get_config().proposal.room
     events = build_submission_events(history, submission, key, services.adapters.clock, reopen=reopener is not None)
     if not events:
         return SubmissionOut(id=None)
+
     learned: list[NewEvent] = []
     if isinstance(submission, Vote | CandidateAnswer):
         learned = await build_twin_events(submission, history, paper or build_ballot_paper(history), services, why)
     elif isinstance(submission, IssuesReviewed):
         learned = await build_reversal_events(services, history, submission.issues)
+
     try:
         await services.adapters.journal.append([*posted, *events, *learned], new_transaction())
     except ClosingConflict:
@@ -109,7 +115,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
             return card not in history.get_submissions().answered_questions
         case Vote(person=person):  # it may cover a newer limit, or replace a later answer
             *_, last = history.get_submissions().list_input(person)
-            return last != submission or any(each.is_binding for each in history.list_open_questions(person))
+            return last != submission or any(asked.is_binding for asked in history.list_open_questions(person))
         case BallotAccepted(person=person, question=""):
             return person not in history.get_submissions().confirmed_by
         case BallotAccepted(person=person):
@@ -147,17 +153,19 @@ async def build_twin_events(
     """Build the events from which a twin learns its person's vote or answer."""
     proposal = history.get_config().proposal.replace(issues=paper.issues)
     submissions = history.get_submissions()
-    standing = tuple(each.mark for each in OwnVote(given.person, submissions).marks.values())
+    standing = tuple(own.mark for own in OwnVote(given.person, submissions).marks.values())
     cast = history.current.ballots.get(given.person)  # a newcomer has none yet
     expected = cast.index_ratings() if cast else {}
     if cast is None and given.person not in history.current.absences:
         expected = await predict_ratings(services, given.person, proposal)
+
     if isinstance(given, Vote) and given.card:
         if given.version != submissions.version:  # an ID may now stand for another option
             return []
         rated = {mark.issue for mark in given.marks}
         marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
         return await build_vote_events(services, given.replace(marks=marks), proposal, paper.options, expected)
+
     events = await build_vote_events(services, given, proposal, paper.options, expected, why)
     if isinstance(given, CandidateAnswer):
         events += await build_answer_events(services, given, proposal)

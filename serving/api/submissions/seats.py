@@ -41,33 +41,35 @@ async def append_join(
         ClosingConflict: The room has closed since `history` was read.
         RequestError: The room is full or cancelled, or the person was removed from it (409).
     """
+    room = history.get_config().proposal.room
 
     async def decide(query: EventQuery) -> list[NewEvent]:
+        """Return the events to append, given the room's seats as they are under the lock."""
         kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
         stored_events = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
-        submissions = [each.submission for each in select_events(stored_events, Submitted)]
+        submissions = [event.submission for event in select_events(stored_events, Submitted)]
         config = apply_submissions(stored_events[0].narrow(RoomOpened).event.config, submissions)
         if join.person in config.proposal.participants:
             return [*related]
+
         if join.person in (*config.removed, *config.discarded) and not is_approved:
             raise RequestError("You were removed from this room.", 409, "Only its organiser can let you in again.")
         check_can_join(config)
         if has_expected_size(config) and not is_approved:
             raise SeatsTaken
-        earlier = sum(isinstance(each, Joined) and each.person == join.person for each in submissions)
+        earlier = sum(isinstance(submission, Joined) and submission.person == join.person for submission in submissions)
         if earlier >= _MAX_RETURNS:
             raise RequestError("This person has left the room too often.", 409, "Open a new one: POST /rooms.")
+
         named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
         key = derive_id("seat", join.person, str(earlier)).hex
         events = build_submission_events(history, named, key, services.adapters.clock)
-        if config.expected == len(
-            config.proposal.participants
-        ):  # The newcomer's answer must not stand in for somebody else's.
-            growth = GroupSizeChanged(expected=len(config.proposal.participants) + 1)
+        seated = len(config.proposal.participants)
+        if config.expected == seated:  # The newcomer's answer must not stand in for somebody else's.
+            growth = GroupSizeChanged(expected=seated + 1)
             events += build_submission_events(history, growth, f"{key}:size", services.adapters.clock)
         return [*events, *related]
 
-    room = history.get_config().proposal.room
     await services.adapters.journal.transact(room_address(room), decide, new_transaction())
     await services.hosts.start_room(room)
 

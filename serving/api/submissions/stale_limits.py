@@ -18,9 +18,11 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
     ids = {id for part in question.parts for id in part.evidence}
     if question.kind != "unknown" or not ids or "absent" in ids:
         return []
+
     profile = await services.twin(question.person).call(TwinMemory.profile, ids)
     now = services.adapters.clock.now()
-    return sorted(ids) if ids <= {entry.id for entry in profile.entries if entry.is_stale(now)} else []
+    stale = {entry.id for entry in profile.entries if entry.is_stale(now)}
+    return sorted(ids) if ids <= stale else []
 
 
 async def settle_stale_limits(question: Question, answer: str, services: Services) -> None:

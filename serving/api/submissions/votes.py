@@ -64,7 +64,7 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
 
 
 async def load_room_to_vote(person: str, id: str, services: Services, vote: VoteIn) -> RoomHistory:
-    """Return a room as a voter sees it. Raises RequestError (404, 409).
+    """Return the history of a room in which a person is about to vote. Raises RequestError (404, 409).
 
     A new member first gets a seat. If they have to wait for one, their `vote` is kept.
     """
@@ -73,6 +73,7 @@ async def load_room_to_vote(person: str, id: str, services: Services, vote: Vote
     registry = services.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, id, services, is_approved=False, vote=vote)
+
     if person not in config.proposal.participants:
         history = (await load_own_room(person, id, services)).history
     if person in history.get_config().removed:
@@ -90,6 +91,7 @@ async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, bod
     question = history.find_question(asked)
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
+
     submitted = await submit(_parse_answer(history, question, body), history, services)
     await settle_stale_limits(question, body.answer, services)
     return submitted
