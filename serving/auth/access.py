@@ -86,6 +86,7 @@ class Access:
             raise RequestError(f"This is restricted to: {rule.description}.", 403, _advise_refused(self.caller))
 
     async def _require_signed_in(self) -> None:
+        """Raise RequestError if the caller is signed out or suspended, or their token has expired."""
         if await self.identify() == ANONYMOUS:
             if self._is_suspended:
                 raise build_suspension_error()
@@ -103,6 +104,7 @@ class Access:
         caller = self.caller
         if caller.person is None:
             return caller
+
         status = await SessionStore(self._postgres).load_status(caller.person, caller.session, caller.issued_at)
         self._is_suspended = status.suspended
         if status.ended or status.suspended:
@@ -150,7 +152,8 @@ class Access:
         if caller.owner:
             return await registry.list_projects()
         own = await registry.list_person_projects(caller.person) if caller.person else []
-        return sorted({*own, *[await registry.get_project(id) for id in caller.plans]}, key=lambda each: each.id)
+        planned = [await registry.get_project(id) for id in caller.plans]
+        return sorted({*own, *planned}, key=lambda project: project.id)
 
     async def list_people(self) -> list[Person]:
         """List the people whose twins the caller may ask, ordered by UID."""
@@ -160,11 +163,12 @@ class Access:
         return await self._registry.list_people([self.caller.person or "", *members])
 
     def may_speak_as(self, uid: str) -> bool:
-        """Whether the caller has this person's own rights."""
+        """Return whether the caller has this person's own rights."""
         return self.caller.owner or self.caller.person == uid
 
 
 def _advise_refused(caller: Caller) -> str:
+    """Return the advice for a caller who was refused, with a hint if they await admission as a planner."""
     advice = "See what you have access to: GET /me."
     if caller.claimed_plans - caller.plans:
         advice += f" A `plan:` role counts once the project's owner admits the planner {caller.planner_id!r}."

@@ -62,7 +62,7 @@ class RateLimiter:
         self._rates = {name: rate._replace(limit=math.ceil(rate.limit * scale)) for name, rate in RATES.items()}
         self._full_at: dict[tuple[str, RateName], float] = {}
         self._swept_at = clock()
-        self._streams = Counter[str]()
+        self._streams: Counter[str] = Counter()
 
     async def spend(self, caller: str, rate: RateName) -> None:
         """Take one token from the caller's bucket for `rate`.
@@ -72,18 +72,22 @@ class RateLimiter:
         """
         limit, period_s, period = self._rates[rate]
         wait_s = await self._shared.spend(f"{rate} {caller}", period_s / limit, period_s)
-        if wait_s := self._spend_locally(caller, rate) if wait_s is None else wait_s:
+        if wait_s is None:
+            wait_s = self._spend_locally(caller, rate)
+        if wait_s:
             raise RateLimitError(f"{limit} {rate} {period}", math.ceil(wait_s))
 
     def _spend_locally(self, caller: str, rate: RateName) -> float:
         """Take a token and return 0, or return the seconds until one is available."""
         now = self._clock()
-        (limit, period_s, _) = self._rates[rate]
         if now - self._swept_at > _SWEEP_INTERVAL_S:
             self._full_at = {key: at for key, at in self._full_at.items() if at > now}
             self._swept_at = now
+
+        limit, period_s, _ = self._rates[rate]
         full_at = max(now, self._full_at.get((caller, rate), now)) + period_s / limit
-        if not (wait_s := max(0.0, round(full_at - now - period_s, 3))):
+        wait_s = max(0.0, round(full_at - now - period_s, 3))
+        if not wait_s:
             self._full_at[caller, rate] = full_at
         return wait_s
 
@@ -97,6 +101,7 @@ class RateLimiter:
         name = f"streams {caller}"
         holder = new_transaction()
         limit = self._max_streams
+
         self._streams[caller] += 1
         renewal = asyncio.create_task(self._renew(name, holder))
         try:
@@ -109,6 +114,7 @@ class RateLimiter:
             await asyncio.shield(self._shared.release_slot(name, holder))
 
     async def _renew(self, name: str, holder: str) -> None:
+        """Keep a stream slot from expiring in Redis, until cancelled."""
         while True:
             await asyncio.sleep(SLOT_TTL_S / 3)
             await self._shared.acquire_slot(name, holder, self._max_streams)

@@ -23,6 +23,8 @@ def _read_ids(arguments: Arguments, name: str) -> list[str]:
 
 
 def _token_rule(description: str, predicate: Callable[[Caller], bool]) -> AccessRule:
+    """Build a rule that depends only on who calls, and not on the operation's arguments."""
+
     async def allows(access: Access, _: Arguments) -> bool:
         return predicate(access.caller)
 
@@ -58,6 +60,8 @@ def is_omitted(name: str) -> AccessRule:
 
 
 def _resource_rule(resource: ResourceType, description: str) -> Callable[[str], AccessRule]:
+    """Return a builder of the rule that the caller can access the resources whose IDs a named parameter holds."""
+
     def rule(name: str) -> AccessRule:
         async def allows(access: Access, arguments: Arguments) -> bool:
             return await access.can_access(resource, _read_ids(arguments, name))

@@ -83,7 +83,7 @@ class MarkdownResponse(Response):
 async def chat(
     services: ServicesDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
 ) -> Response | ChatOut:
-    """Answer with server-sent events or with JSON."""
+    """Send a message to a twin, and return its answer as server-sent events or as JSON."""
     if stream:
         return EventStream(await stream_message(services, access, uid, body))
     return await send_message(services, access, uid, body)
@@ -107,14 +107,14 @@ async def complete_chat(
 async def stream_room_events(
     services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0)] = 0
 ) -> EventStream:
-    """Send server-sent events."""
+    """Stream a room's events as server-sent events, from `Last-Event-ID` on."""
     return EventStream(await rooms.stream_room_events(services, access, id, last_event_id), services.stream_slots)
 
 
 async def stream_messages(
     services: ServicesDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0
 ) -> EventStream:
-    """Send server-sent events."""
+    """Stream a project's messages as server-sent events, from `Last-Event-ID` on."""
     return EventStream(await messages.stream_messages(services, access, id, last_event_id), services.stream_slots)
 
 
@@ -127,28 +127,29 @@ async def upload(
     project: Annotated[str | None, Form(pattern=UID_PATTERN, description="Share the files with this project.")] = None,
     dry_run: Annotated[bool, Query(description="Parse and report (200) without storing anything.")] = False,
 ) -> UploadOut | UploadStatus:
-    """Read a multipart form."""
+    """Upload the files of a multipart form. A dry run answers with 200 instead of 202."""
     if dry_run:
         response.status_code = 200
-    named = [(each.filename or "unnamed", each.file) for each in files]
+    named = [(part.filename or "unnamed", part.file) for part in files]
     return await uploads.upload(services, access, person, named, project, dry_run)
 
 
 async def import_person(
     services: ServicesDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
 ) -> ImportOut:
-    """Read a multipart form."""
+    """Import a person's export from a multipart form."""
     return await personal_data.import_person(services, access, uid, file.file)
 
 
 async def export_person(services: ServicesDep, access: AccessDep, uid: Uid) -> ZipStream:
-    """Send the archive as a download."""
+    """Send a person's export as a zip download."""
     file = await personal_data.export_person(services, access, uid)
     headers = {"Content-Disposition": f'attachment; filename="parley-{uid}.zip"', "Content-Length": str(file.tell())}
     return ZipStream(_read_chunks(file), headers=headers)
 
 
 def _read_chunks(file: IO[bytes]) -> Iterator[bytes]:
+    """Yield a file in chunks from its start, and then close it."""
     with file:
         file.seek(0)
         yield from iter(partial(file.read, CHUNK_BYTES), b"")
@@ -157,24 +158,24 @@ def _read_chunks(file: IO[bytes]) -> Iterator[bytes]:
 async def disconnect(
     services: ServicesDep, access: AccessDep, uid: Uid, kind: str, name: str, erase: bool = False
 ) -> Response | ErasureReceipt:
-    """Answer with 204 if there is no receipt."""
+    """Disconnect a source, and answer with the erasure's receipt, or with 204 if nothing was erased."""
     return await sources.disconnect(services, access, uid, kind, name, erase) or Response(status_code=204)
 
 
 async def get_room_calendar(services: ServicesDep, access: AccessDep, id: Uid) -> CalendarResponse:
-    """Send the calendar as a download."""
+    """Send a room's decided times as an iCalendar download."""
     headers = {"Content-Disposition": f'attachment; filename="parley-{id}.ics"'}
     return CalendarResponse(await calendars.get_room_calendar(services, access, id), headers=headers)
 
 
 async def get_metrics(services: ServicesDep, access: AccessDep, request: Request) -> PlainTextResponse:
-    """Name the version of Prometheus's format."""
+    """Send the metrics as text, with the version of Prometheus's format in the media type."""
     text = await monitoring.get_metrics(services, access, request.app.state.requests)
     return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
 
 
 async def get_server(services: ServicesDep, access: AccessDep, request: Request) -> ServerOut:
-    """Renew the cookie."""
+    """Describe the server, and renew the caller's session cookie if they have one."""
     server = await sessions.get_server(services, access)
     if server.auth.has_session:
         request.session["id"] = access.caller.session
@@ -182,14 +183,14 @@ async def get_server(services: ServicesDep, access: AccessDep, request: Request)
 
 
 async def sign_in(services: ServicesDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
-    """Set the cookie."""
+    """Sign in with a link, and set the session cookie."""
     person, session = await sessions.sign_in(services, access, body)
     request.session.update(id=session, person=person.uid)
     return person
 
 
 async def sign_out(services: ServicesDep, access: AccessDep, request: Request, others: bool = False) -> None:
-    """Clear the cookie."""
+    """End this session and clear its cookie or, with `others`, end every other way into the account."""
     await sessions.sign_out(services, access, others)
     if not others:
         request.session.clear()
@@ -198,7 +199,7 @@ async def sign_out(services: ServicesDep, access: AccessDep, request: Request, o
 async def request_sign_in_email(
     services: ServicesDep, access: AccessDep, body: SignInEmailIn, tasks: BackgroundTasks
 ) -> None:
-    """Send the mail after the response, whose timing would otherwise reveal that the address is known."""
+    """Mail a sign-in link after the response, whose timing would otherwise reveal that the address is known."""
     await sessions.request_sign_in_email(services, access, body, defer=tasks.add_task)
 
 

@@ -71,13 +71,16 @@ class AuthenticationMiddleware:
         if scope["type"] == "lifespan":
             await self._app(scope, receive, send)
             return
+
         connection = HTTPConnection(scope)
         try:
             scope[CALLER_KEY] = await self._authenticate(connection)
         except RequestError as error:
             if not is_public(scope):
-                challenge = f'Bearer resource_metadata="{str(connection.base_url).rstrip("/")}{RESOURCE_METADATA_PATH}"'
-                await build_error_response(error, scope, {"WWW-Authenticate": challenge})(scope, receive, send)
+                base_url = str(connection.base_url).rstrip("/")
+                challenge = f'Bearer resource_metadata="{base_url}{RESOURCE_METADATA_PATH}"'
+                response = build_error_response(error, scope, {"WWW-Authenticate": challenge})
+                await response(scope, receive, send)
                 return
             scope[CALLER_KEY] = ANONYMOUS
 
@@ -89,6 +92,7 @@ class AuthenticationMiddleware:
         await self._app(scope, receive, send_with_subprotocol)
 
     async def _authenticate(self, connection: HTTPConnection) -> Caller:
+        """Identify the caller by their token, else by their cookie, else as the local owner. Raises RequestError."""
         token = read_bearer_token(connection)
         required = self._settings.auth.issuer is not None
         # OpenAI's clients require an API key, so without sign-in a key that is not a JWT is ignored.
@@ -97,6 +101,7 @@ class AuthenticationMiddleware:
             return await self._verifier.verify(token)
         if caller := read_session(connection):
             return caller
+
         if required:
             raise build_auth_error("Sign in first.")
         if not (self._settings.serve.published_locally or _is_local(connection)):
@@ -123,7 +128,10 @@ def read_bearer_token(connection: HTTPConnection) -> str | None:
 
 
 def _is_local(connection: HTTPConnection) -> bool:
-    """Check the client's address, because others bind a cluster's port. In-process calls have none."""
+    """Return whether a request comes from this machine, or from this process, in which case it has no address.
+
+    The client's address is checked because Parley does not choose where a cluster's port is bound.
+    """
     try:
         return connection.client is None or ip_address(connection.client.host.removeprefix("::ffff:")).is_loopback
     except ValueError:

@@ -36,9 +36,8 @@ class MemoryBuffer:
 
     async def replay(self, scope: Scope, receive: Receive) -> Receive:
         """Return an ASGI `receive` callable that delivers the body in chunks of `CHUNK_BYTES`."""
-        chunks = deque(
-            bytes(self._data[start : start + CHUNK_BYTES]) for start in range(0, self.size or 1, CHUNK_BYTES)
-        )
+        starts = range(0, self.size or 1, CHUNK_BYTES)
+        chunks = deque(bytes(self._data[start : start + CHUNK_BYTES]) for start in starts)
         self._data.clear()
 
         async def receive_chunk() -> Message:
@@ -111,6 +110,7 @@ class DiskBodyMiddleware:
 
 
 def _receive_from_file(file: BinaryIO, receive: Receive) -> Receive:
+    """Return an ASGI `receive` callable that delivers a file as the request's body."""
     ended = False
 
     async def receive_chunk() -> Message:
@@ -138,6 +138,7 @@ def _report_disk_errors() -> Generator[None]:
 
 
 def _remove_stale_files(folder: Path) -> None:
+    """Delete the buffered uploads that are more than a day old."""
     for path in folder.iterdir():
         with suppress(OSError):
             if path.stat().st_mtime < time.time() - _STALE_AFTER_S:

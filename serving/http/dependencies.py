@@ -29,7 +29,10 @@ ServicesDep = Annotated[Services, Depends(get_services)]
 
 
 async def _admit_caller(connection: HTTPConnection, services: ServicesDep) -> Access:
-    """Dependencies run before validation, so an invalid request counts against the caller's rate too."""
+    """Return the caller's permissions. Unless the route is public, check their sign-in and count the request.
+
+    Dependencies run before validation, so an invalid request counts against the caller's rate too.
+    """
     access = Access(connection.scope[CALLER_KEY], services.adapters.postgres, services.limiter)
     if not is_public(connection.scope):
         await access.admit_request()

@@ -97,6 +97,7 @@ class GateMiddleware:
         if scope["type"] == "lifespan" or _CHECKED_KEY in scope:
             await self._app(scope, receive, send)
             return
+
         scope[_CHECKED_KEY] = True
         bodies: list[BodyBuffer] = []
         try:
@@ -113,18 +114,22 @@ class GateMiddleware:
             self._origin_policy.check(scope.get("method", "WS"), headers)
             if scope["type"] == "http" and ("content-length" in headers or "transfer-encoding" in headers):
                 is_upload = _UPLOAD_PATHS.fullmatch(scope["path"])
-                bodies.append(body := DiskBuffer(self._folder) if is_upload and self._folder else MemoryBuffer())
+                body = DiskBuffer(self._folder) if is_upload and self._folder else MemoryBuffer()
+                bodies.append(body)
                 max_mb = self._archive_mb if is_upload else _MAX_BODY_MB
                 if await self._receive_body(body, receive, int(headers.get("content-length", 0)), max_mb):
                     receive = await body.replay(scope, receive)
         except RequestError as error:
             # The server would go on reading, and dropping, a body that may never end.
             endless = "transfer-encoding" in headers or error.status == 408
-            await build_error_response(error, scope, {"Connection": "close"} if endless else None)(scope, receive, send)
+            refusal = build_error_response(error, scope, {"Connection": "close"} if endless else None)
+            await refusal(scope, receive, send)
             return
+
         if scope["type"] == "websocket":
             await self._app(scope, receive, send)
             return
+
         response = _ResponseFilter(send)
         await self._app(scope, receive, response)
         if not response.started:
@@ -140,21 +145,22 @@ class GateMiddleware:
         clock = asyncio.get_running_loop().time
         started = clock()
         while more and max(body.size, content_length) <= max_mb * _MB:
+            behind_s = max(0, clock() - started - body.size / _MIN_BYTES_PER_S)
             try:
-                async with asyncio.timeout(
-                    self._idle_timeout_s + min(0, body.size / _MIN_BYTES_PER_S - (clock() - started))
-                ):
+                async with asyncio.timeout(self._idle_timeout_s - behind_s):
                     message = await receive()
             except TimeoutError as cause:
                 raise RequestError("The request body timed out.", 408, "Send the request again.") from cause
             if message["type"] == "http.disconnect":
                 return False
+
             chunk = message.get("body", b"")
             if len(chunk) > self._free_bytes[type(body)]:
                 raise RequestError("The server's request buffer is full.", 503, "Send it again in a moment.")
             self._free_bytes[type(body)] -= len(chunk)
             await body.append(chunk)
             more = message.get("more_body", False)
+
         if max(body.size, content_length) > max_mb * _MB:
             advice = f"Send less at once. Each uploaded file may have {self._file_mb} MB, excluding images in a zip."
             raise RequestError(f"The request body exceeds {max_mb} MB.", 413, advice)
@@ -199,6 +205,7 @@ class OriginPolicy:
                 "To serve other devices, run `parley serve --share` and open the address that it prints. "
                 "Add any further name to PARLEY_SERVE__HOSTS.",
             )
+
         origin = headers.get("origin")
         if origin is None:
             foreign = method not in _SAFE_METHODS and headers.get("sec-fetch-site") == "cross-site"
@@ -212,7 +219,7 @@ class OriginPolicy:
             )
 
     def _is_allowed_host(self, name: str) -> bool:
-        """Check a host name. An IP address cannot be rebound, so a wildcard bind allows any."""
+        """Return whether a host name is ours. An IP address cannot be rebound, so a wildcard bind allows any."""
         return name in self._names or (self._any_address and _is_ip_address(name))
 
 
@@ -242,7 +249,8 @@ class SecurityHeadersMiddleware:
             if message["type"] in ("http.response.start", "websocket.http.response.start"):
                 existing = list(message.get("headers", ()))
                 names = {name.lower() for name, _ in existing}
-                message["headers"] = [*existing, *(item for item in _HEADERS.items() if item[0] not in names)]
+                missing = [(name, value) for name, value in _HEADERS.items() if name not in names]
+                message["headers"] = existing + missing
             await send(message)
 
         await self._app(scope, receive, send_with_headers)

@@ -24,6 +24,7 @@ class MetricsMiddleware:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
+
         started = time.monotonic()
         with span("request", Headers(scope=scope).get("traceparent", ""), root=True) as request:
             try:
@@ -32,9 +33,11 @@ class MetricsMiddleware:
                 scope[ERROR_CODE_KEY] = "INTERNAL"
                 raise
             finally:
-                route, code = _get_route_label(scope), scope.get(ERROR_CODE_KEY, "")
+                route = _get_route_label(scope)
+                code = scope.get(ERROR_CODE_KEY, "")
                 seconds = time.monotonic() - started
-                self._counter.add(RequestCount(route, code, BUCKETS_S[bisect_left(BUCKETS_S, seconds)], 1, seconds))
+                bucket = BUCKETS_S[bisect_left(BUCKETS_S, seconds)]
+                self._counter.add(RequestCount(route, code, bucket, 1, seconds))
                 request.update_name(route)
                 request.set_attributes({"error.type": code} if code else {})
 

@@ -59,6 +59,7 @@ def build_unavailable_response() -> JSONResponse:
 
 
 def _build_response(status: int, detail: str, what_to_do: str) -> JSONResponse:
+    """Build a problem+json response."""
     return _ProblemResponse(Problem.from_error(RequestError(detail, status, what_to_do)))
 
 
@@ -80,7 +81,8 @@ async def _handle_request_error(request: Request, error: RequestError) -> Any:
     return build_error_response(error, request.scope)
 
 
-async def _handle_twin_error(_: Request, error: ServerError) -> JSONResponse:
+async def _handle_server_error(_: Request, error: ServerError) -> JSONResponse:
+    """Log a subsystem's failure, and answer with it as problem+json."""
     log.warning("request failed", extra={"code": error.code, "error": error})
     return _ProblemResponse(Problem.from_error(error))
 
@@ -90,6 +92,7 @@ async def _handle_validation_error(_: Request, error: RequestValidationError) ->
 
 
 async def _handle_http_error(request: Request, error: HTTPException) -> JSONResponse:
+    """Answer one of Starlette's own errors as problem+json. A 405 lists the allowed methods."""
     response = _build_response(error.status_code, str(error.detail), "See /docs for the available routes.")
     if error.status_code == HTTPStatus.METHOD_NOT_ALLOWED:
         response.headers["Allow"] = ", ".join(_list_allowed_methods(request))
@@ -105,13 +108,14 @@ def _list_allowed_methods(request: Request) -> Iterator[str]:
 
 
 async def _handle_unexpected_error(_: Request, _error: Exception) -> JSONResponse:
+    """Answer with a 500 that reveals nothing of the exception."""
     return _build_response(500, "An internal error occurred and was logged.", "Try again. If it persists, report it.")
 
 
 def install_handlers(app: FastAPI) -> None:
     """Register exception handlers that send every error as problem+json."""
     app.exception_handler(RequestError)(_handle_request_error)
-    app.exception_handler(ServerError)(_handle_twin_error)
+    app.exception_handler(ServerError)(_handle_server_error)
     app.exception_handler(RequestValidationError)(_handle_validation_error)
     app.exception_handler(HTTPException)(_handle_http_error)
     app.exception_handler(Exception)(_handle_unexpected_error)
@@ -161,9 +165,13 @@ def _describe_errors(document: dict[str, Any]) -> None:
     schemas |= schemas["Problem"].pop("$defs")
     for name in ("HTTPValidationError", "ValidationError"):  # FastAPI's own format is never sent.
         schemas.pop(name, None)
+
     content = {PROBLEM_JSON: {"schema": {"$ref": "#/components/schemas/Problem"}}}
-    for operation in (each for path in document["paths"].values() for each in path.values()):
-        responses = operation["responses"]
-        statuses = {*map(int, responses), *_COMMON_STATUSES, *(_BODY_STATUSES if "requestBody" in operation else ())}
-        for status in sorted(code for code in statuses if code >= 400):
-            responses[str(status)] = {"description": HTTPStatus(status).phrase, "content": content}
+    for path in document["paths"].values():
+        for operation in path.values():
+            responses = operation["responses"]
+            statuses = {*map(int, responses), *_COMMON_STATUSES}
+            if "requestBody" in operation:
+                statuses.update(_BODY_STATUSES)
+            for status in sorted(code for code in statuses if code >= 400):
+                responses[str(status)] = {"description": HTTPStatus(status).phrase, "content": content}

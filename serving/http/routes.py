@@ -57,20 +57,22 @@ def _rank_address(address: str) -> tuple[list[str], str]:
 
 def add_route(router: APIRouter, place: route, operation: Operation[..., Any]) -> None:
     """Serve an operation, and list it in OpenAPI under the name of its module or package in `serving.api`."""
-    adapter = ADAPTERS.get(operation, Adapter())
-    options = dict(adapter.options)
     errors = list(place.errors)
     access: dict[str, object] = {"x-who-may": operation.rule.description}
     if operation.rule is not PUBLIC:
         access["security"] = [{"bearer": []}]
         errors += [401, 429]
+
+    adapter = ADAPTERS.get(operation, Adapter())
+    options = dict(adapter.options)
     if place.status == HTTPStatus.NO_CONTENT:
         options["response_class"] = Response
     if place.streams:
         options["dependencies"] = [Depends(hold_stream)]
-    options["responses"] = {each: {} for each in errors} | options.get("responses", {})
+    options["responses"] = {status: {} for status in errors} | options.get("responses", {})
     if adapter.frames:
         options["responses"][FRAMES_PLACEHOLDER] = {"model": adapter.frames}
+
     method, path = place.address.split()
     tag = operation.module.removeprefix("serving.api.").partition(".")[0]
     router.add_api_route(

@@ -26,6 +26,7 @@ async def _encode_with_heartbeats(events: AsyncGenerator[StreamEvent]) -> AsyncG
                 if not next_event.done():
                     yield format_sse_event(comment="still here")
                     continue
+
                 if (event := next_event.result()) is None:
                     return
                 data = event.data if isinstance(event.data, str) else json.dumps(event.data, ensure_ascii=False)

@@ -28,7 +28,8 @@ from serving.auth.access import Access
 from serving.integrations.a2a_messages import handle_message
 from serving.integrations.a2a_tasks import OPEN_STATES, list_tasks, load_task
 from serving.integrations.agent_tool import AgentTool, ToolCall
-from serving.integrations.toolset import INSTRUCTIONS, TOOLS, describe_error
+from serving.integrations.prompts import A2A_USAGE, INSTRUCTIONS
+from serving.integrations.toolset import TOOLS, describe_error
 from serving.services import Services
 
 log = logging.getLogger(__name__)
@@ -36,26 +37,24 @@ log = logging.getLogger(__name__)
 MAX_WAIT_S = 300
 """After this time, a blocking call or a stream ends with the task still working."""
 _MEDIA_TYPES = ("application/json", "text/plain")
-_USAGE = (
-    'Send {"skill": ID, ...arguments} as one data part, or as text. Any other text is put to all members of your '
-    "project as a question or a proposal."
-)
 
 
 def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
     """Return the agent card of the JSON-RPC endpoint at `url`, as JSON."""
     agent = AgentCard(
         name="Parley",
-        description=f"{INSTRUCTIONS} {_USAGE}",
+        description=f"{INSTRUCTIONS} {A2A_USAGE}",
         version=version("parley"),
         supported_interfaces=[
-            AgentInterface(url=url, protocol_binding="JSONRPC", protocol_version=each) for each in ("1.0", "0.3")
+            AgentInterface(url=url, protocol_binding="JSONRPC", protocol_version=protocol)
+            for protocol in ("1.0", "0.3")
         ],
         capabilities=AgentCapabilities(streaming=True, push_notifications=False),
         default_input_modes=_MEDIA_TYPES,
         default_output_modes=_MEDIA_TYPES,
-        skills=[_describe_skill(*each) for each in TOOLS.items()],
+        skills=[_describe_skill(name, tool) for name, tool in TOOLS.items()],
     )
+
     agent.security_schemes["bearer"].http_auth_security_scheme.scheme = "Bearer"
     if needs_token:
         agent.security_requirements.add().schemes["bearer"].SetInParent()
@@ -63,6 +62,7 @@ def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
 
 
 def _describe_skill(name: str, tool: AgentTool) -> AgentSkill:
+    """Describe a tool as a skill of the agent card, with its arguments and an example."""
     schema = tool.input_schema
     return AgentSkill(
         id=name,
@@ -81,6 +81,7 @@ async def handle_request(request: Request, services: Services, access: Access) -
 
 @contextmanager
 def _convert_errors() -> Generator[None]:
+    """Turn exceptions into A2A's errors. An unexpected one is logged, and its message withheld."""
     try:
         yield
     except (RequestError, ServerError) as error:
@@ -94,6 +95,8 @@ def _convert_errors() -> Generator[None]:
 
 
 class _Handler(RequestHandler):
+    """A2A's methods for one caller, in which a task is a room."""
+
     def __init__(self, call: ToolCall) -> None:
         self._call = call
 
@@ -102,6 +105,7 @@ class _Handler(RequestHandler):
     async def on_message_send(
         self, params: types.SendMessageRequest, context: ServerCallContext
     ) -> types.Task | types.Message:
+        """Carry out a message. If that gives an open task, wait for its count unless the client asks not to."""
         with _convert_errors():
             result = await handle_message(params.message, self._call)
             if isinstance(result, types.Message) or params.configuration.return_immediately:
@@ -113,17 +117,21 @@ class _Handler(RequestHandler):
     async def on_message_send_stream(
         self, params: types.SendMessageRequest, context: ServerCallContext
     ) -> AsyncGenerator[Event]:
+        """Carry out a message, and stream its result and then the updates of any task."""
         with _convert_errors():
-            yield (result := await handle_message(params.message, self._call))
-            for event in await self._wait_for_updates(result) if isinstance(result, types.Task) else ():
-                yield event
+            result = await handle_message(params.message, self._call)
+            yield result
+            if isinstance(result, types.Task):
+                for event in await self._wait_for_updates(result):
+                    yield event
 
     @override
     async def on_subscribe_to_task(
         self, params: types.SubscribeToTaskRequest, context: ServerCallContext
     ) -> AsyncGenerator[Event]:
         with _convert_errors():
-            if (task := await load_task(params.id, self._call)).status.state not in OPEN_STATES:
+            task = await load_task(params.id, self._call)
+            if task.status.state not in OPEN_STATES:
                 raise errors.UnsupportedOperationError("The task has ended. Read it with GetTask.")
             yield task
             for event in await self._wait_for_updates(task):
@@ -157,20 +165,25 @@ class _Handler(RequestHandler):
     async def _refuse_push(self, params: object, context: ServerCallContext) -> NoReturn:
         raise errors.PushNotificationNotSupportedError("Use a webhook: POST /projects/{id}/webhooks.")
 
-    on_create_task_push_notification_config = on_get_task_push_notification_config = _refuse_push
-    on_list_task_push_notification_configs = on_delete_task_push_notification_config = _refuse_push
+    on_create_task_push_notification_config = _refuse_push
+    on_get_task_push_notification_config = _refuse_push
+    on_list_task_push_notification_configs = _refuse_push
+    on_delete_task_push_notification_config = _refuse_push
 
     async def _wait(self, room: str) -> types.Task:
+        """Wait until a room has counted everything, for `MAX_WAIT_S` at most, and return it as a task."""
         await wait_for_room(self._call.services, self._call.access, room, MAX_WAIT_S)
         return await load_task(room, self._call)
 
     async def _wait_for_updates(self, task: types.Task) -> list[Event]:
+        """Wait for a working task, and return its artifacts and new status as events. Other tasks give none."""
         if task.status.state != types.TaskState.TASK_STATE_WORKING:
             return []
+
         task = await self._wait(task.id)
         artifacts = (
-            types.TaskArtifactUpdateEvent(task_id=task.id, context_id=task.context_id, artifact=each, last_chunk=True)
-            for each in task.artifacts
+            types.TaskArtifactUpdateEvent(task_id=task.id, context_id=task.context_id, artifact=result, last_chunk=True)
+            for result in task.artifacts
         )
         return [
             *artifacts,

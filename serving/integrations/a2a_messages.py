@@ -36,17 +36,21 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
     call = replace(call, key=key)
     arguments = tool.parse_arguments(values)
     if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
-        return _reply(message, key, await tool.run(arguments, call))
+        return _build_reply(message, key, await tool.run(arguments, call))
+
     receipts = call.services.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
-        return await load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
+        return await load_task(receipt.task, call) if receipt.task else _build_reply(message, key, {"repeated": True})
     if message.task_id and (await load_task(message.task_id, call)).status.state not in OPEN_STATES:
         raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and give it as `room_id`.")
+
     result = await tool.run(arguments, call)
-    task, context = (result["room_id"], message.context_id) if skill in _STARTS_TASK else (message.task_id, "")
+    starts_task = skill in _STARTS_TASK
+    task = result["room_id"] if starts_task else message.task_id
+    context = message.context_id if starts_task else ""
     await receipts.complete(key, task, context)
-    return await load_task(task, call) if task else _reply(message, key, result)
+    return await load_task(task, call) if task else _build_reply(message, key, result)
 
 
 async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str, Any]]:
@@ -58,17 +62,20 @@ async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str
         raise ContentTypeNotSupportedError("Send text and data parts, not files.")
     if not re.fullmatch(r"[ -~]{0,200}", message.context_id):
         raise InvalidParamsError("`contextId` may have at most 200 printable ASCII characters.")
+
     data = get_data_parts(message.parts)
     text = get_message_text(message)
     if not data and text.lstrip().startswith("{"):  # Some clients cannot send data parts.
         data = [_parse_json(text)]
         text = ""
-    if data[1:] or not all(isinstance(each, dict) for each in data):
+    if data[1:] or not all(isinstance(part, dict) for part in data):
         raise InvalidParamsError('Send one data part: {"skill": ID, ...arguments}.')
+
     values: dict[str, Any] = data[0] if data else {"skill": "open_room", "project": await _find_project(message, call)}
     skill = str(values.pop("skill", ""))
     if message.task_id and skill in _STARTS_TASK:
         raise UnsupportedOperationError("This starts a new task. Leave out `taskId`.")
+
     implied = dict.fromkeys(("text", "question", "topic", "message"), text) | {"room_id": message.task_id}
     offered = get_tool(skill).input_schema["properties"]
     return skill, {name: value for name, value in implied.items() if value and name in offered} | values
@@ -84,18 +91,20 @@ def _parse_json(text: str) -> Any:
 async def _find_project(message: Message, call: ToolCall) -> str:
     """Return the ID of the project that `contextId` names, or else of the caller's only one."""
     projects = await list_accessible_projects(call.services, call.access)
-    projects = [each for each in projects if each.id == message.context_id] or projects
+    projects = [project for project in projects if project.id == message.context_id] or projects
     if len(projects) != 1:
         raise InvalidParamsError('Set `contextId` to the ID of one of your projects: {"skill": "list_projects"}.')
     return projects[0].id
 
 
 def _hash_content(message: Message) -> str:
+    """Hash what a message asks for, to tell a repetition from another message with the same ID."""
     content = [get_data_parts(message.parts), get_message_text(message), message.task_id]
     return derive_id("content", message.message_id, json.dumps(content, sort_keys=True)).hex
 
 
-def _reply(message: Message, key: str, data: dict[str, Any]) -> Message:
+def _build_reply(message: Message, key: str, data: dict[str, Any]) -> Message:
+    """Build the agent's reply to a message, with `key` as its ID and `data` as its only part."""
     return Message(
         message_id=key, context_id=message.context_id or key, role=Role.ROLE_AGENT, parts=[new_data_part(data)]
     )

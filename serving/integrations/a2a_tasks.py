@@ -43,6 +43,7 @@ async def load_task(room: str, call: ToolCall) -> Task:
         raise
     if listed is None:
         raise TaskNotFoundError
+
     task = _build_task(listed)
     if task.status.state in OPEN_STATES:
         _explain_wait(task, state)
@@ -54,35 +55,47 @@ async def load_task(room: str, call: ToolCall) -> Task:
 
 async def list_tasks(request: ListTasksRequest, call: ToolCall) -> ListTasksResponse:
     """List the rooms of the caller's projects, by their last change of state. Only those that go on are replayed."""
-    validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
+    size = request.page_size or _DEFAULT_PAGE_SIZE
+    validate_page_size(size)
     moment, _, room = request.page_token.partition("/")
     try:
         cursor = {"before_at": datetime.fromisoformat(moment) if moment else None, "before_room": room}
     except ValueError:
         raise InvalidParamsError("Take `pageToken` from the previous page.") from None
+
     stages = [stage for stage, state in _STATES.items() if request.status in (TaskState.TASK_STATE_UNSPECIFIED, state)]
     filters = {"stages": stages, "context": request.context_id, "since": request.status_timestamp_after.ToDatetime(UTC)}
     page, total = await list_room_tasks(call.services, call.access, {**filters, **cursor, "limit": size + 1})
-    tasks = list[Task]()
+
+    tasks: list[Task] = []
     for task in map(_build_task, page[:size]):
         needs_events = request.include_artifacts or task.status.state in OPEN_STATES
         with suppress(TaskNotFoundError):  # deleted meanwhile
             tasks.append(await load_task(task.id, call) if needs_events else task)
-    token = f"{page[size - 1].since.isoformat()}/{page[size - 1].id}" if page[size:] else ""
+
+    token = ""
+    if len(page) > size:
+        last = page[size - 1]
+        token = f"{last.since.isoformat()}/{last.id}"
     return ListTasksResponse(tasks=tasks, next_page_token=token, page_size=size, total_size=total)
 
 
 def _build_task(room: RoomTask) -> Task:
-    """A task ends when its room first closes, and stays so, because A2A does not reopen tasks."""
+    """Build a room's task, with its state but without a message or artifacts.
+
+    A task ends when its room first closes, and stays so, because A2A does not reopen tasks.
+    """
     return Task(id=room.id, context_id=room.context, status=TaskStatus(state=_STATES[room.stage], timestamp=room.since))
 
 
 def _explain_wait(task: Task, state: RoomState) -> None:
+    """Set an open task's status message to what its room waits for, if anything."""
     text = ""
     if state.status == "draft":
         text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
     elif state.progress.waiting_for:
         text = state.record.headline
+
     if text:
         message = Message(
             message_id=derive_id("message", task.id, text).hex,

@@ -68,7 +68,7 @@ class AgentTool:
     def parse_arguments(self, values: Mapping[str, object]) -> BaseModel:
         """Return validated arguments. Null counts as omitted. Raises RequestError (422) for a bad or unknown one."""
         offered = self.input_schema["properties"]
-        given = dict[str, object]()
+        given: dict[str, object] = {}
         advice = f"The arguments are: {', '.join(offered) or 'none'}."
         for name, value in values.items():
             if name not in offered:
@@ -78,6 +78,7 @@ class AgentTool:
                     value = from_json(value)
             if value is not None:
                 given[name] = value
+
         try:
             return self._model.model_validate(given)
         except ValidationError as error:
@@ -85,11 +86,11 @@ class AgentTool:
 
     async def run(self, arguments: BaseModel, call: ToolCall) -> Json:
         """Call the operation with what `parse_arguments` returned, and return its report. Raises what that raises."""
-        values = dict[str, Any]()
+        values: dict[str, Any] = {}
         for name, parameter in self._parameters.items():
             if name == "body":
                 given = arguments.model_fields_set & parameter.annotation.model_fields.keys()
-                values[name] = parameter.annotation(**{each: getattr(arguments, each) for each in given})
+                values[name] = parameter.annotation(**{key: getattr(arguments, key) for key in given})
             elif name == "idempotency_key":
                 values[name] = getattr(arguments, name) or call.key
             elif parameter.name == "uid":
@@ -105,13 +106,13 @@ class AgentTool:
         names = {"id": self.id, "uid": "person"}
         signature = operation.signature if isinstance(operation, Operation) else inspect.signature(operation)
         _services, _access, *own = signature.parameters.values()
-        return {names.get(each.name, each.name): each for each in own}
+        return {names.get(parameter.name, parameter.name): parameter for parameter in own}
 
     @cached_property
     def _model(self) -> type[BaseModel]:
         """The operation's parameters and the fields of its `body`, side by side."""
         base = Schema
-        fields = dict[str, Any]()
+        fields: dict[str, Any] = {}
         for name, parameter in self._parameters.items():
             if name == "body":
                 base = parameter.annotation
@@ -131,16 +132,19 @@ class AgentTool:
         node = node.get("anyOf", [node])[0]
         if "$ref" in node:
             node = definitions[node["$ref"].rpartition("/")[2]]
+
         plain = {key: node[key] for key in ("type", "enum") if key in node}
         if node.get("format") in _FORMATS:
             plain["description"] = _FORMATS[node["format"]]
         if plain["type"] == "array":
             plain["items"] = self._simplify(node["items"], path, definitions)
+
         if plain["type"] == "object":
             plain["properties"] = {}
             for name, inner_path in self._list_offered(path).items():
                 original = node["properties"][name]
-                plain["properties"][name] = inner = self._simplify(original, inner_path, definitions)
+                inner = self._simplify(original, inner_path, definitions)
+                plain["properties"][name] = inner
                 hint = self.hints.get(inner_path, original.get("description"))
                 if hint:
                     inner["description"] = " ".join([hint, inner.get("description", "")]).strip()
@@ -151,11 +155,13 @@ class AgentTool:
     def _list_offered(self, path: str) -> dict[str, str]:
         """Return the paths of the fields that are offered of the object at `path`, by their names."""
         prefix = f"{path}." if path else ""
-        names = [each.removeprefix(prefix).partition(".")[0] for each in self.arguments if each.startswith(prefix)]
+        inside = [argument.removeprefix(prefix) for argument in self.arguments if argument.startswith(prefix)]
+        names = [argument.partition(".")[0] for argument in inside]
         return {name: prefix + name for name in names}
 
 
 def _get_own_person(access: Access) -> str:
+    """Return the caller's UID. Raises RequestError for the local owner (422) and for a program (403)."""
     if access.caller.person:
         return access.caller.person
     if access.caller.owner:

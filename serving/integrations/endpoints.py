@@ -27,6 +27,8 @@ async def handle_a2a(request: Request, services: ServicesDep, access: AccessDep)
 
 
 class _McpResponse(Response):
+    """A response that hands the whole request to the MCP server."""
+
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         server = await asyncio.to_thread(import_module, "serving.integrations.mcp_server")
         await server.handle_request(scope, receive, send)

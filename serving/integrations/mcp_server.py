@@ -13,7 +13,8 @@ from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, ServerError
 from serving.integrations.agent_tool import ToolCall
-from serving.integrations.toolset import INSTRUCTIONS, TOOLS, describe_error, get_tool
+from serving.integrations.prompts import INSTRUCTIONS
+from serving.integrations.toolset import TOOLS, describe_error, get_tool
 
 log = logging.getLogger(__name__)
 
@@ -38,7 +39,10 @@ async def _list_tools(*_: object) -> ListToolsResult:
 
 
 async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequestParams) -> CallToolResult:
-    """Errors become results, from which an LLM can recover."""
+    """Run the requested tool, and return its report as JSON text.
+
+    Errors become results, from which an LLM can recover.
+    """
     request = cast(Request, context.request)
     call = ToolCall(request.scope["services"], request.scope["access"])
     try:
@@ -49,6 +53,7 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     except Exception:  # The SDK would send its message to the caller.
         log.exception("An MCP tool failed")
         return CallToolResult(content=[TextContent(text="Internal error. See the server's log.")], is_error=True)
+
     text = json.dumps(result, ensure_ascii=False, separators=(",", ":"))
     return CallToolResult(content=[TextContent(text=text)])  # google-genai would send structured content as well.
 

@@ -22,7 +22,8 @@ _MAX_MESSAGES = 20
 
 def report_projects(projects: Sequence[Project]) -> Json:
     """Report each project's ID, title and members' IDs."""
-    return {"projects": [{"id": each.id, "title": each.title, "members": list(each.members)} for each in projects]}
+    listed = [{"id": project.id, "title": project.title, "members": list(project.members)} for project in projects]
+    return {"projects": listed}
 
 
 def report_brief(brief: Brief) -> Json:
@@ -42,7 +43,7 @@ def report_answers(inquiry: InquiryOut) -> Json:
 
 def report_submitted_plan(plan: PlanReview) -> Json:
     """Report the items that the twins will check, and the sentences that belong to none."""
-    items = [each.label for each in plan.items]
+    items = [item.label for item in plan.items]
     return _drop_empty({"room_id": plan.room_id, "items": items, "unread": list(plan.unread)})
 
 
@@ -59,12 +60,13 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
         "status": "counting" if state.progress.text else state.status,
         "closes_at": state.progress.closes_at and state.progress.closes_at.isoformat(),
         "result": f"{state.record.headline} {state.record.count} {state.follow_up.superseded}".strip(),
-        "record": [{"title": each.title, "lines": list(each.lines)} for each in state.record.sections],
+        "record": [{"title": section.title, "lines": list(section.lines)} for section in state.record.sections],
         "votes": state.grid and [_describe_votes(row, state) for row in state.grid.rows if row.votes],
-        "conversation": [each.describe() for each in state.conversation[-_MAX_MESSAGES:]],
+        "conversation": [message.describe() for message in state.conversation[-_MAX_MESSAGES:]],
         "earlier_messages": len(state.conversation[:-_MAX_MESSAGES]),
         "ballot": ballot and _report_ballot(ballot),
     }
+
     if state.review:
         review = state.review
         report["plan"] = {"version": review.version, "status": review.status, "findings": list(review.report)}
@@ -78,20 +80,21 @@ def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
 
 def report_reply(reply: ChatOut) -> Json:
     """Report a twin's answer, with the profile entries that the message added, or else the words that it rests on."""
-    recorded = [each.description for each in reply.recorded if not each.ended]
-    evidence = [] if recorded else list(dict.fromkeys(each.quote for each in reply.evidence))
+    recorded = [entry.description for entry in reply.recorded if not entry.ended]
+    evidence = [] if recorded else list(dict.fromkeys(cited.quote for cited in reply.evidence))
     return _drop_empty({"answer": reply.answer, "recorded": recorded, "evidence": evidence})
 
 
 def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:
     """Report the questions with the answers that each takes, and the unread notifications that are no questions."""
     questions = []
-    for each in waiting:
-        question = {"question": each.id, "room_id": each.room, "about": each.title, "text": each.text}
-        parts = [part.label for part in each.parts]
-        questions.append(_drop_empty(question | {"parts": parts, "answers": list(each.answers)}))
-    unread = [each for each in inbox.notifications if not each.read and each.kind != "question"]
-    news = [_drop_empty({"room_id": each.room_id, "about": each.title, "text": each.text}) for each in unread]
+    for question in waiting:
+        fields = {"question": question.id, "room_id": question.room, "about": question.title, "text": question.text}
+        parts = [part.label for part in question.parts]
+        questions.append(_drop_empty(fields | {"parts": parts, "answers": list(question.answers)}))
+
+    unread = [notice for notice in inbox.notifications if not notice.read and notice.kind != "question"]
+    news = [_drop_empty({"room_id": notice.room_id, "about": notice.title, "text": notice.text}) for notice in unread]
     return {"questions": questions, "news": news}
 
 
@@ -106,11 +109,13 @@ def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
     for section in ballot.sections:
         for row in section.rows:
             is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
-            rows[row.option.label if is_clear else f"{section.issue}: {row.option.label}"] = (section.issue, row)
+            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
+            rows[label] = (section.issue, row)
     return rows
 
 
 def _report_ballot(ballot: OwnBallot) -> Json:
+    """Report a ballot's options with the person's answers and their twin's suggestions, and any proposal."""
     options = []
     for label, (_, row) in name_rows(ballot).items():
         options.append(_drop_empty({"option": label, "answer": row.answer, "twin_suggests": row.suggested}))
@@ -119,17 +124,20 @@ def _report_ballot(ballot: OwnBallot) -> Json:
 
 
 def _describe_votes(row: GridRow, state: RoomState) -> str:
+    """Write the votes on one option as a line, such as "Pizza: Ana yes, Ben no"."""
     votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
     return f"{row.label}: {', '.join(votes)}"
 
 
 def _describe_task(task: DatedTask) -> str:
+    """Write a task of the timeline as a line, with its dates, its owner and its hours."""
     hours = f" ({task.hours:g} h)" if task.hours else ""
     return f"{task.start} to {task.end}  {task.name}: {task.task}{hours}"
 
 
 def _join_items(items: Iterable[ReportItem]) -> list[str]:
-    return [" | ".join([each.text, *each.details]) for each in items]
+    """Write each item as one line, with its details after vertical bars."""
+    return [" | ".join([item.text, *item.details]) for item in items]
 
 
 def _drop_empty(fields: Json) -> Json:

@@ -36,6 +36,7 @@ async def chat_socket(
     """
     await check_twin(services, access, uid)
     session_id = session_id or f"ws-{uuid.uuid4().hex}"
+
     with services.stream_slots, suppress(WebSocketDisconnect, TimeoutError):
         await socket.accept()
         backlog = _FrameQueue()
@@ -43,6 +44,7 @@ async def chat_socket(
             _answer_each(socket, backlog, lambda content: _answer_frame(uid, content, session_id, services, access))
         )
         listening = asyncio.create_task(backlog.fill(socket))
+
         try:
             ended, _ = await asyncio.wait({answering, listening}, return_when=asyncio.FIRST_COMPLETED)
             close_reason = ended.pop().result() or await answering  # Frames may remain after a disconnect.
@@ -72,6 +74,7 @@ class _FrameQueue:
         return None
 
     async def next(self) -> str | bytes | None:
+        """Wait for the next frame. Return None once the client has disconnected and none is left."""
         content = await self._frames.get()
         self._size -= len(content or "")
         return content
@@ -103,15 +106,16 @@ async def _answer_frame(
     except (RequestError, ServerError) as error:
         yield StreamEvent("error", Problem.from_error(error).model_dump())
         return
+
     async with aclosing(events):
         async for event in events:
             yield event
 
 
 def _parse_frame(frame: str | bytes, session_id: str) -> ChatIn:
+    """Parse a frame as a chat message, by default in this session. Raises RequestError (422)."""
     try:
         return ChatIn.model_validate({"session_id": session_id} | _FIELDS.validate_json(frame))
     except ValidationError as cause:
-        raise convert_validation_error(
-            cause, 'Send {"message": "..."}, with the fields of POST /twin/{uid}/chat.'
-        ) from cause
+        advice = 'Send {"message": "..."}, with the fields of POST /twin/{uid}/chat.'
+        raise convert_validation_error(cause, advice) from cause

@@ -7,7 +7,8 @@ import pytest
 from autogen_core.utils import schema_to_pydantic_model
 
 from parley.errors import RequestError
-from serving.integrations.toolset import INSTRUCTIONS, TOOLS
+from serving.integrations.prompts import INSTRUCTIONS
+from serving.integrations.toolset import TOOLS
 
 ROOM = {"project": "club", "question": '["Bowling", "karaoke"]', "participants": ["ana", "ben"]}
 
