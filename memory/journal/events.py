@@ -394,7 +394,7 @@ class _EventWriter:
         }
 
         cursor = await connection.execute(SQL["write_events"], parameters)
-        heads: dict[str, int] = dict(await cursor.fetchall())
+        heads: dict[str, int] = {stream: head for stream, head, _ in await cursor.fetchall()}
         if not heads:
             return {}
 
