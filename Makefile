@@ -8,6 +8,8 @@ PYTEST := $(PY) -m pytest -n auto --dist loadgroup --no-loadscope-reorder --dura
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
+# The journeys take longest, so they start first.
+QUICK := tests/journeys tests/contracts tests/architecture tests/histories tests/unit
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
 .PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
@@ -33,12 +35,10 @@ dev: .venv/.dev ## Add the extras and the development tools
 demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dating profile
 	@$(PARLEY) demo
 
-test: .venv/.dev ## Test every feature, with a real Ray server and a real browser
-	@$(MAKE) --no-print-directory npm-for-tests
-	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the browser tests. Requires: apt-get install chromium-headless-shell" >&2
-	@$(PYTEST) -m "not slow"
+test: .venv/.dev ## Test the rules, the stores, and a journey each on Ray and in a browser
+	@$(PYTEST) -m "not slow" $(QUICK)
 
-test-slow: .venv/.dev ## Test crashes, outages, a cluster, Neo4j, an identity provider and the benchmarks
+test-slow: .venv/.dev ## Test the rest: every feature on a server, generated inputs, crashes, a cluster and the benchmarks
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PYTEST) -m slow --ignore $(ALONE)
@@ -84,7 +84,7 @@ check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
 
 unit-tests:
-	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit tests/architecture
+	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow" tests/unit tests/architecture
 
 neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
 	@$(PARLEY) neo4j start

@@ -15,13 +15,16 @@ from parley.settings.model_choice import LLM_VARIABLES  # Its package turns tele
 for name in [variable for variable in os.environ if variable.startswith(LLM_VARIABLES)]:
     del os.environ[name]  # No test may spend a developer's key.
 
-pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
+pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures", "tests.browser_fixtures"]
 
 # Neither a busy machine nor chance may fail a property test. `--hypothesis-profile=default` tries new examples.
 hypothesis.settings.register_profile(
     "repeatable", deadline=None, derandomize=True, suppress_health_check=[hypothesis.HealthCheck.too_slow]
 )
 hypothesis.settings.load_profile("repeatable")
+
+SLOW_FOLDERS = ("tests/e2e/", "tests/integration/")
+"""Left to `make test-slow`, as are the tests that generate their inputs."""
 
 SHARED_SERVERS = ("server", "ingestion_env", "ray_startup")
 """Fixtures of tests/e2e/conftest.py: servers that many files share.
@@ -65,6 +68,11 @@ def pytest_collection() -> Iterator[None]:
         gc.freeze()
         gc.set_threshold(20_000)
         gc.enable()
+
+
+def pytest_itemcollected(item: pytest.Function) -> None:
+    if item.nodeid.startswith(SLOW_FOLDERS) or hypothesis.is_hypothesis_test(item.function):
+        item.add_marker(pytest.mark.slow)
 
 
 @pytest.hookimpl(tryfirst=True)

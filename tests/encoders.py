@@ -16,3 +16,6 @@ class RememberingEmbedder(LocalEmbedder):
         new = [text for text in dict.fromkeys(texts) if text not in _VECTORS]
         _VECTORS.update(zip(new, await super().embed(new), strict=True))
         return [list(_VECTORS[text]) for text in texts]
+
+
+remembering_embedder = cache(RememberingEmbedder)

@@ -107,7 +107,7 @@ def find_query_names(file: Path) -> set[str]:
             ):
                 named.add(name)
             case ast.Call(
-                func=ast.Attribute(attr="_query_events" | "_update_file"), args=[ast.Constant(value=str(name)), *_]
+                func=ast.Attribute(attr="query_events" | "_update_file"), args=[ast.Constant(value=str(name)), *_]
             ):
                 named.add(name)
             case _:

@@ -12,7 +12,7 @@ from memory.retrieval.mem0_store import Mem0Store
 from parley.ports import Embedder, MemoryStore
 from parley.settings import Mem0Settings
 from tests.contracts.memories import NOW, MovingClock
-from tests.encoders import RememberingEmbedder
+from tests.encoders import remembering_embedder
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.stores_fixtures import Database, new_database
 
@@ -25,7 +25,7 @@ def database(postgres_folder: Path) -> Iterator[Database]:
 
 @pytest.fixture(scope="module")
 def embedder() -> Embedder:
-    return RememberingEmbedder()
+    return remembering_embedder()
 
 
 @pytest.fixture(scope="module")

@@ -154,7 +154,6 @@ def play_model(request: Request) -> ChatReply:
     return ChatReply(fixed.get(request.schema_name) or ("[command]" if asked[-1] == SECOND else "[tools]"))
 
 
-@pytest.mark.slow
 def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(tmp_path: Path) -> None:
     settings = SINGLE_PROCESS | NO_ENTITIES | NO_COMPACTION
     with ModelEndpoint(play_model) as model, running_server(tmp_path, **settings) as server:

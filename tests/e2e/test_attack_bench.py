@@ -1,11 +1,7 @@
 """What a message that is planted in an imported chat does to audiences, if the extractor obeys it."""
 
-import pytest
-
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.temporary_server import temporary_server
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_planted_order_can_release_what_that_chat_says() -> None:

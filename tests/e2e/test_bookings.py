@@ -7,8 +7,6 @@ import pytest
 from tests.e2e.meetings import EARLY, LATE, NEXT_DAY, Team
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def team(client: ApiClient) -> Team:

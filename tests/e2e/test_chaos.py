@@ -10,8 +10,6 @@ from evals.chaos.command import chaos_server, inject_faults
 from evals.chaos.people import AcceptedRequests, ChaosWorkload
 from parley.client import Client
 
-pytestmark = pytest.mark.slow
-
 KINDS = ("twins", "replica")
 """The kills that test_kills.py lacks: a twin host that other processes use for the stores, and one replica of two."""
 

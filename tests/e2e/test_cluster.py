@@ -22,8 +22,6 @@ from tests.fakes.s3_storage import S3Storage
 from tests.graph_fixtures import NEEDS_NEO4J
 from tools.rehearse_image import parse_dockerfile, run_copy
 
-pytestmark = pytest.mark.slow
-
 SETTINGS = {**NO_ENTITIES, "PARLEY_SERVE__REPLICAS": "2", "PARLEY_RAY__ROOM_HOSTS": "2", "PARLEY_ROOM__ANSWER_S": "300"}
 PEOPLE = {"ana": ("sushi", "Gaivota"), "ben": ("pizza", "Albatross"), "cleo": ("sushi", "Pelican")}
 """What each loves, and their boat, which only a memory holds."""

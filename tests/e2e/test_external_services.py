@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pytest
 from standardwebhooks import Webhook
 
 from parley.client import Client
@@ -12,8 +11,6 @@ from tests.encoders import shipped_embedder
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.fakes.web_site import web_site
-
-pytestmark = pytest.mark.slow
 
 PROFILE = b"""<!doctype html><html><body>
 <h1>Ana</h1><section><h2>About</h2><p>I love sailing. My boat is called Gaivota.</p></section></body></html>"""

@@ -2,15 +2,11 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
 from tests.e2e.monitoring import wait_for_outage
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import count_activations
 from tests.fakes.hanging import hanging
-
-pytestmark = pytest.mark.slow
 
 
 def test_hanging_postgres_gives_503_and_stores_no_partial_message(

@@ -21,8 +21,6 @@ from tests.e2e.exports import (
 )
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_accepted, running_server, wait_for
 
-pytestmark = pytest.mark.slow
-
 PERSON = "ilsa"
 NAME = "Ilsa Berg"
 MESSAGES = 60

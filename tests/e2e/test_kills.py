@@ -14,8 +14,6 @@ from tests.e2e import stores
 from tests.e2e.food_diary import LIKES_SUSHI, QUESTION
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 
-pytestmark = pytest.mark.slow
-
 ROUNDS = 2
 
 

@@ -9,14 +9,11 @@ from pathlib import Path
 import grpc
 import httpx
 import psutil
-import pytest
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from tests.e2e.conftest import Startup
 from tests.e2e.server import ApiClient, RunningServer, start_server, wait_for
-
-pytestmark = pytest.mark.slow
 
 GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
 RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"

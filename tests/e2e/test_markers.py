@@ -14,8 +14,6 @@ from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 from tests.raw_files import search_files
 
-pytestmark = pytest.mark.slow
-
 DIARY = """\
 I love sushi with zqxsaid, because of zqxcause.
 

@@ -4,7 +4,6 @@ import json
 import re
 
 import psycopg
-import pytest
 import redis
 import yaml
 
@@ -69,7 +68,6 @@ def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     )
 
 
-@pytest.mark.slow
 def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
     ray_server: RunningServer, ray_client: ApiClient
 ) -> None:

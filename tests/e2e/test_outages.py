@@ -29,8 +29,6 @@ from tests.fakes.s3_storage import S3Storage
 from tests.fakes.web_site import page, web_site
 from tests.graph_fixtures import WordsEmbedder
 
-pytestmark = pytest.mark.slow
-
 type Relays = dict[str, Relay]
 
 WORDS = ("sushi", "gazpacho", "Reykjavik", "Gaivota", "bouldering", "sourdough", "attic")

@@ -12,8 +12,6 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
 from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
 
-pytestmark = pytest.mark.slow
-
 SERVER_BUDGET = 100_000
 type Clients = dict[str, ApiClient]
 

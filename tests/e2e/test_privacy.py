@@ -32,8 +32,6 @@ from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
-pytestmark = pytest.mark.slow
-
 SETTINGS = (
     SINGLE_PROCESS
     | NO_ENTITIES

@@ -11,8 +11,6 @@ from evals.negotiation.disputes.cases import DISPUTES
 from tests.cli import run_evals
 from tests.fakes.agreeable import DECISION, AgreeableEndpoint
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(autouse=True)
 def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[AgreeableEndpoint]:

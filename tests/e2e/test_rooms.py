@@ -109,7 +109,6 @@ def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-@pytest.mark.slow
 def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ray_client: ApiClient) -> None:
     files: dict[str, dict[str, str]] = {
         "ana": {"a.md": LIKES_SUSHI, "old.md": "Date: 2025-05-20\n\nI love burgers.\nI don't like sushi.\n"},

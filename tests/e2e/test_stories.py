@@ -62,7 +62,6 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: 
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
 
 
-@pytest.mark.slow
 def test_the_dating_profile_shows_positions_and_the_mediators_text(tmp_path: Path) -> None:
     with AgreeableEndpoint() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
         _, printed = run_and_check("dating-profile", server.url, tmp_path)
@@ -77,6 +76,5 @@ def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> 
     assert not room.result.provisional
 
 
-@pytest.mark.slow
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:
     run_and_check("vacation", ray_server.url, tmp_path)

@@ -12,8 +12,6 @@ from scenarios.studies import StudyResults, read_study, run_study
 from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import REPOSITORY, wait_for
 
-pytestmark = pytest.mark.slow
-
 STUDY = """
 title: Two nodes
 population: {kind: random, people: 50}

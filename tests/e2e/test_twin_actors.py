@@ -17,8 +17,6 @@ from tests.e2e.server import ApiClient, RunningServer, get_winner, running_serve
 from tests.e2e.sushi_model import LIKES_SUSHI, Model
 from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
 
-pytestmark = pytest.mark.slow
-
 ANA = "ana-dinner"
 BEN = "ben-dinner"
 

@@ -13,7 +13,7 @@ from tests.e2e.server import ApiClient, RunningServer
 
 TSC = "node_modules/typescript/bin/tsc"
 pytestmark = pytest.mark.lacking(
-    "" if (REPOSITORY / TSC).exists() or os.environ.get("CI") else "The TypeScript checks need npm: make test"
+    "" if (REPOSITORY / TSC).exists() or os.environ.get("CI") else "The TypeScript checks need npm: make test-slow"
 )
 
 VIEW = """import { get, post, put, streamEvents } from "./lib/api.js";
@@ -58,7 +58,6 @@ def test_the_example_decides_dinner(checkout: Path, server: RunningServer) -> No
     assert winner.lower() == "pizza\n"
 
 
-@pytest.mark.slow
 def test_the_type_check_finds_each_mistake_in_a_view(checkout: Path) -> None:
     (checkout / "serving/web/view.js").write_text(VIEW)
     errors = run_node(checkout, TSC, "-p", "serving/web").stdout

@@ -11,6 +11,7 @@ from tests.histories.machine import RoomMachine, play_histories
 FOR_CURRY = ("yes", "if_need_be", "no")
 
 
+@pytest.mark.slow
 def test_generated_histories_break_no_rule() -> None:
     play_histories(30, random_seed=0)
 

@@ -14,8 +14,6 @@ from tests.deploy_files import services
 from tests.e2e.server import wait_for
 from tools.rehearse_image import parse_dockerfile, run_copy
 
-pytestmark = pytest.mark.slow
-
 MINIMAL_ENV = {"PATH": os.environ["PATH"]}
 COMPOSE = next(
     (c for c in ("docker compose", "docker-compose") if "Compose v" in subprocess.getoutput(f"{c} version")), ""

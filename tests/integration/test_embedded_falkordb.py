@@ -16,8 +16,6 @@ from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from parley.system.processes import ProcessId, ServerFailed
 
-pytestmark = pytest.mark.slow
-
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
 import sys

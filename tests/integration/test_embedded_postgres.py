@@ -19,8 +19,6 @@ from memory.postgres import Connection, Postgres
 from parley.errors import SyncError
 from parley.system.processes import ProcessId, ServerFailed
 
-pytestmark = pytest.mark.slow
-
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
 import sys

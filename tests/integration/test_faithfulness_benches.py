@@ -9,8 +9,6 @@ import pytest
 
 from tests.cli import run_evals
 
-pytestmark = pytest.mark.slow
-
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     assert run_evals([name, "--data", str(data), "--out", str(data / "out"), *more]) == 0

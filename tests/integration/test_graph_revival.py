@@ -18,8 +18,6 @@ from parley.errors import RetrievalError
 from parley.records import Fact
 from tests.graph_fixtures import NOW, WordsEmbedder
 
-pytestmark = pytest.mark.slow
-
 ANA = twin("ana", "Ana")
 
 

@@ -23,8 +23,6 @@ from parley.system import concurrency
 from tests.fakes.hanging import hanging, read_pid
 from tests.graph_fixtures import NOW, WordsEmbedder
 
-pytestmark = pytest.mark.slow
-
 TIMEOUT_S = 60
 """Were there no deadline, nothing below would ever end; how long it takes on a busy machine is not tested."""
 

@@ -12,15 +12,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType
 
-import pytest
-
 from ingestion.parsers.base import HTTP_STATUS, ParsedDocument, RejectedInputError
 from ingestion.parsers.registry import PARSERS, find_parser, parse_file
 from parley.settings import REPOSITORY
 from tests.hostile import SAMPLES, HostileFile, generate_hostile_files
 from tests.unit.parsers.builders import make_parse_options, pdf
-
-pytestmark = pytest.mark.slow
 
 DEADLINE_S = 30  # seconds of this process's own work on one file; what runs in a child has the sandbox's limits
 LIMIT_CHARS = 2_000_000

@@ -17,8 +17,6 @@ from parley.settings import Settings
 from tests.cli import run_evals
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 
-pytestmark = pytest.mark.slow
-
 
 def build_request() -> dict[str, Any]:
     return {"model": "any", "messages": [{"role": "user", "content": "Hi"}]}

@@ -295,7 +295,6 @@ async def test_a_join_that_is_under_way_does_not_undo_a_removal(services: Servic
         await take_seat("guest", before, services, link, None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_first", [True, False])
 async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts(
     services: Services, is_first: bool

@@ -13,8 +13,6 @@ from parley.rooms.results import Result
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
-pytestmark = pytest.mark.slow
-
 KILL_POINTS = [
     "opened",
     "pass",

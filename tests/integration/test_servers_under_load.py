@@ -23,8 +23,6 @@ from parley.records import Fence
 from parley.system.processes import ProcessId
 from tests.fakes.events import make_chunk
 
-pytestmark = pytest.mark.slow
-
 REPOSITORY = Path(__file__).resolve().parents[2]
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 START_FROM_RAY_WORKER = """

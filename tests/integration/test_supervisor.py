@@ -6,15 +6,11 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from serving.runtime.lifecycle import stop_server
 from serving.runtime.record import RAY_PID_FILE
 from tests.e2e.server import JUNE, server_environment, wait_for
-
-pytestmark = pytest.mark.slow
 
 
 def test_ray_is_replaced_with_its_driver_and_exits_with_the_supervisor(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""A real OpenID Connect provider for tests: the npm package `oidc-provider`, which `make test` installs here."""
+"""A real OpenID Connect provider for tests: the npm package `oidc-provider`, which `make test-slow` installs here."""
 
 import json
 import os
@@ -17,7 +17,7 @@ _IS_INSTALLED = shutil.which("node") and (_FOLDER / "node_modules" / "oidc-provi
 NEEDS_PROVIDER = pytest.mark.lacking(
     ""
     if _IS_INSTALLED or os.environ.get("CI")
-    else "Sign-in at a real provider needs Node.js 20.18 or later: make test"
+    else "Sign-in at a real provider needs Node.js 20.18 or later: make test-slow"
 )
 
 

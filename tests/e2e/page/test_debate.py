@@ -5,7 +5,6 @@ from pathlib import Path
 from threading import Event
 from typing import Any
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import NO_ENTITIES
@@ -109,7 +108,6 @@ class ScriptedDebate:
         return 0.8 if ("No check" in str(option)) == ("speed" in str(evidence)) else -0.6
 
 
-@pytest.mark.slow
 def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path, tab: Tab) -> None:
     with (
         ModelEndpoint(script := ScriptedDebate()) as llm,

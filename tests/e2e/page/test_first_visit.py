@@ -1,13 +1,11 @@
 """The web page without sign-in."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
-@pytest.mark.slow
 def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     client.create_person("zoe-page", "Another Zoe")
     tab.page.goto(server.url)

@@ -1,6 +1,5 @@
 """The review of an import, in a real browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
@@ -36,7 +35,6 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     assert client.list_preferences(uid) == []
 
 
-@pytest.mark.slow
 def test_a_person_replaces_a_note_and_restores_it(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("remy-review")
     client.upload(uid, {"me.md": "I love tea.\n\nI love jazz.\n"})

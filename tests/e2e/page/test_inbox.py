@@ -3,15 +3,12 @@
 import io
 import zipfile
 
-import pytest
 from icalendar import Calendar
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.mail import MailServer, find_link, read_calendar
-
-pytestmark = pytest.mark.slow
 
 ADDRESS = "isolde@example.org"
 QUESTION = "Dinner on Thursday or Friday?"

@@ -4,14 +4,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
 from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
-
-pytestmark = pytest.mark.slow
 
 SETTINGS = {"PARLEY_MODEL__RETRIES": "0", **NO_ENTITIES, **SINGLE_PROCESS}
 WAITING = "Waiting for the LLM, which is unavailable."

@@ -1,6 +1,5 @@
 """Voting, closing and reopening, in a real browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
@@ -40,7 +39,6 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     expect(page.get_by_role("row", name="Bowling")).not_to_contain_text("2 yes")
 
 
-@pytest.mark.slow
 def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = wren, _ = client.create_group("page-unnamed", {"wren": {}, "yuri": {}})
     client.ask(wren, "I am allergic to shellfish.")
@@ -55,7 +53,6 @@ def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, cl
     tab.expect_text("Not possible for somebody: prawns")
 
 
-@pytest.mark.slow
 def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:

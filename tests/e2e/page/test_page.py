@@ -17,8 +17,6 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
 
-pytestmark = pytest.mark.slow
-
 STORY = load_story("barbecue")
 NOTE = "We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people."
 MARKUP = "<img src=x onerror=alert(1)>"

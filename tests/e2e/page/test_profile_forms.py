@@ -64,7 +64,6 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
     assert {advice["option"] for advice in ranked if advice["status"] == "violated"} == set(impossible)
 
 
-@pytest.mark.slow
 def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Pilar")
     tab.press("Fill in the form")
@@ -84,7 +83,6 @@ def test_a_provisional_result_asks_and_becomes_firm(server: RunningServer, clien
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -98,7 +96,6 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Edith")
     tab.press("Fill in the form")
@@ -142,7 +139,6 @@ def failing_llm(client: ApiClient) -> Iterator[None]:
         client.api.change_settings(llm=None)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("failing_llm")
 def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     begin(tab, server, "Falk")
@@ -153,7 +149,6 @@ def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     tab.errors[:] = [error for error in tab.errors if "status of 503" not in error]
 
 
-@pytest.mark.slow
 def test_project_rules_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Rula")
     tab.expect_text("Our projects")

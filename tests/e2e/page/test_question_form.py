@@ -2,14 +2,12 @@
 
 from datetime import datetime
 
-import pytest
 from playwright.sync_api import Route, expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
-@pytest.mark.slow
 def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -60,7 +58,6 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.check_layout("secret-ballot")
 
 
-@pytest.mark.slow
 def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -115,7 +112,6 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.check_layout("drop-reversed")
 
 
-@pytest.mark.slow
 def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"notes.md": "I can work at most 10 hours a week."}
     people = client.create_group("page-timeline", {"rae": notes, "sol": notes})

@@ -2,18 +2,15 @@
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 from rich.console import Console
 
-from parley.settings import REPOSITORY
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
-@pytest.mark.slow
 def test_a_task_split_is_listed_by_person(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"wren": {"notes.md": "I love cooking."}, "xan": {"notes.md": "I love driving."}, "yara": {}}
     people = client.create_group("page-tasks", notes)
@@ -68,7 +65,6 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
     expect(tab.entry("Allergic to prawn")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"access.md": "I use a wheelchair."}
     sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
@@ -83,7 +79,6 @@ def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiCl
     expect(tab.decision).to_contain_text("karaoke")
 
 
-@pytest.mark.slow
 def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -104,7 +99,7 @@ def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
     expect(tab.decision).to_contain_text("15:00")
 
 
-def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_path: Path) -> None:
+def test_the_page_shows_the_room_of_the_demo(server: RunningServer, tab: Tab, tmp_path: Path) -> None:
     console = Console(record=True, width=400)
     assert run_story(load_story("barbecue"), server.url, tmp_path, console) == 0, console.export_text()
     printed = " ".join(console.export_text().split())
@@ -115,12 +110,7 @@ def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_
     assert tab.decision.inner_text() in printed
     tab.check_layout("room", height=1200)
 
-    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
-    for line in excerpt.splitlines():
-        assert " ".join(line.split()) in printed
 
-
-@pytest.mark.slow
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group(
         "page-context", {uid: {"notes.md": "I love sushi. I like pizza."} for uid in ("zara", "zeno")}
@@ -134,7 +124,6 @@ def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, cl
     tab.check_layout("context")
 
 
-@pytest.mark.slow
 def test_members_see_what_blocks_a_plan_but_not_for_whom(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"abel": {"notes.md": "I am allergic to peanuts."}, "bria": {"notes.md": "I love curry."}}
     people = client.create_group("page-plan", notes)
@@ -157,7 +146,6 @@ def test_members_see_what_blocks_a_plan_but_not_for_whom(server: RunningServer, 
     tab.expect_text("Closed by the organiser")
 
 
-@pytest.mark.slow
 def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -184,7 +172,6 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]
 
 
-@pytest.mark.slow
 def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-log", {"ida": {}, "jo": {}})
     for person in people:

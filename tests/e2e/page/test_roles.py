@@ -2,15 +2,12 @@
 
 from contextlib import closing
 
-import pytest
 from playwright.sync_api import expect
 
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import RunningServer
-
-pytestmark = pytest.mark.slow
 
 
 def visit(tab: Tab, choir: Choir, name: str, url: str) -> None:

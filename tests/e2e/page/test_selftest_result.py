@@ -1,6 +1,5 @@
 """A person sees the result of their twin's self-test."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
@@ -8,7 +7,6 @@ from tests.e2e.selftests import enter_likings, run_night, vote
 from tests.e2e.server import ApiClient
 
 
-@pytest.mark.slow
 def test_the_profile_shows_the_last_selftest(selftest_owner: ApiClient, tab: Tab) -> None:
     ana = vote(selftest_owner, "page-selftest", "Pizza", "I love oregano.")
     enter_likings(selftest_owner, ana, "chess")

@@ -1,6 +1,5 @@
 """The settings and the connectors in a real browser. The LLM's answers are scripted."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.opera_model import KEY, OPERA, reply
@@ -49,7 +48,6 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
             client.api.change_settings(llm=None)
 
 
-@pytest.mark.slow
 def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     open_as(tab, f"{server.url}/#/profile/sources", uid := client.create_person("connecting"))
     tab.page.get_by_text("Connect a calendar, website").click()
@@ -66,7 +64,6 @@ def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer,
     client.http.delete(f"/people/{uid}/sources/google_calendar/primary").raise_for_status()
 
 
-@pytest.mark.slow
 def test_the_outgoing_view_takes_no_input(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     open_as(tab, f"{server.url}/#/settings", client.create_person("leaving"))
     tab.type("Model name", "tiny")
@@ -78,7 +75,6 @@ def test_the_outgoing_view_takes_no_input(server: RunningServer, client: ApiClie
     expect(field).not_to_be_focused()
 
 
-@pytest.mark.slow
 def test_the_operator_suspends_an_account(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("troublemaker")
     open_as(tab, f"{server.url}/#/settings", client.create_person("moderator"))
@@ -92,7 +88,6 @@ def test_the_operator_suspends_an_account(server: RunningServer, client: ApiClie
     tab.check_layout("accounts", height=1400)
 
 
-@pytest.mark.slow
 def test_an_llm_outage_and_costs_are_shown(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("costly", {"ana": {"a.md": "I love sushi."}, "ben": {}})
     room = client.decide("costly", "Sushi or pizza?", people)

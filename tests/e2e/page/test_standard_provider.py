@@ -13,7 +13,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
 from tests.oidc_provider import NEEDS_PROVIDER, run_provider
 
-pytestmark = [pytest.mark.slow, NEEDS_PROVIDER]
+pytestmark = NEEDS_PROVIDER
 
 API = "https://parley.example/"
 

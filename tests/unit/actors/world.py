@@ -37,7 +37,7 @@ from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
-from tests.encoders import RememberingEmbedder
+from tests.encoders import remembering_embedder
 from tests.fakes.project_journal import ProjectJournal
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
@@ -83,7 +83,7 @@ class TwinWorld:
         self.clock = ManualClock(NOW)
         self.leases = VolatileLeases()
         self.journal = ProjectJournal(self.clock, self.leases)
-        embedder = CachingEmbedder(RememberingEmbedder())
+        embedder = CachingEmbedder(remembering_embedder())
         self.memory_store = VolatileMemoryStore(embedder)
         self.graph = FakeGraph()
         self.dependencies = TwinDependencies(

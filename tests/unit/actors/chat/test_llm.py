@@ -16,7 +16,7 @@ from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
-from tests.encoders import RememberingEmbedder
+from tests.encoders import remembering_embedder
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, make_request, read_items, script_command
 
@@ -116,7 +116,7 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
         raise LlmUnavailable("down")
 
     sink = AsyncMock()
-    reply = await build_answerer(AsyncMock(stream=break_off), RememberingEmbedder()).answer(make_request("Hm?"), sink)
+    reply = await build_answerer(AsyncMock(stream=break_off), remembering_embedder()).answer(make_request("Hm?"), sink)
     sink.assert_awaited_once_with("It is not")
     assert reply.text.startswith("The LLM is unavailable.")
 
@@ -133,7 +133,7 @@ async def test_an_answer_that_breaks_off_is_replaced() -> None:
 )
 async def test_unusable_output_gives_a_notice_and_search_results(script: list[Script]) -> None:
     request = make_request("Is the tent green?", make_passage("The tent is green."))
-    reply = await build_answerer(ScriptedModel(*script), RememberingEmbedder()).answer(request, discard_text)
+    reply = await build_answerer(ScriptedModel(*script), remembering_embedder()).answer(request, discard_text)
     assert reply.kind == "unanswered"
     assert reply.text.startswith("The LLM could not answer this.")
     assert "The tent is green." in reply.text

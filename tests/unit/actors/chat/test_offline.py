@@ -17,7 +17,7 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.work import Skill
 from parley.schedule import Recurrence
-from tests.encoders import RememberingEmbedder
+from tests.encoders import remembering_embedder
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.actors.chat.support import make_passage, make_request
 
@@ -39,7 +39,7 @@ COUNTS = "Entries in your profile: 7. Hard limits: 4."
 
 async def ask(question: str, *passages: ChatPassage, asker: str = "ana") -> Reply:
     request = make_request(question, *passages, profile=PROFILE, asker=asker)
-    return await OfflineAnswerGenerator(RememberingEmbedder()).answer(request, discard_text)
+    return await OfflineAnswerGenerator(remembering_embedder()).answer(request, discard_text)
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,9 @@ async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None
 async def test_liked_food_is_found_by_the_tables_unless_a_constraint_rules_it_out() -> None:
     tastes = (Preference(subject=subject, score=1) for subject in ("pork ribs", "sardines", "museums"))
     request = make_request("What do I like to eat?", profile=make_profile(*tastes, Diet(excludes=("pork",))))
-    assert (await OfflineAnswerGenerator(RememberingEmbedder()).answer(request, discard_text)).text == "Loves sardines."
+    assert (
+        await OfflineAnswerGenerator(remembering_embedder()).answer(request, discard_text)
+    ).text == "Loves sardines."
 
 
 async def test_a_day_outside_the_calendar_is_not_called_free() -> None:
@@ -157,7 +159,7 @@ async def test_search_goes_by_words_while_the_embedder_is_unavailable() -> None:
 async def test_a_taste_that_the_tables_do_not_know_is_listed_with_a_caveat() -> None:
     tastes = (Preference(subject=subject, score=1) for subject in ("sardines", "khachapuri", "museums"))
     request = make_request("What food do you love?", profile=make_profile(*tastes))
-    reply = await OfflineAnswerGenerator(RememberingEmbedder()).answer(request, discard_text)
+    reply = await OfflineAnswerGenerator(remembering_embedder()).answer(request, discard_text)
     assert reply.text == "Loves sardines. I can't tell whether this counts: Loves khachapuri."
     assert len(reply.evidence) == 2
 
@@ -166,7 +168,7 @@ async def test_a_taste_that_the_tables_do_not_know_is_listed_with_a_caveat() -> 
 async def test_a_question_about_outings_lists_liked_outings_with_a_caveat(question: str) -> None:
     tastes = (Preference(subject=subject, score=1) for subject in ("sardines", "lakes"))
     request = make_request(question, profile=make_profile(*tastes))
-    reply = await OfflineAnswerGenerator(RememberingEmbedder()).answer(request, discard_text)
+    reply = await OfflineAnswerGenerator(remembering_embedder()).answer(request, discard_text)
     assert (reply.kind, reply.text) == ("search", "I can't tell whether this counts: Loves lakes.")
 
 

@@ -1,4 +1,4 @@
-"""The system's Chromium. Without it these tests are left out and `make test` says so; in CI they fail."""
+"""Pytest plugin with the system's Chromium. Without it, its tests are left out with a warning; in CI they fail."""
 
 import os
 import shutil
@@ -11,7 +11,14 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from tests.e2e.page.tab import TIMEOUT_MS, Tab
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")  # the first has no windows to draw
-collect_ignore_glob = [] if CHROMIUM or os.environ.get("CI") else ["test_*.py"]
+NEEDS_CHROMIUM = pytest.mark.lacking(
+    "" if CHROMIUM or os.environ.get("CI") else "The browser tests need Chromium: apt-get install chromium"
+)
+
+
+def pytest_itemcollected(item: pytest.Function) -> None:
+    if "browser" in item.fixturenames:
+        item.add_marker(NEEDS_CHROMIUM)
 
 
 @pytest.fixture(scope="module")

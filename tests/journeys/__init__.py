@@ -1,0 +1,1 @@
+"""The journeys of `make test`, on one server with the default settings."""

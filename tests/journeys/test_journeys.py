@@ -1,0 +1,66 @@
+"""Parley as it ships, on Ray: the README's demo over HTTP, and a newcomer's first visit in a browser."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+from rich.console import Console
+
+from parley.settings import REPOSITORY
+from scenarios.demo.runner import run_story
+from scenarios.demo.story import load_story
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import RunningServer, running_server
+
+
+@pytest.fixture(scope="module")
+def default_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+    with running_server(tmp_path_factory.mktemp("journeys")) as server:
+        yield server
+
+
+def test_four_twins_plan_a_barbecue_as_the_readme_shows(default_server: RunningServer, tmp_path: Path) -> None:
+    console = Console(record=True, width=400)
+    status = run_story(load_story("barbecue"), default_server.url, tmp_path, console)
+
+    printed = " ".join(console.export_text().split())
+    assert status == 0, printed
+    assert default_server.descendants("ray::TwinHost")
+
+    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
+    for line in excerpt.splitlines():
+        assert " ".join(line.split()) in printed
+
+
+def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
+    default_server: RunningServer, tab: Tab, tmp_path: Path
+) -> None:
+    tab.page.goto(default_server.url)
+    tab.type("What is your name?", "Noor")
+    tab.press("Get started")
+
+    notes = tmp_path / "notes.md"
+    notes.write_text("I love pizza. I am allergic to peanuts.")
+    tab.press("Give it a file")
+    tab.page.get_by_label("Choose files").set_input_files(notes)
+    expect(tab.item("notes.md").get_by_text("read", exact=True)).to_be_visible()
+
+    tab.follow("Chat")
+    answer = tab.send_message("What can't I eat?")
+    expect(answer).to_contain_text("peanuts")
+
+    tab.follow("Our projects")
+    tab.press("New project")
+    tab.type("Title", "Lunch club")
+    tab.press("Save")
+    tab.follow("decide later")
+    tab.type("What shall we decide?", "Lunch: peanut satay or pizza?")
+    tab.press("Continue")
+    tab.type("How many are you?", "")
+    tab.press("Ask the group")
+
+    expect(tab.record).to_contain_text("leads")
+    tab.press("Close the room")
+    tab.press("Close it now")
+    expect(tab.decision).to_contain_text("pizza")
