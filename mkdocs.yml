@@ -49,6 +49,7 @@ nav:
       - reference/results.md
   - Contributors:
       - reference/architecture.md
+      - reference/prompts.md
       - reference/design.md
       - reference/requirements.md
   - reference/glossary.md
