@@ -4,7 +4,7 @@ Import this module on first use, so that a server without a provider does not lo
 """
 
 import logging
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Mapping
 from contextlib import asynccontextmanager, suppress
 from typing import Any
 
@@ -13,7 +13,7 @@ from authlib.integrations.httpx_client import AsyncOAuth2Client
 from authlib.integrations.starlette_client import OAuth, OAuthError, StarletteOAuth2App
 from joserfc import jwk
 from joserfc.errors import JoseError
-from pydantic import HttpUrl
+from pydantic import HttpUrl, TypeAdapter
 
 from parley.errors import RequestError
 from parley.settings import AuthSettings
@@ -36,7 +36,7 @@ async def fetch_access_token(auth: AuthSettings, **parameters: str) -> str:
     """Redeem an authorization code. Raises RequestError if the issuer refuses it (400) or is unavailable (503)."""
     async with _connect(auth) as client:
         token = await client.fetch_access_token(grant_type="authorization_code", **parameters)
-        return token["access_token"]
+        return TypeAdapter(str).validate_python(token["access_token"])
 
 
 async def fetch_signing_keys(auth: AuthSettings) -> dict[str | None, jwk.Key] | None:
@@ -64,12 +64,20 @@ def _import_signing_keys(published: jwk.KeySetSerialization) -> dict[str | None,
     keys: list[jwk.Key] = []
     for fields in published["keys"]:
         with suppress(JoseError, *_MALFORMED):
-            if fields["kty"] == "RSA":
-                fields.setdefault("alg", "RS256")  # A key serves one algorithm (RFC 8725, section 3.1).
-            keys.append(jwk.import_key(fields))
+            keys.append(_import_key(fields))
     if not keys:
         raise ValueError("no readable key")
     return {key.kid: key for key in keys if key.get("use") in (None, "sig")}
+
+
+def _import_key(published: Mapping[str, Any]) -> jwk.Key:
+    """Read one public key. Some issuers publish null members or plain Base64, which joserfc would refuse."""
+    fields = {name: value for name, value in published.items() if value is not None}
+    for name in fields.keys() & {"n", "e", "x", "y"}:
+        fields[name] = fields[name].rstrip("=").replace("+", "-").replace("/", "_")
+    if fields["kty"] == "RSA":
+        fields.setdefault("alg", "RS256")  # A key serves one algorithm (RFC 8725, section 3.1).
+    return jwk.import_key(fields)
 
 
 @asynccontextmanager

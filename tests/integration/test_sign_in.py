@@ -1,6 +1,7 @@
 """Token verification against an issuer like Auth0, and the authentication middleware."""
 
 import asyncio
+import base64
 import json
 import time
 from collections.abc import AsyncIterator, Iterator
@@ -191,6 +192,15 @@ async def test_long_headers_and_unusable_keys_do_no_harm(issuer: Issuer, verifie
     assert await verify_status(verifier, jwt.encode(issuer.claims(), KEYS["old"], "RS256", header)) == 200
 
 
+async def test_a_key_may_have_plain_base64_and_null_members(issuer: Issuer, verifier: TokenVerifier) -> None:
+    """Parley 0.3.0 read such keys with PyJWT. joserfc 1.8 alone does not."""
+    modulus = KEYS["new"].public_key().public_numbers().n.to_bytes(256)
+    issuer.other_keys = [
+        {"kty": "RSA", "kid": "new", "n": base64.b64encode(modulus).decode(), "e": "AQAB", "x5t": None}
+    ]
+    assert await verify_status(verifier, issuer.token("new")) == 200
+
+
 async def test_an_issuer_needs_no_discovery_and_no_key_ids(issuer: Issuer, verifier: TokenVerifier) -> None:
     published = json.dumps({"keys": [RSAAlgorithm.to_jwk(KEYS["old"].public_key(), as_dict=True)]})
     issuer.overrides = {DISCOVERY: Answer(404), "/.well-known/jwks.json": Answer(200, published.encode())}
@@ -225,6 +235,7 @@ async def test_wrong_metadata_sends_nobody_to_sign_in(issuer: Issuer, metadata: 
         (403, b"No", 400),
         (502, b"", 503),
         (200, b"{}", 503),
+        (200, b'{"access_token": null}', 503),
     ],
 )
 async def test_a_refused_code_is_told_from_an_outage(issuer: Issuer, status: int, body: bytes, expected: int) -> None:
