@@ -8,7 +8,6 @@ PYTEST := $(PY) -m pytest -n auto --dist loadgroup --no-loadscope-reorder --dura
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
-# The journeys take longest, so they start first.
 QUICK := tests/journeys tests/contracts tests/architecture tests/histories tests/unit
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 

@@ -35,7 +35,7 @@ In alphabetical order within a group, so that a test of two servers is sorted be
 MAX_CORES = 5
 """More would only wait for the longest group."""
 
-GROUPS = ("ray and ingestion servers", "main server", "graphs", "")
+GROUPS = ("ray and ingestion servers", "main server", "journeys", "stores", "")
 """In the order in which workers take them (`--no-loadscope-reorder`), longest first; "": each file is a group."""
 
 
@@ -44,10 +44,15 @@ def pytest_xdist_auto_num_workers() -> int:
     return min(len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count(), MAX_CORES) + 1
 
 
-def get_group_index(item: pytest.Item) -> int:
+def get_group(item: pytest.Item) -> str:
+    """Return which of `GROUPS` a test belongs to."""
     if servers := list_shared_servers(item):
-        return 1 if servers == ["server"] else 0
-    return 2 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 3
+        return "main server" if servers == ["server"] else "ray and ingestion servers"
+    if item.nodeid.startswith("tests/journeys/"):
+        return "journeys"
+    if item.nodeid.startswith("tests/contracts/") or {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())}:
+        return "stores"
+    return ""
 
 
 def list_shared_servers(item: pytest.Item | None) -> list[str]:
@@ -77,13 +82,13 @@ def pytest_itemcollected(item: pytest.Function) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Group tests by file, or by the server or Neo4j that they share, so that each is started once.
+    """Group tests by file, or by the server or the stores that they share, so that each is started once.
 
     The unit tests come last and fill the gaps.
     """
     for item in items:
-        item.add_marker(pytest.mark.xdist_group(GROUPS[get_group_index(item)] or str(item.path)))
-    items.sort(key=lambda item: (get_group_index(item), list_shared_servers(item)))
+        item.add_marker(pytest.mark.xdist_group(get_group(item) or str(item.path)))
+    items.sort(key=lambda item: (GROUPS.index(get_group(item)), list_shared_servers(item)))
 
 
 @pytest.hookimpl(trylast=True)

@@ -58,7 +58,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.type("What shall we decide?", "Lunch: peanut satay or pizza?")
     tab.press("Continue")
     tab.type("How many are you?", "")
-    tab.press("Ask the group")
+    tab.press("Get the link")
 
     expect(tab.record).to_contain_text("leads")
     tab.press("Close the room")

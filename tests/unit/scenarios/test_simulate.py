@@ -12,6 +12,8 @@ from scenarios.simulation.room import NOW
 from tests.cli import run_cli
 from tests.profiles import make_entry, make_profile
 
+pytestmark = pytest.mark.slow
+
 DINNER = {
     "question": "Dinner?",
     "issues": [{"name": "Dinner", "options": [{"label": "Satay with peanuts"}, {"label": "Pizza"}]}],
