@@ -403,7 +403,10 @@ class HandVotes:
         scores = self.collect_whole_scores(option)
         if len(parts) == 1 and not option.wording:
             scores = self.collect_scores(*parts[0])
-        return round(fmean(scores.values()), 3) if scores and len(scores) == len(self._asked.participants) else None
+
+        if not scores or len(scores) != len(self._asked.participants):
+            return None
+        return round(fmean(scores.values()), 3)
 
     def has_refused_time(self, person: str, option: Option) -> bool:
         """Return whether the grid shows the person's no to an option as a whole, or to its time."""

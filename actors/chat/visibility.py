@@ -173,6 +173,10 @@ def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:
 def _is_covered(text: Evidence, others: Iterable[Evidence]) -> bool:
     """Return whether other texts from the same place in a file already have all of a text's sentences."""
     same_place = [other.quote for other in others if spans_overlap(text.span, other.span)]
-    return bool(same_place) and all(
-        any(sentence in quote for quote in same_place) for sentence in split_quotable(text.quote)
-    )
+    if not same_place:
+        return False
+
+    def is_quoted(sentence: str) -> bool:
+        return any(sentence in quote for quote in same_place)
+
+    return all(map(is_quoted, split_quotable(text.quote)))

@@ -93,8 +93,10 @@ def may_be_person(name: str, person: Author) -> bool:
     for own_name in own_names:
         own = LETTERS.findall(fold_text(own_name))
         is_longer = set(own) <= set(words) and (len(own) > 1 or " " not in person.name)
-        is_shorter = set(words) & set(own) and all(any(part.startswith(word) for part in own) for word in words)
-        if own and (is_longer or is_shorter or ("@" in name and own[-1] in "".join(words))):
+        abbreviations = [word for word in words if any(part.startswith(word) for part in own)]
+        is_shorter = set(words) & set(own) and abbreviations == words
+        is_in_address = own and "@" in name and own[-1] in "".join(words)
+        if own and (is_longer or is_shorter or is_in_address):
             return True
     return False
 

@@ -378,15 +378,21 @@ def _combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) ->
     issues = opinions.proposal.issues
     is_timed = [any(candidate.start for candidate in issue.candidates) for issue in issues]
     is_budget = [any(candidate.ceiling is not None for candidate in issue.candidates) for issue in issues]
-    for i, j in combinations(range(len(issues)), 2):
-        if (is_timed[i] and is_timed[j]) or is_budget[i] or is_budget[j]:
-            clash = np.array([[overlaps(a, b) or exceeds_ceiling(a, b) for b in choices[j]] for a in choices[i]])
-            possible &= ~clash[grid[:, i], grid[:, j]]
+    for first, second in combinations(range(len(issues)), 2):
+        if (is_timed[first] and is_timed[second]) or is_budget[first] or is_budget[second]:
+            clashes = np.array([_mark_clashes(choice, choices[second]) for choice in choices[first]])
+            possible &= ~clashes[grid[:, first], grid[:, second]]
 
     if has_joint_rules(opinions.proposal):
         for row in np.flatnonzero(possible):
-            possible[row] = keeps_context(opinions.proposal, [choices[i][index] for i, index in enumerate(grid[row])])
+            picked = [issue_choices[pick] for issue_choices, pick in zip(choices, grid[row], strict=True)]
+            possible[row] = keeps_context(opinions.proposal, picked)
     return Combinations(tuple(tuple(issue_choices) for issue_choices in choices), grid[possible])
+
+
+def _mark_clashes(choice: Choice, others: Sequence[Choice]) -> list[bool]:
+    """Return for each other choice whether the two overlap in time, or one exceeds the budget that the other sets."""
+    return [overlaps(choice, other) or exceeds_ceiling(choice, other) for other in others]
 
 
 def _avoid_clashes(opinions: Opinions, combined: Combinations) -> Combinations:

@@ -94,7 +94,10 @@ def _keeps_price(parsed: Sequence[Price], written: Sequence[Price]) -> bool:
             and stated.per in (price.per, None)
         )
 
-    return bool(parsed) and all(any(agrees(price, stated) for stated in written) for price in parsed)
+    for price in parsed:
+        if not any(agrees(price, stated) for stated in written):
+            return False
+    return bool(parsed)
 
 
 def _drops_zone(candidate: Candidate, written: Interval, request: ParseRequest) -> bool:

@@ -228,7 +228,11 @@ def _parse_relative_day(parts: Groups, context: DateContext) -> DateRange | None
 def _parse_relative_period(parts: Groups, context: DateContext) -> DateRange | None:
     """Parse "this weekend", "next week", "next month"."""
     is_next = parts.get("this") is None and parts.get("coming") is None
-    monday = context.monday + (_WEEK if is_next or (parts.get("coming") and parts.get("week")) else timedelta())
+    is_coming_week = parts.get("coming") and parts.get("week")
+    monday = context.monday
+    if is_next or is_coming_week:
+        monday += _WEEK
+
     if parts.get("weekend"):
         return DateRange(monday + timedelta(days=5), monday + timedelta(days=6))
     if parts.get("week"):
