@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Creates .venv with Python 3.12 and the locked version of uv. Run it from the repository's root.
+# Creates .venv with Python 3.12 and the locked version of uv, unless it has both. Run it from the repository's root.
 # A machine without Python 3.12 gets one in .python, through uv or else from conda-forge. That needs no root.
 set -euo pipefail
 bootstrap=$(mktemp -d)
@@ -44,15 +44,20 @@ install_from_conda_forge() {
   other_python "$PWD/tools/install_python.py" "$PWD/.python"
 }
 
-[ -e .python/complete ] || rm -rf .python  # An interrupted download starts again.
-if ! find_python >/dev/null; then
+install_python() {
   install_with_uv || install_from_conda_forge || true
-  if [ ! -e .python/complete ]; then
-    echo "Python 3.12 is missing, and could not be downloaded. That needs a network, and uv or any Python with pip." >&2
-    echo "On Debian or Ubuntu: apt-get install python3-venv. On a Mac: brew install python@3.12." >&2
-    exit 1
-  fi
-fi
+  [ ! -e .python/complete ] || return 0
+  echo "Python 3.12 is missing, and could not be downloaded. That needs a network, and uv or Python 3.10+ with pip." >&2
+  echo "On Debian or Ubuntu: apt-get install python3-venv. On a Mac: brew install python@3.12." >&2
+  exit 1
+}
 
-"$(find_python)" -m venv .venv
-.venv/bin/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r <(locked uv)
+if ! .venv/bin/pip --version 2>/dev/null | grep -q '(python 3.12)'; then
+  [ ! -d .venv ] || echo "Replacing .venv, which has no working Python 3.12 with pip"
+  rm -rf .venv
+  [ -e .python/complete ] || rm -rf .python  # An interrupted download starts again.
+  find_python >/dev/null || install_python
+  "$(find_python)" -m venv .venv
+fi
+[ -x .venv/bin/uv ] ||
+  .venv/bin/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r <(locked uv)

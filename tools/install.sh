@@ -4,7 +4,7 @@
 # Nothing is byte-compiled here, because only a tenth of the installed code is ever imported.
 set -euo pipefail
 tools/preflight.sh
-[ -x .venv/bin/uv ] && [ -x .venv/bin/python ] || tools/create_venv.sh
+tools/create_venv.sh
 
 echo "Installing $1 into .venv ..."
 source tools/package_index.sh

@@ -33,6 +33,8 @@ def create_venv(clone: Path, *, without: list[str]) -> subprocess.CompletedProce
 def test_python_comes_from_conda_forge_if_uv_fails(clone: Path) -> None:
     leftover = clone / ".python/of-an-interrupted-download"
     leftover.mkdir(parents=True)
+    (clone / ".venv/bin").mkdir(parents=True)
+    (clone / ".venv/bin/python").symlink_to("a-python-that-is-gone")
 
     result = create_venv(clone, without=["python3.12", "uv"])
 
