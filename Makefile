@@ -9,6 +9,8 @@ PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/architecture tests/histories tests/unit
+# The make of macOS is too old for this option.
+OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
 .PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock check-locks doctor my-model pictures load clean reset
@@ -80,7 +82,7 @@ lint-web: .venv/.dev node_modules/.package-lock.json ## Check the page and the T
 	@npm run -s check-format && npm run -s check-types
 
 check: .venv/.dev ## Run the linters and the fast unit tests
-	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
+	@$(MAKE) --no-print-directory -j2 $(OUTPUT_SYNC) lint unit-tests
 
 unit-tests:
 	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow" tests/unit tests/architecture

@@ -10,9 +10,16 @@ from playwright.sync_api import Browser, expect, sync_playwright
 
 from tests.e2e.page.tab import TIMEOUT_MS, Tab
 
-CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")  # the first has no windows to draw
+PROGRAMS = (
+    "chromium-headless-shell",  # the fastest, because it has no windows to draw
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+)
+CHROMIUM = next(filter(None, map(shutil.which, PROGRAMS)), None)
 NEEDS_CHROMIUM = pytest.mark.lacking(
-    "" if CHROMIUM or os.environ.get("CI") else "The browser tests need Chromium: apt-get install chromium"
+    "" if CHROMIUM or os.environ.get("CI") else "The browser tests need Chrome or Chromium: apt-get install chromium"
 )
 
 

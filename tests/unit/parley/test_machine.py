@@ -1,6 +1,7 @@
 """A local server's default size."""
 
 import os
+import sys
 from pathlib import Path
 
 import pytest
@@ -24,7 +25,8 @@ GB = 2**30
 def test_the_tightest_limit_decides(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, cores: int, memory: int, limits: dict[str, str], expected: int
 ) -> None:
-    monkeypatch.setattr(os, "sched_getaffinity", lambda _: range(cores))
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: range(cores), raising=False)  # A Mac has none.
+    monkeypatch.setattr(os, "cpu_count", lambda: 1024 if sys.platform == "linux" else cores)
     monkeypatch.setattr(os, "sysconf", {"SC_PHYS_PAGES": memory // 4096, "SC_PAGE_SIZE": 4096}.get)
     files = {"proc/self/cgroup": "0::/pod/app"} | {f"sys/fs/cgroup/{name}": text for name, text in limits.items()}
     for name, text in files.items():
